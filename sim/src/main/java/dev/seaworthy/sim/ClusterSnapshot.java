@@ -85,11 +85,15 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
 
     @Override
     public long digestHigh(int node) {
-        return world.node(node).isUp() ? world.node(node).stateDigest().high() : 0;
+        return world.node(node).isUp()
+                ? world.node(node).process().stateDigest().high()
+                : 0;
     }
 
     @Override
     public long digestLow(int node) {
-        return world.node(node).isUp() ? world.node(node).stateDigest().low() : 0;
+        return world.node(node).isUp()
+                ? world.node(node).process().stateDigest().low()
+                : 0;
     }
 }

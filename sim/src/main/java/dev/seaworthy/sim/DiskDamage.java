@@ -1,5 +1,7 @@
 package dev.seaworthy.sim;
 
+import static dev.seaworthy.sim.event.Sentence.node;
+
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.disk.SimDisk;
@@ -11,6 +13,7 @@ import dev.seaworthy.storage.HardStateRecord;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.SnapshotArchive;
+import dev.seaworthy.storage.Verdict;
 import java.util.Arrays;
 import java.util.List;
 
@@ -46,6 +49,12 @@ final class DiskDamage {
     private final SimNode node;
     private final World world;
 
+    /** Whether the next start must detect damage. */
+    private boolean lost;
+
+    /** Whether it may conclude that entries are lost, because the evidence to the contrary is gone. */
+    private boolean doubtful;
+
     DiskDamage(SimNode node, World world) {
         this.node = node;
         this.world = world;
@@ -64,10 +73,10 @@ final class DiskDamage {
             return;
         }
         // Short suffixes are more likely than long ones.
-        long lost = world.draws().logUniform(1, last - first + 1, Concern.DAMAGE, node.id(), cause, SUFFIX);
-        long from = last - lost + 1;
+        long count = world.draws().logUniform(1, last - first + 1, Concern.DAMAGE, node.id(), cause, SUFFIX);
+        long from = last - count + 1;
         world.tell(() -> new DiskEvent.EntriesLost(node.id(), from, last, 0));
-        node.losesFrom(from);
+        losesFrom(from);
         storage().loseFrom(from);
         world.oracles().onDurable(node.id());
     }
@@ -86,7 +95,7 @@ final class DiskDamage {
             // Nothing is lost if later batches have replaced all that this one wrote to the log.
             if (changed.stream().anyMatch(this::belongsToTheLog)) {
                 // It is unknown here which entries the later batches depend on, so the whole log may be affected.
-                node.losesFrom(storage().firstIndex());
+                losesFrom(storage().firstIndex());
             }
             world.oracles().onDurable(node.id());
             return;
@@ -96,7 +105,7 @@ final class DiskDamage {
         if (headers.size() > 1 && below(HOLES_PER_LOST_HEADER, cause, WHAT) == 0) {
             byte[] key = headers.get((int) below(headers.size(), cause, WHERE));
             world.tell(() -> new DiskEvent.HeaderLost(node.id()));
-            node.losesFrom(storage().firstIndex());
+            losesFrom(storage().firstIndex());
             disk().erase(key, Arrays.copyOf(key, key.length + 1));
             world.oracles().onDurable(node.id());
             return;
@@ -109,9 +118,41 @@ final class DiskDamage {
         long from = first + below(last - first, cause, WHERE);
         long count = world.draws().logUniform(1, last - from, Concern.DAMAGE, node.id(), cause, COUNT);
         world.tell(() -> new DiskEvent.EntriesLost(node.id(), from, from + count - 1, last));
-        node.losesFrom(cutAt(from));
+        losesFrom(cutAt(from));
         disk().erase(KeyLayout.entryKey(from), KeyLayout.entryKey(from + count));
         world.oracles().onDurable(node.id());
+    }
+
+    /** Whether there is damage that no process has seen yet. */
+    boolean isUnjudged() {
+        return lost || doubtful;
+    }
+
+    /** Checks the verdict of a process that starts. */
+    void judged(Verdict verdict) {
+        boolean damaged = verdict instanceof Verdict.Damaged;
+        if (lost != damaged && !(doubtful && damaged)) {
+            world.report(
+                    "Recovery",
+                    "WRONG_VERDICT",
+                    node(node.id()),
+                    lost ? " lost entries" : " lost nothing",
+                    ", but judges its disk ",
+                    verdict);
+        }
+        forget();
+    }
+
+    /** The damage so far no longer matters to the next start. */
+    void forget() {
+        lost = false;
+        doubtful = false;
+    }
+
+    /** The disk may have lost entries from {@code index} (inclusive) on. */
+    private void losesFrom(long index) {
+        world.oracles().onLost(node.id(), index);
+        lost = true;
     }
 
     /** Whether a key is not that of a compacted entry that only waits for its deletion. */
@@ -133,7 +174,7 @@ final class DiskDamage {
         } else if (percent >= HEADER_PERCENT && percent < MARK_PERCENT) {
             Slot mark = below(2, cause, WHERE) == 0 ? Slot.MARK_A : Slot.MARK_B;
             tellRot("the file " + mark.fileName());
-            node.givesDoubts();
+            doubtful = true;
             flip(mark, cause, BIT);
         } else if (percent >= MARK_PERCENT && percent < BOTH_COPIES_PERCENT) {
             rotAway("both copies of the hard state", () -> {
@@ -156,7 +197,7 @@ final class DiskDamage {
 
     private void rotEntry(long index, int cause) {
         tellRot("entry " + index);
-        node.losesFrom(cutAt(index));
+        losesFrom(cutAt(index));
         flip(KeyLayout.entryKey(index), cause);
     }
 
@@ -174,7 +215,7 @@ final class DiskDamage {
         List<byte[]> headers = headers();
         byte[] key = headers.get((int) below(headers.size(), cause, WHERE));
         tellRot("the header of a batch");
-        node.losesFrom(storage().firstIndex());
+        losesFrom(storage().firstIndex());
         flip(key, cause);
     }
 

@@ -150,11 +150,11 @@ final class FaultInjector {
                 victim.resume();
             }
         } else if (fault.kind() == FaultKind.STALL_DISK && --stalls[victim.id()] == 0) {
-            victim.endStall();
+            victim.storage().work().endStall();
         } else if (fault.kind() == FaultKind.FULL_DISK && --fills[victim.id()] == 0) {
             victim.storage().makeRoom();
         } else if (fault.kind().liesInWait() && --errors[victim.id()] == 0) {
-            victim.storage().disarm();
+            victim.storage().errors().disarm();
             if (!victim.isUp() && downs[victim.id()] == 0) {
                 victim.start();
             }
@@ -185,8 +185,8 @@ final class FaultInjector {
         world.network().endAll();
         world.diskTimes().endAll();
         for (SimNode node : world.nodes()) {
-            node.endStall();
-            node.storage().disarm();
+            node.storage().work().endStall();
+            node.storage().errors().disarm();
             node.storage().makeRoom();
             if (!node.isNewest()) {
                 // The heal completes the rolling upgrade.
@@ -245,7 +245,9 @@ final class FaultInjector {
                 }
                 case READ_ERROR, WRITE_ERROR -> {
                     errors[victim.id()]++;
-                    victim.armError(fault);
+                    if (victim.isUp()) {
+                        victim.storage().errors().arm(fault);
+                    }
                 }
                 case FULL_DISK -> {
                     fills[victim.id()]++;

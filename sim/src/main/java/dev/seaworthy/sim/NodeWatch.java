@@ -117,24 +117,24 @@ final class NodeWatch implements ReplicaObserver {
     public void onRestored(SnapshotMeta snapshot) {
         world.tell(() ->
                 new ProtocolEvent.SnapshotRestored(node.id(), snapshot.last().index()));
-        StateDigest state = node.stateDigest();
-        world.states().state(snapshot.last().index(), node.machine());
+        StateDigest state = node.process().stateDigest();
+        world.states().state(snapshot.last().index(), node.process().machine());
         world.oracles().onRestored(node.id(), snapshot, state.high(), state.low());
         tellSessions();
-        if (node.service() != null) {
-            node.service().applied(snapshot.timeNanos());
+        if (node.process().service() != null) {
+            node.process().service().applied(snapshot.timeNanos());
         }
     }
 
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
-        StateDigest state = node.stateDigest();
-        world.states().state(entry.index(), node.machine());
+        StateDigest state = node.process().stateDigest();
+        world.states().state(entry.index(), node.process().machine());
         boolean first = world.oracles().onApplied(node.id(), entry, result, state.high(), state.low());
         world.tell(() -> new ProtocolEvent.Applied(node.id(), entry.index()));
         tellSessions();
-        if (node.service() != null) {
-            node.service().applied(entry.timeNanos());
+        if (node.process().service() != null) {
+            node.process().service().applied(entry.timeNanos());
         }
         if (first && result != null) {
             firstApplied(entry, result);
@@ -142,14 +142,14 @@ final class NodeWatch implements ReplicaObserver {
     }
 
     private void tellSessions() {
-        if (node.stateMachine() == null) {
+        if (node.process().stateMachine() == null) {
             return;
         }
         world.oracles()
                 .onSessions(
                         node.id(),
-                        node.stateMachine().sessions(),
-                        node.stateMachine().resultBytes(),
+                        node.process().stateMachine().sessions(),
+                        node.process().stateMachine().resultBytes(),
                         world.scenario().sessions());
     }
 
@@ -161,7 +161,7 @@ final class NodeWatch implements ReplicaObserver {
             world.history().timed(entry.index(), entry.timeNanos());
             world.history().executed(entry.index(), request, result);
             executed(entry.index(), request.body());
-        } else if (node.machine().lastExecuted() == entry.index()
+        } else if (node.process().machine().lastExecuted() == entry.index()
                 && SessionCommand.decode(entry.payload()) instanceof SessionCommand.Execute command) {
             world.oracles().onExecuted(entry.index(), command.clientId(), command.sequence());
             int client = world.history().executed(entry.index(), command.clientId(), command.sequence());
@@ -173,8 +173,8 @@ final class NodeWatch implements ReplicaObserver {
     }
 
     private void executed(long index, byte[] command) {
-        if (node.service() != null) {
-            node.service().firstExecuted(index, command);
+        if (node.process().service() != null) {
+            node.process().service().firstExecuted(index, command);
         }
     }
 

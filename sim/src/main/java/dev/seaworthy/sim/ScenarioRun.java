@@ -3,35 +3,25 @@ package dev.seaworthy.sim;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Verdict;
 import dev.seaworthy.engine.core.RaftCore;
-import dev.seaworthy.engine.host.ProposalOutcome;
-import dev.seaworthy.engine.host.ReadOutcome;
-import dev.seaworthy.engine.session.StateDigest;
-import dev.seaworthy.sim.client.AnswerWords;
-import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.ClientReply;
 import dev.seaworthy.sim.client.ClientRequest;
-import dev.seaworthy.sim.client.ClientWorld;
 import dev.seaworthy.sim.client.Clients;
 import dev.seaworthy.sim.client.Judgement;
 import dev.seaworthy.sim.client.Store;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.disk.PlatterException;
 import dev.seaworthy.sim.disk.Platters;
-import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.RunEnded;
 import dev.seaworthy.sim.kernel.EventQueue;
 import dev.seaworthy.sim.operator.OperatorReply;
 import dev.seaworthy.sim.operator.OperatorRequest;
 import dev.seaworthy.sim.oracle.LivenessOracle;
-import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.scenario.Scenario;
-import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.watch.WatchMessage;
 import dev.seaworthy.sim.watch.WatchRequest;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * One run of a scenario: nodes, clients, network, disks and faults in virtual time, watched by every oracle at every
@@ -49,11 +39,9 @@ public final class ScenarioRun {
 
     private static final long LOOK_EVERY_NANOS = 20_000_000;
 
-    /** The assumed size of the clients' requests and replies, which travel as objects. */
-    private static final int REQUEST_BYTES = 120;
-
     private final Scenario scenario;
     private final World world;
+    private final ClientDesk requests;
     private final Clients clients;
     private final LivenessOracle liveness;
     private final LivenessOracle.Snapshot snapshot;
@@ -75,7 +63,8 @@ public final class ScenarioRun {
         this.scenario = scenario;
         this.sink = sink;
         world = new World(scenario, subject, listener, platters);
-        clients = new Clients(scenario, subject, world.draws(), new ClientNetwork(), world.history());
+        requests = new ClientDesk(world);
+        clients = requests.clients();
         snapshot = new ClusterSnapshot(world, clients);
         liveness = new LivenessOracle(
                 new LivenessOracle.Bounds(
@@ -177,13 +166,14 @@ public final class ScenarioRun {
                 return arrive(world.node(target), argument, (ByteBuffer) payload);
             }
             case EventKind.TIMER -> {
-                return world.node(target).onTimer(argument);
+                SimNode node = world.node(target);
+                return node.isUp() && node.process().onTimer(argument);
             }
             case EventKind.DISK -> {
                 return world.node(target).storage().work().onDone(payload);
             }
-            case EventKind.REQUEST -> onRequest(world.node(target), (ClientRequest) payload);
-            case EventKind.REPLY -> onReply(target, (int) argument, (ClientReply) payload);
+            case EventKind.REQUEST -> requests.onRequest(world.node(target), (ClientRequest) payload);
+            case EventKind.REPLY -> requests.onReply(target, (int) argument, (ClientReply) payload);
             case EventKind.WAKE -> {
                 return clients.client(target).onWake(world.now(), argument);
             }
@@ -221,7 +211,9 @@ public final class ScenarioRun {
             world.tell(() -> new MessageEvent.LostWithConnection(from, node.id()));
             return false;
         }
-        node.onFrame(frame, FrameFlight.isDamaged(flight), FrameFlight.number(flight));
+        if (node.isUp()) {
+            node.process().onFrame(frame, FrameFlight.isDamaged(flight), FrameFlight.number(flight));
+        }
         return true;
     }
 
@@ -256,8 +248,8 @@ public final class ScenarioRun {
             if (node.isUp()) {
                 node.core().digestTo(world.hash());
                 world.hash()
-                        .add(node.stateDigest().high())
-                        .add(node.stateDigest().low());
+                        .add(node.process().stateDigest().high())
+                        .add(node.process().stateDigest().low());
             }
         }
         Judgement judgement = world.history().judge();
@@ -286,151 +278,5 @@ public final class ScenarioRun {
                 result.operations(),
                 result.unknownOperations()));
         return result;
-    }
-
-    private void onReply(int client, int node, ClientReply reply) {
-        world.tell(
-                () -> new ClientEvent.AnswerReceived(client, reply.operation(), reply.attempt(), node, reply.words()));
-        clients.client(client).onReply(world.now(), node, reply);
-    }
-
-    private void onRequest(SimNode node, ClientRequest request) {
-        if (!node.isUp()) {
-            return;
-        }
-        world.tell(() -> new ClientEvent.RequestReceived(
-                request.client(),
-                request.operation(),
-                request.attempt(),
-                node.id(),
-                request.kind() == ClientRequest.Kind.READ));
-        OutcomeOracle.Request pending = asked(node, request.kind());
-        switch (request.kind()) {
-            case READ -> {
-                if (node.isLeader()) {
-                    world.happened(TriggerEvent.READ_STARTED, node.id());
-                }
-                node.replica().read(request.body(), outcome -> answer(node, request, pending, outcome));
-            }
-            case LOCAL_READ ->
-                node.replica()
-                        .readAt(request.body(), request.minIndex(), outcome -> answer(node, request, pending, outcome));
-            case PROPOSAL -> {
-                world.proposals().proposed(request);
-                node.replica().propose(request.body(), outcome -> answer(node, request, pending, outcome));
-            }
-        }
-        node.run();
-    }
-
-    private OutcomeOracle.Request asked(SimNode node, ClientRequest.Kind kind) {
-        return switch (kind) {
-            case READ -> world.outcomes().read(node.id(), world.now());
-            case LOCAL_READ -> world.outcomes().asked(node.id(), "a local read", world.now());
-            case PROPOSAL -> world.outcomes().asked(node.id(), "a proposal", world.now());
-        };
-    }
-
-    private void answer(SimNode node, ClientRequest request, OutcomeOracle.Request pending, ReadOutcome outcome) {
-        pending.answered();
-        if (outcome instanceof ReadOutcome.Answered answered) {
-            tellServed(node, request, answered.appliedIndex());
-        }
-        reply(node, request, ClientReply.of(request, outcome));
-    }
-
-    private void tellServed(SimNode node, ClientRequest request, long appliedIndex) {
-        if (request.kind() == ClientRequest.Kind.LOCAL_READ) {
-            StateDigest state = node.stateDigest();
-            world.states().state(appliedIndex, node.machine());
-            world.oracles().localReadServed(node.id(), request.minIndex(), appliedIndex, state.high(), state.low());
-            return;
-        }
-        world.oracles().readServed(node.id(), request.client(), request.operation(), appliedIndex);
-        if (node.isLeader() && node.core().holdsLease()) {
-            world.happened(TriggerEvent.LEASE_READ, node.id());
-        }
-    }
-
-    private void answer(SimNode node, ClientRequest request, OutcomeOracle.Request pending, ProposalOutcome outcome) {
-        pending.answered();
-        if (outcome instanceof ProposalOutcome.Committed committed) {
-            world.oracles().acknowledged(committed.id().index(), committed.id().term());
-        }
-        reply(node, request, ClientReply.of(request, outcome));
-    }
-
-    /** When what the network has just routed arrives; -1 for never. */
-    private long arrivesNanos(int copies) {
-        return copies > 0 ? world.network().deliveryNanos(0) : -1;
-    }
-
-    private void reply(SimNode node, ClientRequest request, ClientReply reply) {
-        int copies = world.network()
-                .route(world.now(), node.id(), endpoint(request.client()), identity(request), REQUEST_BYTES);
-        if (world.isTraced()) {
-            world.tell(new ClientEvent.AnswerSent(
-                    request.client(),
-                    request.operation(),
-                    request.attempt(),
-                    node.id(),
-                    reply.kind() == ClientReply.Kind.ANSWERED,
-                    AnswerWords.of(request, reply),
-                    arrivesNanos(copies)));
-        }
-        for (int i = 0; i < copies; i++) {
-            world.queue()
-                    .schedule(world.network().deliveryNanos(i), EventKind.REPLY, request.client(), node.id(), reply);
-        }
-    }
-
-    private static long identity(ClientRequest request) {
-        return request.operation() << 16 | request.attempt();
-    }
-
-    private int endpoint(int client) {
-        return scenario.nodes() + client;
-    }
-
-    /** What the simulated world provides for clients. */
-    private final class ClientNetwork implements ClientWorld {
-        @Override
-        public void send(int node, ClientRequest request) {
-            if (request.kind() == ClientRequest.Kind.READ) {
-                world.oracles().readInvoked(request.client(), request.operation());
-            }
-            // Requests travel over connections, which never duplicate them.
-            int from = endpoint(request.client());
-            int copies = world.network().route(world.now(), from, node, identity(request), REQUEST_BYTES);
-            if (world.isTraced()) {
-                world.tell(new ClientEvent.RequestSent(
-                        request.client(), request.operation(), request.attempt(), node, arrivesNanos(copies)));
-            }
-            if (copies > 0) {
-                world.queue()
-                        .schedule(world.network().deliveryNanos(0), EventKind.REQUEST, node, request.client(), request);
-            }
-        }
-
-        @Override
-        public void began(ClientOperation operation, int recorded) {
-            world.tell(() -> new ClientEvent.OperationBegun(
-                    operation.client(), operation.number(), recorded, operation.words()));
-        }
-
-        @Override
-        public void ended(ClientOperation operation, int recorded, Supplier<String> outcome, long index) {
-            if (operation.isWrite()) {
-                world.leases()
-                        .answered(index, clients.client(operation.client()).waitsSince());
-            }
-            world.tell(() -> new ClientEvent.OperationEnded(
-                    operation.client(), operation.number(), operation.words(), outcome.get(), index));
-        }
-
-        @Override
-        public void wakeAt(int client, long atNanos, long token) {
-            world.queue().schedule(atNanos, EventKind.WAKE, client, token, null);
-        }
     }
 }

@@ -7,29 +7,20 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
-import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.Restored;
-import dev.seaworthy.engine.host.StateMachine;
-import dev.seaworthy.engine.session.SessionLimits;
-import dev.seaworthy.engine.session.SessionedStateMachine;
-import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.disk.PlatterException;
 import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.MachineEvent;
-import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.kernel.Concern;
 import dev.seaworthy.sim.oracle.MemberName;
-import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.storage.StoreException;
-import dev.seaworthy.storage.Verdict;
-import java.nio.ByteBuffer;
 
 /**
- * One simulated machine: a disk and a clock that outlive crashes, and a process that runs the same replica, log store
- * and state machine as in production. A machine that loses its disk continues as a new member.
+ * One simulated machine: a disk and a clock that outlive crashes, and the processes that come and go on it. A machine
+ * that loses its disk continues as a new member.
  */
 final class SimNode {
     private static final int CRASH_KEEP = 1;
@@ -45,22 +36,10 @@ final class SimNode {
     private int disks;
     private Member member;
     private int capabilities;
-    private Replica replica;
-    private WatchedMachine machine;
-    /** Null if the scenario has no sessions. */
-    private SessionedStateMachine stateMachine;
-    /** Null if the scenario has neither leases nor watchers. */
-    private StoreService service;
 
-    private SlowTurns turns;
-    private boolean paused;
-    private boolean leased;
-    /** How many damaged frames the process has received since it started; it must refuse exactly as many. */
-    private long damagedFrames;
+    /** Null while the machine is down. */
+    private NodeProcess process;
 
-    private boolean unjudgedLoss;
-    private boolean doubtful;
-    private long timerAtNanos = Long.MAX_VALUE;
     /** The configuration that the replica uses, or last used if the process is down. */
     private Configuration configuration = Configuration.NONE;
 
@@ -114,32 +93,39 @@ final class SimNode {
     }
 
     boolean isUp() {
-        return replica != null;
+        return process != null && process.replica() != null;
     }
 
     boolean isLeader() {
-        return isUp() && replica.core().role() == RoleName.LEADER;
+        return isUp() && replica().core().role() == RoleName.LEADER;
     }
 
     RaftCore core() {
-        return replica.core();
+        return replica().core();
     }
 
     Replica replica() {
-        return replica;
+        return process.replica();
+    }
+
+    /** The process that runs or is starting; null if there is none. */
+    NodeProcess process() {
+        return process;
+    }
+
+    MachineClock clock() {
+        return clock;
+    }
+
+    /** Lets the process, if there is one, handle what has arrived. */
+    void run() {
+        if (isUp()) {
+            process.run();
+        }
     }
 
     long appliedIndex() {
-        return isUp() ? replica.appliedIndex() : 0;
-    }
-
-    StateDigest stateDigest() {
-        return stateMachine == null ? machine.digest() : stateMachine.digest();
-    }
-
-    /** The state machine with its sessions; null if the scenario has none. */
-    SessionedStateMachine stateMachine() {
-        return stateMachine;
+        return isUp() ? replica().appliedIndex() : 0;
     }
 
     Configuration configuration() {
@@ -152,17 +138,7 @@ final class SimNode {
 
     /** Whether the disk has lost entries that the replica has not recovered yet. */
     boolean isRecovering() {
-        return unjudgedLoss || doubtful || storage.durable().hardState().recovering();
-    }
-
-    /** What the process does around the key-value store; null if the scenario has neither leases nor watchers. */
-    StoreService service() {
-        return service;
-    }
-
-    /** The state machine under test, without the sessions around it. */
-    WatchedMachine machine() {
-        return machine;
+        return damage.isUnjudged() || storage.durable().hardState().recovering();
     }
 
     /** Initializes the empty disk. */
@@ -172,40 +148,16 @@ final class SimNode {
         configurationIndex = 0;
     }
 
-    /** The process starts, for the first time or again, with what its disk holds. */
+    /** A process starts, for the first time or again, with what the disk holds. */
     void start() {
         assert !isUp() : "n" + id + " runs already";
         incarnation++;
-        damagedFrames = 0;
-        leased = false;
-        Integer slowPpm = world.scenario().replica().slowTurnsPpm();
-        turns = new SlowTurns(id, slowPpm == null ? 0 : slowPpm, world.draws());
         Restored restored;
         try {
             restored = storage.open();
-            boolean damaged = storage.verdict() instanceof Verdict.Damaged;
-            if (unjudgedLoss != damaged && !(doubtful && damaged)) {
-                world.report(
-                        "Recovery",
-                        "WRONG_VERDICT",
-                        node(id),
-                        (unjudgedLoss ? " lost entries" : " lost nothing"),
-                        ", but judges its disk ",
-                        storage.verdict());
-            }
-            unjudgedLoss = false;
-            doubtful = false;
-            StateMachine tested = world.subject().stateMachine();
-            machine = new WatchedMachine(tested, place(), world);
-            service = StoreService.of(this, tested, world);
-            SessionLimits sessions = world.scenario().sessions();
-            stateMachine = sessions == null ? null : new SessionedStateMachine(machine, sessions);
-            world.oracles().onStarted(id, restored, capabilities);
-            watch.started(restored);
-            StateMachine whole = sessions == null ? machine : stateMachine;
-            Ports ports = new Ports(
-                    storage.logStore(), storage.snapshotStore(), new NodeTransport(id, world, watch), whole, watch);
-            replica = new Replica(world.options(member, incarnation, capabilities), ports, restored);
+            damage.judged(storage.verdict());
+            process = new NodeProcess(this, world, incarnation);
+            process.restore(restored);
         } catch (StoreException | IllegalArgumentException | PlatterException e) {
             world.report(
                     "Recovery", "CANNOT_START", node(id), " cannot start from the data on its disk: ", e.getMessage());
@@ -214,13 +166,13 @@ final class SimNode {
         if (world.isTraced()) {
             world.tell(StoredEntries.started(id, restored, world.history()::words));
         }
-        replica.start(localNow());
+        replica().start(localNow());
         noteConfiguration();
         storage.look();
         if (restored.hardState().recovering()) {
             world.happened(TriggerEvent.RECOVERY_BEGAN, id);
         }
-        scheduleTimer();
+        process.scheduleTimer();
     }
 
     /** The machine loses power: the process ends, and any number of unsynced writes are lost. */
@@ -256,8 +208,8 @@ final class SimNode {
      */
     void leap(int cause) {
         clock.leap(cause);
-        if (isUp() && !paused) {
-            scheduleTimer();
+        if (isUp()) {
+            process.scheduleTimer();
         }
     }
 
@@ -289,8 +241,7 @@ final class SimNode {
         world.oracles().onWiped(id, fresh);
         end.run();
         member = fresh;
-        unjudgedLoss = false;
-        doubtful = false;
+        damage.forget();
         storage.replaceDisk();
         format(Configuration.NONE);
     }
@@ -313,28 +264,10 @@ final class SimNode {
         }
     }
 
-    /** The disk may have lost entries from {@code index} (inclusive) on, and the next start must detect the damage. */
-    void losesFrom(long index) {
-        world.oracles().onLost(id, index);
-        unjudgedLoss = true;
-    }
-
-    /** The next start may conclude that the disk has lost entries, because the evidence to the contrary is gone. */
-    void givesDoubts() {
-        doubtful = true;
-    }
-
-    /** Arms an error: a read, a write or a sync of the disk is going to fail. */
-    void armError(Fault fault) {
-        if (isUp()) {
-            storage.arm(fault);
-        }
-    }
-
     /** The disk has failed: the replica halts, and the process ends. */
     void onStorageFailed(String evidence) {
         world.tell(() -> new DiskEvent.Failed(id, evidence));
-        replica.storageFailed(evidence);
+        replica().storageFailed(evidence);
         run();
         crash();
         world.faults().stopped(this);
@@ -350,27 +283,18 @@ final class SimNode {
         storage.work().stall();
     }
 
-    void endStall() {
-        storage.work().endStall();
-    }
-
     private void end() {
         world.oracles().onCrashed(id);
         world.outcomes().ended(id);
-        replica = null;
-        machine = null;
-        stateMachine = null;
-        service = null;
-        paused = false;
+        process = null;
         clock.forgetSleep();
-        timerAtNanos = Long.MAX_VALUE;
     }
 
     /** Pauses the process, and stops the clock until {@link #wake}. */
     void sleep() {
         if (isUp() && clock.fallAsleep()) {
             world.tell(() -> new MachineEvent.Suspended(id));
-            pause();
+            process.pause();
         }
     }
 
@@ -380,71 +304,14 @@ final class SimNode {
     }
 
     void pause() {
-        if (isUp() && !paused) {
-            paused = true;
-            world.tell(() -> new MachineEvent.Paused(id));
+        if (isUp()) {
+            process.pause();
         }
     }
 
-    /** Resumes the process, which then handles everything that has arrived in the meantime. */
     void resume() {
-        if (paused) {
-            paused = false;
-            world.tell(() -> new MachineEvent.Resumed(id));
-            world.outcomes().resumed(id, world.now());
-            run();
-        }
-    }
-
-    void onFrame(ByteBuffer frame, boolean damaged, long number) {
-        if (!isUp()) {
-            return;
-        }
-        if (damaged) {
-            damagedFrames++;
-            world.network().counts().metDamage();
-            world.tell(() -> new MessageEvent.DamageReceived(id));
-        }
-        watch.arrives(number);
-        replica.receive(frame);
-        run();
-        if (isUp() && replica.refusedFrames() > damagedFrames) {
-            world.report("WireFormat", "SOUND_FRAME_REFUSED", place(), " refused an undamaged frame");
-        } else if (isUp() && !paused && replica.refusedFrames() < damagedFrames) {
-            world.report("WireFormat", "DAMAGED_FRAME_ACCEPTED", place(), " accepted a damaged frame");
-        }
-    }
-
-    /** A timer fires; false if it is obsolete, or if the replica has nothing due yet. */
-    boolean onTimer(long incarnationThen) {
-        if (!isUp() || incarnationThen != incarnation || world.now() != timerAtNanos) {
-            return false;
-        }
-        timerAtNanos = Long.MAX_VALUE;
-        boolean due = localNow() >= replica.nextDeadlineNanos();
-        if (due && !paused) {
-            world.tell(() -> new MachineEvent.TimerFired(id));
-            run();
-        } else if (!paused) {
-            scheduleTimer();
-        }
-        return due;
-    }
-
-    /** Lets the replica handle what has arrived, unless the process is paused. */
-    void run() {
-        if (isUp() && !paused) {
-            replica.run(localNow(), turns.begin(replica.appliedIndex()));
-            world.outcomes().ran(id, world.now());
-            noteConfiguration();
-            noteLease();
-            if (service != null) {
-                service.ran();
-            }
-            scheduleTimer();
-            if (storage.lostRead()) {
-                world.faults().lostRead(this);
-            }
+        if (isUp()) {
+            process.resume();
         }
     }
 
@@ -452,34 +319,13 @@ final class SimNode {
         return "n" + id;
     }
 
-    private void noteConfiguration() {
+    void noteConfiguration() {
         configuration = core().configuration();
         configurationIndex = core().configurationIndex();
-    }
-
-    private void noteLease() {
-        boolean before = leased;
-        leased = core().holdsLease();
-        if (leased && !before) {
-            world.happened(TriggerEvent.LEASE_RENEWED, id);
-        }
     }
 
     /** The reading of the machine's clock. */
     long localNow() {
         return clock.now();
-    }
-
-    private void scheduleTimer() {
-        long deadline = replica.nextDeadlineNanos();
-        if (deadline == Long.MAX_VALUE) {
-            return;
-        }
-        long at = Math.max(world.now() + turns.busyNanos(), clock.trueAt(deadline));
-        // A later deadline is picked up when the earlier timer fires, so the queue mostly holds one timer per node.
-        if (at < timerAtNanos) {
-            timerAtNanos = at;
-            world.queue().schedule(at, EventKind.TIMER, id, incarnation, null);
-        }
     }
 }

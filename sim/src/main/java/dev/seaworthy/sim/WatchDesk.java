@@ -104,7 +104,7 @@ final class WatchDesk implements WatchWorld {
     /** A request reaches a machine. */
     void onRequest(SimNode node, WatchRequest request) {
         if (node.isUp()) {
-            node.service().watch(request);
+            node.process().service().watch(request);
             node.run();
         }
     }

@@ -1,0 +1,181 @@
+package dev.seaworthy.sim;
+
+import dev.seaworthy.engine.host.Ports;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.engine.session.SessionedStateMachine;
+import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.event.MessageEvent;
+import dev.seaworthy.sim.scenario.TriggerEvent;
+import java.nio.ByteBuffer;
+
+/**
+ * One process of a machine, from its start to its end: the same replica and state machine as in production, and the
+ * loop that runs them when frames arrive and timers fire. Not thread safe.
+ */
+final class NodeProcess {
+    private final SimNode node;
+    private final World world;
+    private final int id;
+    private final int incarnation;
+    private final WatchedMachine machine;
+    private final SessionedStateMachine stateMachine;
+    private final StoreService service;
+    private final SlowTurns turns;
+    private Replica replica;
+    private boolean paused;
+    private boolean leased;
+
+    /** How many damaged frames the process has received; it must refuse exactly as many. */
+    private long damagedFrames;
+
+    private long timerAtNanos = Long.MAX_VALUE;
+
+    /** @param incarnation how many processes the machine has had, this one included */
+    NodeProcess(SimNode node, World world, int incarnation) {
+        this.node = node;
+        this.world = world;
+        this.incarnation = incarnation;
+        id = node.id();
+        Integer slowPpm = world.scenario().replica().slowTurnsPpm();
+        turns = new SlowTurns(id, slowPpm == null ? 0 : slowPpm, world.draws());
+        StateMachine tested = world.subject().stateMachine();
+        machine = new WatchedMachine(tested, node.place(), world);
+        service = StoreService.of(node, tested, world);
+        SessionLimits sessions = world.scenario().sessions();
+        stateMachine = sessions == null ? null : new SessionedStateMachine(machine, sessions);
+    }
+
+    /**
+     * Creates the replica from what the disk holds.
+     *
+     * @throws IllegalArgumentException if the replica refuses it
+     */
+    void restore(Restored restored) {
+        world.oracles().onStarted(id, restored, node.capabilities());
+        node.watch().started(restored);
+        Ports ports = new Ports(
+                node.storage().logStore(),
+                node.storage().snapshotStore(),
+                new NodeTransport(id, world, node.watch()),
+                stateMachine == null ? machine : stateMachine,
+                node.watch());
+        replica = new Replica(world.options(node.member(), incarnation, node.capabilities()), ports, restored);
+    }
+
+    /** The replica; null until it is restored. */
+    Replica replica() {
+        return replica;
+    }
+
+    StateDigest stateDigest() {
+        return stateMachine == null ? machine.digest() : stateMachine.digest();
+    }
+
+    /** The state machine with its sessions; null if the scenario has none. */
+    SessionedStateMachine stateMachine() {
+        return stateMachine;
+    }
+
+    /** What the process does around the key-value store; null if the scenario has neither leases nor watchers. */
+    StoreService service() {
+        return service;
+    }
+
+    /** The state machine under test, without the sessions around it. */
+    WatchedMachine machine() {
+        return machine;
+    }
+
+    void pause() {
+        if (!paused) {
+            paused = true;
+            world.tell(() -> new MachineEvent.Paused(id));
+        }
+    }
+
+    /** Resumes the process, which then handles everything that has arrived in the meantime. */
+    void resume() {
+        if (paused) {
+            paused = false;
+            world.tell(() -> new MachineEvent.Resumed(id));
+            world.outcomes().resumed(id, world.now());
+            run();
+        }
+    }
+
+    void onFrame(ByteBuffer frame, boolean damaged, long number) {
+
+        if (damaged) {
+            damagedFrames++;
+            world.network().counts().metDamage();
+            world.tell(() -> new MessageEvent.DamageReceived(id));
+        }
+        node.watch().arrives(number);
+        replica.receive(frame);
+        run();
+        if (replica.refusedFrames() > damagedFrames) {
+            world.report("WireFormat", "SOUND_FRAME_REFUSED", node.place(), " refused an undamaged frame");
+        } else if (!paused && replica.refusedFrames() < damagedFrames) {
+            world.report("WireFormat", "DAMAGED_FRAME_ACCEPTED", node.place(), " accepted a damaged frame");
+        }
+    }
+
+    /** A timer fires; false if it is obsolete, or if the replica has nothing due yet. */
+    boolean onTimer(long incarnationThen) {
+        if (incarnationThen != incarnation || world.now() != timerAtNanos) {
+            return false;
+        }
+        timerAtNanos = Long.MAX_VALUE;
+        boolean due = node.localNow() >= replica.nextDeadlineNanos();
+        if (due && !paused) {
+            world.tell(() -> new MachineEvent.TimerFired(id));
+            run();
+        } else {
+            scheduleTimer();
+        }
+        return due;
+    }
+
+    /** Lets the replica handle what has arrived, unless the process is paused. */
+    void run() {
+        if (!paused) {
+            replica.run(node.localNow(), turns.begin(replica.appliedIndex()));
+            world.outcomes().ran(id, world.now());
+            node.noteConfiguration();
+            noteLease();
+            if (service != null) {
+                service.ran();
+            }
+            scheduleTimer();
+            if (node.storage().errors().lostRead()) {
+                world.faults().lostRead(node);
+            }
+        }
+    }
+
+    private void noteLease() {
+        boolean before = leased;
+        leased = replica.core().holdsLease();
+        if (leased && !before) {
+            world.happened(TriggerEvent.LEASE_RENEWED, id);
+        }
+    }
+
+    /** Makes sure that a timer fires when the replica has something due, unless the process is paused. */
+    void scheduleTimer() {
+        long deadline = replica.nextDeadlineNanos();
+        if (paused || deadline == Long.MAX_VALUE) {
+            return;
+        }
+        long at = Math.max(world.now() + turns.busyNanos(), node.clock().trueAt(deadline));
+        // A later deadline is picked up when the earlier timer fires, so the queue mostly holds one timer per node.
+        if (at < timerAtNanos) {
+            timerAtNanos = at;
+            world.queue().schedule(at, EventKind.TIMER, id, incarnation, null);
+        }
+    }
+}
