@@ -2,6 +2,7 @@ package dev.seaworthy.engine.core;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The effects that the host has yet to carry out, in order. Not thread-safe. */
 public final class Effects {
@@ -24,11 +25,16 @@ public final class Effects {
 
     /** Passes every pending effect to the handler, oldest first, and removes it. */
     public void drainTo(Effect.Handler handler) {
+        drain(effect -> effect.applyTo(handler));
+    }
+
+    /** Like {@link #drainTo}, for those who treat all kinds of effects alike. */
+    public void drain(Consumer<Effect> action) {
         List<Effect> effects = pending;
         pending = draining;
         draining = effects;
         for (int i = 0; i < effects.size(); i++) {
-            effects.get(i).applyTo(handler);
+            action.accept(effects.get(i));
         }
         effects.clear();
     }

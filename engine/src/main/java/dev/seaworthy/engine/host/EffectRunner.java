@@ -12,9 +12,10 @@ import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.engine.entry.EntryBatch;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.entry.SnapshotChunk;
+import java.util.function.Consumer;
 
 /** Carries out the core's effects, with the payloads that came with the input being handled. Not thread safe. */
-final class EffectRunner implements Effect.Handler {
+final class EffectRunner implements Consumer<Effect>, Effect.Handler {
     private static final byte[] NOTHING = {};
 
     private final Ports ports;
@@ -75,22 +76,26 @@ final class EffectRunner implements Effect.Handler {
         proposedCommand = null;
     }
 
+    /** Shows the effect to the observer, and carries it out. */
+    @Override
+    public void accept(Effect effect) {
+        ports.observer().onEffect(effect);
+        effect.applyTo(this);
+    }
+
     @Override
     public void saveHardState(Effect.SaveHardState effect) {
-        ports.observer().onEffect(effect);
         batch.hardState(effect.state(), effect.ioSeq());
     }
 
     @Override
     public void truncateLog(Effect.TruncateLog effect) {
-        ports.observer().onEffect(effect);
         log.truncateFrom(effect.fromIndex());
         batch.truncate(effect.fromIndex(), effect.ioSeq());
     }
 
     @Override
     public void appendLog(Effect.AppendLog effect) {
-        ports.observer().onEffect(effect);
         if (proposedCommand != null) {
             append(
                     new LogEntry(
@@ -106,21 +111,18 @@ final class EffectRunner implements Effect.Handler {
 
     @Override
     public void appendOwn(Effect.AppendOwn effect) {
-        ports.observer().onEffect(effect);
         byte[] payload = effect.configuration() == null ? NOTHING : ConfigurationCodec.encode(effect.configuration());
         append(new LogEntry(effect.index(), core.term(), effect.kind(), timeNow(), payload), effect.ioSeq());
     }
 
     @Override
     public void compactLog(Effect.CompactLog effect) {
-        ports.observer().onEffect(effect);
         log.compactTo(effect.base().index());
         batch.start(new LogStart(effect.snapshot(), effect.base()), effect.ioSeq());
     }
 
     @Override
     public void installSnapshot(Effect.InstallSnapshot effect) {
-        ports.observer().onEffect(effect);
         SnapshotMeta snapshot = effect.snapshot();
         batch.truncate(1, effect.ioSeq());
         batch.start(new LogStart(snapshot, snapshot.last()), effect.ioSeq());
@@ -134,38 +136,32 @@ final class EffectRunner implements Effect.Handler {
 
     @Override
     public void receiveChunk(Effect.ReceiveChunk effect) {
-        ports.observer().onEffect(effect);
         byte[] content = arrivedChunk == null ? NOTHING : arrivedChunk.content();
         ports.snapshots().receive(effect.snapshot(), effect.offset(), content);
     }
 
     @Override
     public void finishSnapshot(Effect.FinishSnapshot effect) {
-        ports.observer().onEffect(effect);
         ports.snapshots().finish(effect.snapshot());
     }
 
     @Override
     public void sendChunk(Effect.SendChunk effect) {
-        ports.observer().onEffect(effect);
         catchUp.send(effect);
     }
 
     @Override
     public void dropSnapshot(Effect.DropSnapshot effect) {
-        ports.observer().onEffect(effect);
         applier.drop(effect.snapshot());
     }
 
     @Override
     public void send(Effect.Send effect) {
-        ports.observer().onEffect(effect);
         outbox.add(effect);
     }
 
     @Override
     public void sendEntries(Effect.SendEntries effect) {
-        ports.observer().onEffect(effect);
         Message.AppendEntries header = effect.header();
         long first = header.prev().index() + 1;
         if (first > effect.lastIndex()) {
@@ -180,24 +176,21 @@ final class EffectRunner implements Effect.Handler {
 
     @Override
     public void advanceCommit(Effect.AdvanceCommit effect) {
-        ports.observer().onEffect(effect);
+        // The replica applies entries at the end of its run.
     }
 
     @Override
     public void readReady(Effect.ReadReady effect) {
-        ports.observer().onEffect(effect);
         waiting.reads().confirmed(effect, nowNanos);
     }
 
     @Override
     public void readFailed(Effect.ReadFailed effect) {
-        ports.observer().onEffect(effect);
         waiting.reads().failed(effect, core.leaderId());
     }
 
     @Override
     public void changeRole(Effect.ChangeRole effect) {
-        ports.observer().onEffect(effect);
         if (effect.role() == RoleName.LEADER) {
             leaderTimeNanos = log.lastTimeNanos();
             leaderSinceNanos = nowNanos;
@@ -210,13 +203,10 @@ final class EffectRunner implements Effect.Handler {
     }
 
     @Override
-    public void activateConfiguration(Effect.ActivateConfiguration effect) {
-        ports.observer().onEffect(effect);
-    }
+    public void activateConfiguration(Effect.ActivateConfiguration effect) {}
 
     @Override
     public void endTransfer(Effect.EndTransfer effect) {
-        ports.observer().onEffect(effect);
         waiting.endTransfer(
                 effect.reason() == Reason.TRANSFERRED
                         ? new TransferOutcome.HandedOver(effect.target())
@@ -224,13 +214,11 @@ final class EffectRunner implements Effect.Handler {
     }
 
     @Override
-    public void ignore(Effect.Ignore effect) {
-        ports.observer().onEffect(effect);
-    }
+    public void ignore(Effect.Ignore effect) {}
 
     @Override
     public void halt(Effect.Halt effect) {
-        ports.observer().onEffect(effect);
+        // The replica ends all requests at the end of its run.
     }
 
     private void append(LogEntry entry, long ioSeq) {

@@ -270,7 +270,7 @@ public final class Replica {
     private void carryOut() {
         while (!core.effects().isEmpty()) {
             effects.at(nowNanos);
-            core.effects().drainTo(effects);
+            core.effects().drain(effects);
         }
     }
 
