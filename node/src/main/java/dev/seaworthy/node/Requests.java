@@ -4,7 +4,6 @@ import dev.seaworthy.engine.host.Replica;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -40,20 +39,16 @@ final class Requests<O> {
     private final Inbox inbox;
     private final Callbacks callbacks;
     private final Ends<O> ends;
-    private final int countMax;
-    private final long bytesMax;
+    private final Backlog backlog;
     private final Set<Request> waiting = ConcurrentHashMap.newKeySet();
 
-    private int count;
-    private long bytes;
     private boolean closed;
 
     Requests(Inbox inbox, Callbacks callbacks, Ends<O> ends, int countMax, long bytesMax) {
         this.inbox = inbox;
         this.callbacks = callbacks;
         this.ends = ends;
-        this.countMax = countMax;
-        this.bytesMax = bytesMax;
+        backlog = new Backlog(countMax, bytesMax);
     }
 
     /**
@@ -68,11 +63,9 @@ final class Requests<O> {
             if (closed) {
                 return CompletableFuture.completedFuture(ends.stopped().get());
             }
-            if (count >= countMax || count > 0 && bytes + size > bytesMax) {
+            if (!backlog.enter(size)) {
                 return CompletableFuture.completedFuture(ends.overloaded().get());
             }
-            count++;
-            bytes += size;
         }
         waiting.add(request);
         boolean taken = inbox.addRequest(replica -> {
@@ -92,18 +85,13 @@ final class Requests<O> {
     }
 
     /** The number of pending requests. */
-    synchronized int count() {
-        return count;
+    int count() {
+        return backlog.count();
     }
 
     /** Waits until no request is pending or the time is over. */
-    synchronized void awaitNone(long nanos) throws InterruptedException {
-        long deadline = System.nanoTime() + nanos;
-        long left = nanos;
-        while (count > 0 && left > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, left);
-            left = deadline - System.nanoTime();
-        }
+    void awaitNone(long nanos) throws InterruptedException {
+        backlog.awaitAnswers(nanos);
     }
 
     /**
@@ -121,7 +109,9 @@ final class Requests<O> {
         if (request.told.compareAndSet(false, true)) {
             try {
                 callbacks.add(() -> {
-                    release(request);
+                    backlog.leave(request.bytes);
+                    // Before the caller hears of it, because the caller may close the node, which waits for this.
+                    backlog.answered();
                     request.future.complete(outcome);
                 });
             } catch (OutOfMemoryError e) {
@@ -129,14 +119,6 @@ final class Requests<O> {
                 throw e;
             }
             waiting.remove(request);
-        }
-    }
-
-    private synchronized void release(Request request) {
-        count--;
-        bytes -= request.bytes;
-        if (count == 0) {
-            notifyAll();
         }
     }
 }

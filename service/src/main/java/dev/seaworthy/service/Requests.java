@@ -6,6 +6,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.kv.members.MemberCodec;
 import dev.seaworthy.kv.members.MemberDirectory;
+import dev.seaworthy.node.Backlog;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.ops.Leaderless;
 import dev.seaworthy.service.ops.Meters;
@@ -50,8 +51,8 @@ final class Requests {
     private final Supplier<ScheduledExecutorService> timers;
     private final long timeoutNanos;
     private final Meters meters;
-    private final Waiting mutations;
-    private final Waiting reads;
+    private final Backlog mutations;
+    private final Backlog reads;
 
     /** @param timers returns the timer for requests started by the calling thread */
     Requests(
@@ -62,8 +63,8 @@ final class Requests {
             RequestLimits limits,
             Meters meters) {
         this.meters = meters;
-        mutations = new Waiting(limits.waitingMax(), limits.waitingBytesMax());
-        reads = new Waiting(limits.waitingMax(), limits.waitingBytesMax());
+        mutations = new Backlog(limits.waitingMax(), limits.waitingBytesMax());
+        reads = new Backlog(limits.waitingMax(), limits.waitingBytesMax());
         this.node = node;
         this.forwarding = forwarding;
         this.applied = applied;
@@ -136,7 +137,7 @@ final class Requests {
     }
 
     /** The mutations that are waiting for their outcome. */
-    Waiting mutations() {
+    Backlog mutations() {
         return mutations;
     }
 
@@ -237,7 +238,7 @@ final class Requests {
         private final Context call = Context.current();
 
         private final AtomicBoolean ended = new AtomicBoolean();
-        private final Waiting place;
+        private final Backlog place;
         private final long bytes;
         /** The failure if the time is over now; null once it is. */
         private final AtomicReference<Status> timedOut;
@@ -247,7 +248,7 @@ final class Requests {
          * @param bytes the size with which it is counted
          * @param timedOut the failure if the time is over before the outcome is known
          */
-        private Attempt(Waiting place, long bytes, Status timedOut) {
+        private Attempt(Backlog place, long bytes, Status timedOut) {
             this.place = place;
             this.bytes = bytes;
             this.timedOut = new AtomicReference<>(timedOut);

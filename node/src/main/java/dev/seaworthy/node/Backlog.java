@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.node;
 
 import java.util.concurrent.TimeUnit;
 
@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
  * The number and total size of requests waiting for their outcome. Both are bounded, so that clients cannot exhaust the
  * memory by sending requests faster than they are answered, or while there is no leader. Thread-safe.
  */
-final class Waiting {
+public final class Backlog {
     private final int countMax;
     private final long bytesMax;
     private int count;
@@ -14,7 +14,8 @@ final class Waiting {
     /** Requests counted in whose answer has not been passed on yet. */
     private int unanswered;
 
-    Waiting(int countMax, long bytesMax) {
+    /** An empty backlog with room for so many requests and so many bytes. */
+    public Backlog(int countMax, long bytesMax) {
         this.countMax = countMax;
         this.bytesMax = bytesMax;
     }
@@ -23,7 +24,7 @@ final class Waiting {
      * Counts a request in, if there is room. A request that exceeds the byte limit by itself is accepted if no other is
      * waiting.
      */
-    synchronized boolean enter(long size) {
+    public synchronized boolean enter(long size) {
         if (count >= countMax || count > 0 && bytes + size > bytesMax) {
             return false;
         }
@@ -34,29 +35,31 @@ final class Waiting {
     }
 
     /** Counts a request out, just before it is answered; requires the size passed to {@link #enter}. */
-    synchronized void leave(long size) {
+    public synchronized void leave(long size) {
         count--;
         bytes -= size;
     }
 
     /** Called after each {@link #leave}, when the answer has been passed on. */
-    synchronized void answered() {
+    public synchronized void answered() {
         unanswered--;
         if (unanswered == 0) {
             notifyAll();
         }
     }
 
-    synchronized int count() {
+    /** How many requests wait. */
+    public synchronized int count() {
         return count;
     }
 
-    synchronized long bytes() {
+    /** Their total size. */
+    public synchronized long bytes() {
         return bytes;
     }
 
     /** Waits until every request has been answered or the time is over. */
-    synchronized void awaitAnswers(long nanos) throws InterruptedException {
+    public synchronized void awaitAnswers(long nanos) throws InterruptedException {
         long deadline = System.nanoTime() + nanos;
         long left = nanos;
         while (unanswered > 0 && left > 0) {
