@@ -17,7 +17,7 @@
  * {@link dev.seaworthy.service.Backup}.
  *
  * <p>The memory that clients can occupy is bounded. Beyond the bounds for waiting requests
- * ({@link dev.seaworthy.service.Waiting}), connections and messages ({@link dev.seaworthy.service.Doors}), they are
+ * ({@link dev.seaworthy.node.Backlog}), connections and messages ({@link dev.seaworthy.service.Doors}), they are
  * refused immediately. Answers wait for their turn ({@link dev.seaworthy.service.AnswerMemory}), and reads are answered
  * beside the replica ({@link dev.seaworthy.service.Queries}).
  *
