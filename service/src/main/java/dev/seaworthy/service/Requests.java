@@ -130,7 +130,12 @@ final class Requests {
             if (answerBytes <= AnswerMemory.SMALL_BYTES) {
                 begin.run();
             } else {
-                room.await(answerBytes, begin);
+                room.await(answerBytes, () -> {
+                    // With hardly any time left, a certain refusal at the timeout is better than an unknown outcome.
+                    if (attempt.leftNanos() > timeoutNanos / 10) {
+                        begin.run();
+                    }
+                });
             }
         });
         return attempt.answer;
