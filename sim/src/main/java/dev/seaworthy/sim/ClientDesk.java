@@ -11,6 +11,7 @@ import dev.seaworthy.sim.client.ClientWorld;
 import dev.seaworthy.sim.client.Clients;
 import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
+import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import java.util.function.Supplier;
 
@@ -62,6 +63,16 @@ final class ClientDesk implements ClientWorld {
         }
         world.tell(() -> new ClientEvent.OperationEnded(
                 operation.client(), operation.number(), operation.words(), outcome.get(), index));
+    }
+
+    @Override
+    public boolean leavesOut(ClientOperation operation) {
+        boolean leftOut = world.faults().isActive(FaultKind.IDLE)
+                || operation.isWrite() && world.faults().isActive(FaultKind.READ_ONLY);
+        if (leftOut) {
+            world.tell(() -> new ClientEvent.OperationLeftOut(operation.client(), operation.number()));
+        }
+        return leftOut;
     }
 
     @Override

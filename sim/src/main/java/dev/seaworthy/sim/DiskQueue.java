@@ -74,6 +74,7 @@ final class DiskQueue {
     }
 
     private void schedule(long atNanos, long identity, Runnable then) {
+        world.calm().busyUntil(atNanos);
         world.queue().schedule(atNanos, EventKind.DISK, node, identity, new Work(life, identity, then));
     }
 

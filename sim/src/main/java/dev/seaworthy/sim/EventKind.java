@@ -39,6 +39,9 @@ final class EventKind {
     /** A watcher's wake-up is due. */
     static final int WATCHER_WAKE = 17;
 
+    /** The oracle of calm periods checks the cluster. Not counted, like {@link #LOOK}. */
+    static final int CALM_LOOK = 18;
+
     private EventKind() {}
 
     /** The kind in words. */
@@ -57,7 +60,7 @@ final class EventKind {
             case FAULT_BEGIN -> "fault begins";
             case FAULT_END -> "fault ends";
             case HEAL -> "heal";
-            case LOOK -> "look";
+            case LOOK, CALM_LOOK -> "look";
             case WATCH -> "watcher's request";
             case WATCH_MESSAGE -> "message to a watcher";
             case WATCHER_WAKE -> "watcher wakes";

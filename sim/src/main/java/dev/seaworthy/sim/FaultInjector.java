@@ -24,6 +24,9 @@ final class FaultInjector {
     private final TriggerBoard triggers = new TriggerBoard();
     /** Per fault, whether it is active. */
     private final boolean[] on;
+
+    /** Per fault, the node that it has struck. */
+    private final int[] struckNodes;
     /** Per node, how many active faults keep it down, paused or asleep, or its disk stalled, full or about to fail. */
     private final int[] downs;
 
@@ -40,6 +43,7 @@ final class FaultInjector {
         guard = new LossGuard(world);
         faults = world.scenario().faults();
         on = new boolean[faults.size()];
+        struckNodes = new int[faults.size()];
         int nodes = world.scenario().nodes();
         downs = new int[nodes + 1];
         pauses = new int[nodes + 1];
@@ -82,21 +86,45 @@ final class FaultInjector {
     /** Begins fault number {@code i} of the scenario; false if it is not allowed now, or if everything has healed. */
     boolean begin(int i, int node) {
         Fault fault = faults.get(i);
-        if (healed || !isLegal(fault.kind(), node)) {
+        if (healed || fault.kind().disturbs() && isActive(FaultKind.LULL) || !isLegal(fault.kind(), node)) {
             return false;
         }
         if (!fault.kind().liesInWait() && findsItsVictim(fault, node)) {
             met(fault.kind());
         }
         on[i] = true;
+        struckNodes[i] = node;
+        if (fault.kind().disturbs()) {
+            world.calm().faultBegins();
+        }
         world.tell(() -> new FaultEvent.Begun(struck(fault, node)));
         if (SimNetwork.concerns(fault.kind())) {
             world.network().begin(world.now(), fault, node);
-        } else {
+        } else if (fault.kind().disturbs()) {
             strike(fault, node);
+        } else if (fault.kind() == FaultKind.LULL) {
+            endDisturbances();
         }
         world.queue().schedule(world.now() + fault.forNanos(), EventKind.FAULT_END, node, i, null);
         return true;
+    }
+
+    private void endDisturbances() {
+        for (int i = 0; i < on.length; i++) {
+            if (faults.get(i).kind().disturbs()) {
+                end(i, struckNodes[i]);
+            }
+        }
+    }
+
+    /** Whether a fault of this kind has begun and not ended. */
+    boolean isActive(FaultKind kind) {
+        for (int i = 0; i < on.length && !healed; i++) {
+            if (on[i] && faults.get(i).kind() == kind) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the engine must be able to tolerate the fault now. */
@@ -118,7 +146,7 @@ final class FaultInjector {
         counts.merge(kind, 1L, Long::sum);
     }
 
-    /** Ends fault number {@code i} of the scenario; false if the heal has already ended it. */
+    /** Ends fault number {@code i} of the scenario; false if the heal or a lull has already ended it. */
     boolean end(int i, int node) {
         if (healed || !on[i]) {
             return false;
@@ -130,6 +158,9 @@ final class FaultInjector {
         world.diskTimes().end(fault);
         for (SimNode victim : victims(node)) {
             end(fault, victim);
+        }
+        if (fault.kind().disturbs()) {
+            world.calm().faultEnds();
         }
         return true;
     }
@@ -253,8 +284,7 @@ final class FaultInjector {
                     fills[victim.id()]++;
                     victim.storage().fill(fault.id());
                 }
-                case SLOW_DISK, PARTITION, LOSS, DUPLICATION, DELAY, CLOG, BANDWIDTH, BIT_FLIP, RESET, STALE ->
-                    throw new IllegalStateException(fault.kind() + " strikes no machine");
+                default -> throw new IllegalStateException(fault.kind() + " strikes no machine");
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.seaworthy.sim;
 
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.SessionLimits;
@@ -56,14 +57,15 @@ final class NodeProcess {
      */
     void restore(Restored restored) {
         world.oracles().onStarted(id, restored, node.capabilities());
-        node.watch().started(restored);
+        ReplicaOptions options = world.options(node.member(), incarnation, node.capabilities());
+        node.watch().started(restored, options.core());
         Ports ports = new Ports(
                 node.storage().logStore(),
                 node.storage().snapshotStore(),
                 new NodeTransport(id, world, node.watch()),
                 stateMachine == null ? machine : stateMachine,
                 node.watch());
-        replica = new Replica(world.options(node.member(), incarnation, node.capabilities()), ports, restored);
+        replica = new Replica(options, ports, restored);
     }
 
     /** The replica; null until it is restored. */
@@ -143,7 +145,10 @@ final class NodeProcess {
     /** Lets the replica handle what has arrived, unless the process is paused. */
     void run() {
         if (!paused) {
-            replica.run(node.localNow(), turns.begin(replica.appliedIndex()));
+            long localNanos = node.localNow();
+            node.watch().turnBegins(localNanos);
+            replica.run(localNanos, turns.begin(replica.appliedIndex()));
+            node.watch().turnEnded();
             world.outcomes().ran(id, world.now());
             node.noteConfiguration();
             noteLease();

@@ -2,24 +2,29 @@ package dev.seaworthy.sim;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.sim.event.MessageEvent.Fate;
+import dev.seaworthy.sim.event.MessageEvent.Routed;
+import dev.seaworthy.sim.network.SimNetwork;
 import java.nio.ByteBuffer;
 
 /** A replica's network, which carries real frames as bytes. Frames for a lost disk still reach the machine. */
 final class NodeTransport implements Transport {
     private final int node;
     private final World world;
+    private final SimNetwork network;
     private final NodeWatch watch;
 
     NodeTransport(int node, World world, NodeWatch watch) {
         this.node = node;
         this.world = world;
         this.watch = watch;
+        network = world.network();
     }
 
     @Override
     public void send(Member to, ByteBuffer[] frame) {
         ByteBuffer whole = frame.length == 1 ? frame[0] : joined(frame);
-        world.sendFrame(node, (int) to.nodeId(), whole, watch.lastSentIdentity());
+        sendFrame((int) to.nodeId(), whole, watch.lastSentIdentity());
     }
 
     private static ByteBuffer joined(ByteBuffer[] parts) {
@@ -32,5 +37,35 @@ final class NodeTransport implements Transport {
             whole.put(part.duplicate());
         }
         return whole.flip();
+    }
+
+    /** Hands a frame to the network. */
+    private void sendFrame(int to, ByteBuffer frame, long identity) {
+        int copies = network.route(world.now(), node, to, identity, frame.remaining(), watch.wasRare());
+        world.calm().busyUntil(network.lastInOrderNanos(node, to));
+        long number = world.nextFrame();
+        if (world.isTraced()) {
+            Fate fate = copies == 1 ? Fate.ARRIVES : copies > 1 ? Fate.REPEATED : lossTo(to);
+            long arrivesNanos = copies > 0 ? network.deliveryNanos(0) : -1;
+            long againNanos = copies > 1 ? network.deliveryNanos(1) : -1;
+            world.tell(new Routed(node, to, number, fate, arrivesNanos, againNanos));
+        }
+        long flight = FrameFlight.of(node, network.connection(node, to), number);
+        for (int i = 0; i < copies; i++) {
+            boolean damaged = network.isDamaged(i);
+            ByteBuffer bytes =
+                    damaged ? FrameFlight.damaged(frame, world.draws(), identity, world.now() + i) : frame.duplicate();
+            world.queue()
+                    .schedule(
+                            network.deliveryNanos(i),
+                            EventKind.FRAME,
+                            to,
+                            damaged ? flight | FrameFlight.DAMAGED : flight,
+                            bytes);
+        }
+    }
+
+    private Fate lossTo(int to) {
+        return network.isCut(node, to) ? Fate.CUT : Fate.LOST;
     }
 }

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim;
 
+import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
@@ -18,6 +19,7 @@ import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.oracle.Conduct;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import java.util.ArrayDeque;
 
@@ -30,6 +32,11 @@ final class NodeWatch implements ReplicaObserver {
     /** The numbers of frames that have arrived and are not handled yet; kept only if anyone listens to the run. */
     private final ArrayDeque<Long> arrived = new ArrayDeque<>();
 
+    /** Null if causes are not judged. */
+    private Conduct conduct;
+
+    private boolean rare;
+    private long chunks;
     private boolean leading;
     private boolean recovering;
     private boolean joint;
@@ -44,7 +51,8 @@ final class NodeWatch implements ReplicaObserver {
     }
 
     /** A process starts with what its disk holds. */
-    void started(Restored restored) {
+    void started(Restored restored, CoreOptions options) {
+        conduct = world.judgesCauses() ? new Conduct(world.oracles(), options, node.localNow()) : null;
         arrived.clear();
         narrator.started();
         leading = false;
@@ -58,6 +66,29 @@ final class NodeWatch implements ReplicaObserver {
         return identity.bits();
     }
 
+    /** Whether the last message sent is anything but entries, a heartbeat or their acknowledgment. */
+    boolean wasRare() {
+        return rare;
+    }
+
+    /** How many chunks of snapshots the machine has taken. */
+    long chunks() {
+        return chunks;
+    }
+
+    /** The replica begins a turn at this time of its clock. */
+    void turnBegins(long localNanos) {
+        if (conduct != null) {
+            conduct.onTurn(localNanos);
+        }
+    }
+
+    void turnEnded() {
+        if (conduct != null) {
+            conduct.onTurnEnded(node.replica().nextDeadlineNanos());
+        }
+    }
+
     @Override
     public void onEffect(Effect effect) {
         world.oracles().onEffect(node.id(), effect);
@@ -67,6 +98,9 @@ final class NodeWatch implements ReplicaObserver {
             if (event != null) {
                 world.tell(event);
             }
+        }
+        if (conduct != null) {
+            conduct.onEffect(effect);
         }
     }
 
@@ -83,6 +117,9 @@ final class NodeWatch implements ReplicaObserver {
     public void onSent(Message message) {
         world.oracles().onSent(node.id(), message);
         message.deliverTo(identity);
+        rare = message instanceof Message.AppendEntriesReply reply
+                ? !reply.success()
+                : !(message instanceof Message.AppendEntries);
         trigger(message);
         if (world.isTraced()) {
             world.tell(narrator.sent(message));
@@ -92,6 +129,9 @@ final class NodeWatch implements ReplicaObserver {
     @Override
     public void onReceived(Message message) {
         world.oracles().onReceived(node.id(), message);
+        if (conduct != null) {
+            conduct.onReceived(message);
+        }
         if (world.isTraced()) {
             if (!arrived.isEmpty()) {
                 world.tell(new MessageEvent.Arrived(node.id(), arrived.remove()));
@@ -205,6 +245,8 @@ final class NodeWatch implements ReplicaObserver {
             happened(leading ? TriggerEvent.LEADER_APPENDED : TriggerEvent.FOLLOWER_APPENDED);
         } else if (effect instanceof Effect.AppendOwn append) {
             appended(append);
+        } else if (effect instanceof Effect.ReceiveChunk) {
+            chunks++;
         } else if (effect instanceof Effect.CompactLog) {
             happened(TriggerEvent.COMPACTED);
         } else if (effect instanceof Effect.InstallSnapshot) {

@@ -123,6 +123,9 @@ public final class ScenarioRun {
         world.watching().start();
         clients.start(0);
         world.queue().schedule(scenario.healNanos(), EventKind.LOOK, 0, 0, null);
+        if (world.judgesCauses()) {
+            lookForCalm();
+        }
         while (!settled && world.violation() == null && world.queue().next()) {
             step();
             if (events > EVENTS_MAX) {
@@ -143,6 +146,10 @@ public final class ScenarioRun {
         int kind = queue.kind();
         if (kind == EventKind.LOOK) {
             look();
+            return;
+        }
+        if (kind == EventKind.CALM_LOOK) {
+            lookForCalm();
             return;
         }
         int target = queue.target();
@@ -231,6 +238,14 @@ public final class ScenarioRun {
                     .add(core.lastEntry().index())
                     .add(core.nextDeadlineNanos())
                     .add(node.appliedIndex());
+        }
+    }
+
+    private void lookForCalm() {
+        world.calm().look();
+        long nextNanos = world.now() + scenario.limits().electionTimeoutMaxNanos() / 2;
+        if (nextNanos < scenario.healNanos()) {
+            world.queue().schedule(nextNanos, EventKind.CALM_LOOK, 0, 0, null);
         }
     }
 

@@ -15,14 +15,13 @@ import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.disk.DiskTimes;
 import dev.seaworthy.sim.disk.Platters;
-import dev.seaworthy.sim.event.MessageEvent.Fate;
-import dev.seaworthy.sim.event.MessageEvent.Routed;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.kernel.Concern;
 import dev.seaworthy.sim.kernel.Draws;
 import dev.seaworthy.sim.kernel.EventQueue;
 import dev.seaworthy.sim.network.SimNetwork;
+import dev.seaworthy.sim.oracle.Conduct;
 import dev.seaworthy.sim.oracle.DurableView;
 import dev.seaworthy.sim.oracle.LeaseOracle;
 import dev.seaworthy.sim.oracle.Oracles;
@@ -31,7 +30,6 @@ import dev.seaworthy.sim.oracle.ViolationSink;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.TriggerEvent;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -58,6 +56,7 @@ final class World implements ViolationSink {
     private final LeaseOracle leases;
     private final Proposals proposals;
     private final FaultInjector faults;
+    private final CalmWatch calm;
     private final OperatorDesk desk;
     private final WatchDesk watching;
     private final List<SimNode> nodes = new ArrayList<>();
@@ -84,6 +83,7 @@ final class World implements ViolationSink {
         leases = new LeaseOracle(scenario, this);
         history = new HistoryRecorder(specification, draws, Budget.SMALL, this);
         faults = new FaultInjector(this);
+        calm = new CalmWatch(this);
         desk = new OperatorDesk(this);
         watching = new WatchDesk(this);
         for (int id = 1; id <= scenario.nodes(); id++) {
@@ -180,6 +180,16 @@ final class World implements ViolationSink {
         return faults;
     }
 
+    CalmWatch calm() {
+        return calm;
+    }
+
+    /** Whether causes are judged. A scenario that expects harm runs on past the broken rule that leads to it. */
+    boolean judgesCauses() {
+        return scenario.expect() == null
+                || Conduct.PROPERTIES.contains(scenario.expect().property());
+    }
+
     OperatorDesk desk() {
         return desk;
     }
@@ -216,31 +226,9 @@ final class World implements ViolationSink {
         return Configuration.ofVoters(voters);
     }
 
-    /** Hands a frame to the network. */
-    void sendFrame(int from, int to, ByteBuffer frame, long identity) {
-        int copies = network.route(now(), from, to, identity, frame.remaining());
-        long number = ++frames;
-        if (isTraced()) {
-            Fate fate = copies == 1 ? Fate.ARRIVES : copies > 1 ? Fate.REPEATED : lossBetween(from, to);
-            long arrivesNanos = copies > 0 ? network.deliveryNanos(0) : -1;
-            long againNanos = copies > 1 ? network.deliveryNanos(1) : -1;
-            tell(new Routed(from, to, number, fate, arrivesNanos, againNanos));
-        }
-        long flight = FrameFlight.of(from, network.connection(from, to), number);
-        for (int i = 0; i < copies; i++) {
-            boolean damaged = network.isDamaged(i);
-            ByteBuffer bytes = damaged ? FrameFlight.damaged(frame, draws, identity, now() + i) : frame.duplicate();
-            queue.schedule(
-                    network.deliveryNanos(i),
-                    EventKind.FRAME,
-                    to,
-                    damaged ? flight | FrameFlight.DAMAGED : flight,
-                    bytes);
-        }
-    }
-
-    private Fate lossBetween(int from, int to) {
-        return network.isCut(from, to) ? Fate.CUT : Fate.LOST;
+    /** The number of a frame that is sent now. */
+    long nextFrame() {
+        return ++frames;
     }
 
     /** The first violation ends the run; later ones prove nothing. */

@@ -14,6 +14,17 @@
  * <p>Invariant: the same scenario gives the same events and the same hash on every JVM. Nothing here reads the real
  * clock, starts a thread or iterates over a hash map.
  *
- * <p>Where to start reading: {@code ScenarioRun.run}, then {@code SimNode}.
+ * <p>Where to start reading: {@code ScenarioRun.run}, then {@code SimNode} and its {@code NodeProcess}. One fault takes
+ * this path:
+ *
+ * <ol>
+ *   <li>{@code scenario.TimedFaults} or {@code scenario.Template} puts a {@code Fault} into the scenario.
+ *   <li>{@code FaultInjector.begin} strikes at its time, or when {@code NodeWatch} has fired its trigger.
+ *   <li>The victim, {@code SimNode.crash} for one, hands a record of {@code event} to {@code World.tell}.
+ *   <li>{@code NodeWatch} shows the oracles what replicas do next; a finding reaches {@code World.found}, and is an
+ *       event too.
+ *   <li>The events become the timeline ({@code RunEvent.line}), the story ({@code story.Story}) and the page
+ *       ({@code report.RunRecorder}).
+ * </ol>
  */
 package dev.seaworthy.sim;

@@ -33,11 +33,12 @@ class FormattedAloneTest {
             SimNode node = world.node(queue.target());
             switch (queue.kind()) {
                 case EventKind.FRAME ->
-                    node.onFrame(
-                            (ByteBuffer) queue.payload(),
-                            FrameFlight.isDamaged(queue.argument()),
-                            FrameFlight.number(queue.argument()));
-                case EventKind.TIMER -> node.onTimer(queue.argument());
+                    node.process()
+                            .onFrame(
+                                    (ByteBuffer) queue.payload(),
+                                    FrameFlight.isDamaged(queue.argument()),
+                                    FrameFlight.number(queue.argument()));
+                case EventKind.TIMER -> node.process().onTimer(queue.argument());
                 case EventKind.DISK -> node.storage().work().onDone(queue.payload());
                 default -> throw new IllegalStateException("nobody asked for an event of kind " + queue.kind());
             }

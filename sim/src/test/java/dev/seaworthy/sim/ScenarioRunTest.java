@@ -57,7 +57,7 @@ class ScenarioRunTest {
         long commits = 0;
         long operations = 0;
         long crashes = 0;
-        for (long seed = 1; seed <= 50; seed++) {
+        for (long seed = 1; seed <= 60; seed++) {
             RunResult run = ScenarioRun.run(ScenarioGenerator.generate(seed, 0), null);
             assertEquals(Optional.empty(), run.violation(), "seed " + seed);
             elections += run.elections();

@@ -77,6 +77,31 @@ class WeatherFaultsTest {
     }
 
     @Test
+    void rareMessagesEcho() {
+        assertMet("messages_stale", at(1, FaultKind.ECHO, 0, 0, 3_000));
+    }
+
+    @Test
+    void clientsPauseOrOnlyReadAndComeBack() {
+        RunResult busy = run(List.of());
+        RunResult reading = run(List.of(at(1, FaultKind.READ_ONLY, 0, 0, 2_000)));
+        RunResult idle = run(List.of(at(1, FaultKind.IDLE, 0, 0, 2_000)));
+        assertTrue(idle.operations() < reading.operations() && reading.operations() < busy.operations());
+        assertTrue(idle.commits() > 50 && reading.commits() < busy.commits() * 2 / 3);
+    }
+
+    @Test
+    void aLullEndsFaultsAndKeepsOthersAway() {
+        RunResult run = run(List.of(
+                at(1, FaultKind.CRASH, 1, 500, 4_000),
+                at(2, FaultKind.LULL, 0, 1_000, 1_000),
+                at(3, FaultKind.PAUSE, 2, 1_500, 100),
+                at(4, FaultKind.KILL, 1, 2_500, 100)));
+        assertEquals(0, run.faults().get("pause"));
+        assertEquals(1, run.faults().get("kill"), "only a process that runs again can be killed");
+    }
+
+    @Test
     void aClockLeapsUnderARunningProcess() {
         for (int id = 1; id <= 8; id++) {
             RunResult run = run(List.of(at(id, FaultKind.CLOCK_JUMP, 1 + id % 3, 1_500, 1)));

@@ -36,7 +36,10 @@ class ZooTest {
             "ack-before-sync",
             "sessions-lost-on-restart",
             "leader-counts-undurable-entries",
-            "append-not-synced");
+            "append-not-synced",
+            "deposed-leader-not-told",
+            "unanswered-entries-sent-with-every-heartbeat",
+            "lost-chunk-never-resent");
 
     @TestFactory
     Stream<DynamicTest> everyPatchAppliesAndCompilesAndShowsInItsScenario() throws IOException {

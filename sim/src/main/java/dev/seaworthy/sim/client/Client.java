@@ -185,6 +185,11 @@ public final class Client {
             return;
         }
         ClientOperation next = script.operation(nextOperation);
+        if (world.leavesOut(next)) {
+            nextOperation++;
+            think(now);
+            return;
+        }
         if (next.isWrite() && session == 0 && usesSessions) {
             // The client asks for a session until it gets one, because the operation itself has not begun yet.
             begin(now, new SessionOpening(number, - ++sessionsAskedFor));

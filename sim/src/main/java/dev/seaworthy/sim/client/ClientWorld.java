@@ -31,4 +31,9 @@ public interface ClientWorld {
      * @param index the log index that belongs to the answer; 0 if there is none
      */
     default void ended(ClientOperation operation, int recorded, Supplier<String> outcome, long index) {}
+
+    /** Whether an operation that is due now is to be left out. */
+    default boolean leavesOut(ClientOperation operation) {
+        return false;
+    }
 }

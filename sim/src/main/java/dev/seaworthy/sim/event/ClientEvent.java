@@ -104,4 +104,12 @@ public sealed interface ClientEvent extends RunEvent {
             return null;
         }
     }
+
+    /** An operation was due while clients pause, or only read. */
+    record OperationLeftOut(int client, long operation) implements ClientEvent {
+        @Override
+        public String line() {
+            return "leaves out operation " + operation;
+        }
+    }
 }

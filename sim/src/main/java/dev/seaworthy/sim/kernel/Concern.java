@@ -43,9 +43,11 @@ public enum Concern {
     /** What watchers watch, whom they ask, and how fast their streams are. */
     WATCH(20),
     /** What clients do with users, roles and permissions. */
-    USER(21);
+    USER(21),
+    /** Late copies of rare messages. */
+    ECHO(22);
 
-    static final int CODE_MAX = 21;
+    static final int CODE_MAX = 22;
 
     private final int code;
 

@@ -31,6 +31,9 @@ public final class SimNetwork {
     /** Late enough to arrive in a later term, or after the receiver has restarted. */
     private static final long STALE_ELECTION_TIMEOUTS = 5;
 
+    /** How many echoes are all that arrives of their message. */
+    private static final int ONLY_LATE_PPM = 300_000;
+
     private final NetworkSpec spec;
     private final Draws draws;
     private final int nodes;
@@ -68,23 +71,8 @@ public final class SimNetwork {
     /** Whether the network handles faults of this kind. */
     public static boolean concerns(FaultKind kind) {
         return switch (kind) {
-            case PARTITION, LOSS, DUPLICATION, DELAY, CLOG, BANDWIDTH, BIT_FLIP, RESET, STALE -> true;
-            case CRASH,
-                    KILL,
-                    PAUSE,
-                    SLOW_DISK,
-                    STALL_DISK,
-                    WIPE,
-                    LOSE_SUFFIX,
-                    UPGRADE,
-                    BIT_ROT,
-                    HOLE,
-                    READ_ERROR,
-                    WRITE_ERROR,
-                    FULL_DISK,
-                    CLOCK_JUMP,
-                    REBOOT,
-                    SUSPEND -> false;
+            case PARTITION, LOSS, DUPLICATION, DELAY, CLOG, BANDWIDTH, BIT_FLIP, RESET, STALE, ECHO -> true;
+            default -> false;
         };
     }
 
@@ -147,6 +135,11 @@ public final class SimNetwork {
      * @return how many copies arrive, from 0 to 3; {@link #deliveryNanos} gives their times
      */
     public int route(long nowNanos, int from, int to, long identity, int bytes) {
+        return route(nowNanos, from, to, identity, bytes, false);
+    }
+
+    /** The same for a message that may be rare, and so subject to {@link FaultKind#ECHO}. */
+    public int route(long nowNanos, int from, int to, long identity, int bytes, boolean rare) {
         long link = link(from, to);
         // Counted even if the message does not arrive, so that a fault does not change the draws of later messages.
         long occurrence = occurrences.increment(Digest.mix(identity + Digest.mix(link)));
@@ -165,6 +158,20 @@ public final class SimNetwork {
             return 0;
         }
         int copies = deliver(sentNanos, from, to, identity, occurrence);
+        if (rare
+                && copies == 1
+                && draws.chance(stormPpm(FaultKind.ECHO, 0, from, to), Concern.ECHO, link, identity, occurrence << 2)) {
+            counts.stale++;
+            copies = draws.chance(ONLY_LATE_PPM, Concern.ECHO, link, identity, occurrence << 2 | 1) ? 1 : 2;
+            deliveryNanos[copies - 1] = deliveryNanos[0]
+                    + draws.logUniform(
+                            1 + electionTimeoutMaxNanos / 8,
+                            STALE_ELECTION_TIMEOUTS * electionTimeoutMaxNanos,
+                            Concern.ECHO,
+                            link,
+                            identity,
+                            occurrence << 2 | 2);
+        }
         for (int i = 0; i < copies; i++) {
             damaged[i] = draws.chance(
                     stormPpm(FaultKind.BIT_FLIP, 0, from, to), Concern.BIT_FLIP, link, identity, occurrence << 2 | i);
@@ -204,6 +211,11 @@ public final class SimNetwork {
      */
     public long deliveryNanos(int i) {
         return deliveryNanos[i];
+    }
+
+    /** Before when no further message can arrive over a link, in virtual nanoseconds; 0 if links keep no order. */
+    public long lastInOrderNanos(int from, int to) {
+        return lastDeliveryNanos[link(from, to)];
     }
 
     /** Whether copy {@code i} of the last routed message is damaged in flight. */

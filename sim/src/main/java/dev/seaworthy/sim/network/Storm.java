@@ -40,6 +40,9 @@ record Storm(int faultId, FaultKind kind, int node, long endNanos, int ppm, long
                     electionTimeoutMaxNanos / 10, electionTimeoutMaxNanos * 3, Concern.STORM, fault.id(), STRENGTH, 0);
             return new Storm(fault.id(), fault.kind(), node, endNanos, 0, waitMaxNanos, bytesPerSecond);
         }
+        if (fault.kind() == FaultKind.ECHO) {
+            return new Storm(fault.id(), fault.kind(), node, endNanos, SHARE_MAX_PPM, 0, 0);
+        }
         if (fault.kind() != FaultKind.DELAY) {
             int ppm = (int) draws.logUniform(SHARE_MIN_PPM, SHARE_MAX_PPM, Concern.STORM, fault.id(), SHARE, 0);
             return new Storm(fault.id(), fault.kind(), node, endNanos, ppm, 0, 0);

@@ -263,6 +263,10 @@ public final class Oracles {
         return ghost.logs().last(node) - ghost.logs().base(node);
     }
 
+    Ghost ghost() {
+        return ghost;
+    }
+
     /** How many elections were won. */
     public long elections() {
         return family.elections.elections();

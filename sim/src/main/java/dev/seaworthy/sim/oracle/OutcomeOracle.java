@@ -112,6 +112,15 @@ public final class OutcomeOracle {
         return read != null ? read.what : other.what;
     }
 
+    /**
+     * When the node got its oldest request without an outcome, linearizable reads aside; {@link Long#MAX_VALUE} if
+     * there is none.
+     */
+    public long owesSince(int node) {
+        Request oldest = oldest(others[node]);
+        return oldest == null ? Long.MAX_VALUE : oldest.sinceNanos;
+    }
+
     private static Request oldest(ArrayDeque<Request> requests) {
         while (!requests.isEmpty() && requests.peek().answered) {
             requests.remove();

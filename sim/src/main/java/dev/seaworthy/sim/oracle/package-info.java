@@ -53,8 +53,20 @@
  *   <li>Outcome: a request to a running replica has two outcomes, or a linearizable read has none in time
  *       ({@code OutcomeOracle})
  *   <li>Disk: a replica's disk has an error that no fault caused, such as a file that the replica itself deleted
- *       ({@code NodeStorage}, outside this package)
+ *       ({@code DiskErrors}, outside this package)
  *   <li>Liveness: a healed cluster does not come to rest in time ({@code LivenessOracle})
+ *   <li>Progress: a member stands still, or owes an outcome, while no fault is active ({@code CalmOracle})
+ * </ul>
+ *
+ * <p>Those properties are about harm. {@link dev.seaworthy.sim.oracle.Conduct} is the entry point to the ones about its
+ * causes, which one process breaks on its own:
+ *
+ * <ul>
+ *   <li>VoteGranted: a vote goes to a candidate that has not asked, is behind, or threatens a live leader
+ *       ({@code GrantOracle})
+ *   <li>Campaign: a replica campaigns too early, or with neither pre-votes nor an order ({@code CampaignOracle})
+ *   <li>Reply: a request has no answer, or one that it does not justify ({@code ReplyOracle})
+ *   <li>Flow: a leader sends too much or too little, or misjudges whether it has a quorum ({@code FlowOracle})
  * </ul>
  *
  * <p>Injected faults can wipe a disk, or remove acknowledged entries from it. {@code Losses} keeps track of this, so

@@ -8,6 +8,8 @@ final class Meanings {
     private static final TreeMap<String, String> ALL = ofPairs(
             "AsSpecified",
             "every answer matches what the specification gives at that point of the log",
+            "Campaign",
+            "a replica campaigns only after its timeout and with a quorum's pre-votes, or on its leader's order",
             "Capability",
             "a member that runs an older release is sent only what it understands",
             "CheckersAgree",
@@ -28,6 +30,8 @@ final class Meanings {
             "a term has at most one leader",
             "ExactlyOnce",
             "a client's command changes the state at most once",
+            "Flow",
+            "a leader sends what a member lacks, once and within the limits, and leads only while a quorum answers",
             "Halt",
             "no replica finds one of its own invariants violated",
             "HeldLease",
@@ -60,11 +64,15 @@ final class Meanings {
             "a replica sends only messages that a correct replica can send",
             "PersistBeforeSend",
             "no message promises anything that is not on the sender's disk",
+            "Progress",
+            "while no fault is active, members catch up, entries are committed and requests end",
             "ReadIndex",
             "a linearizable read sees everything that was committed before the client asked",
             "Recovery",
             "a replica that lost entries neither votes nor campaigns until it has them back, and"
                     + " a replica that lost nothing starts normally",
+            "Reply",
+            "every request is answered, and a follower acknowledges and commits only what the message proves",
             "SessionsBounded",
             "sessions and stored answers stay within their limits",
             "SharedArrays",
@@ -88,6 +96,8 @@ final class Meanings {
             "every answer is valid for its request",
             "VoteDenied",
             "a vote is denied only for a reason that the protocol allows",
+            "VoteGranted",
+            "a vote goes only to a candidate that asked for it, is not behind, and does not threaten a live leader",
             "Watches",
             "a watcher gets every event of its keys once and in order, and those of a revision together",
             "WireFormat",
@@ -125,6 +135,10 @@ final class Meanings {
             case BIT_FLIP -> "bits of messages change on the way";
             case RESET -> "connections break, and the messages on them are lost";
             case STALE -> "messages arrive a second time, much later";
+            case ECHO -> "rare messages arrive much later, mostly for a second time";
+            case IDLE -> "clients ask nothing";
+            case READ_ONLY -> "clients only read";
+            case LULL -> "all faults end, and none begins";
             case CLOCK_JUMP -> "a clock jumps forward";
             case REBOOT -> "the machine loses power, and its clock starts anew";
             case SUSPEND -> "the machine and its clock stop and resume later";

@@ -33,7 +33,8 @@ final class Dice {
         SPARES(19),
         MUTATION(20),
         STORE(21),
-        USERS(22);
+        USERS(22),
+        PHASES(23);
 
         private final int code;
 

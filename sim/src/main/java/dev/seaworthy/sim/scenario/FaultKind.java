@@ -81,29 +81,31 @@ public enum FaultKind {
      * The machine and its clock stop, like a suspended virtual machine, and resume without noticing the gap. Never
      * strikes if the scenario uses leases, because a leader that was suspended would still trust its lease.
      */
-    SUSPEND;
+    SUSPEND,
+    /** Rare messages, such as votes, refusals and orders to campaign, arrive a second time much later, or only then. */
+    ECHO,
+    /** Clients leave out the operations that are due. */
+    IDLE,
+    /** Clients leave out the writes that are due, so that the logs of members that are cut off do not fall behind. */
+    READ_ONLY,
+    /** A calm period: the faults of machines and networks end, and none begins. */
+    LULL;
+
+    /** Whether this is a phase of the whole run, which is long and is drawn apart from the other faults. */
+    public boolean isPhase() {
+        return this == ECHO || !disturbs();
+    }
+
+    /** Whether machines or networks are worse than usual. */
+    public boolean disturbs() {
+        return this != IDLE && this != READ_ONLY && this != LULL;
+    }
 
     /** Whether the process is down until the fault ends. */
     public boolean endsProcess() {
         return switch (this) {
             case CRASH, KILL, WIPE, LOSE_SUFFIX, UPGRADE, BIT_ROT, HOLE, REBOOT -> true;
-            case PAUSE,
-                    PARTITION,
-                    LOSS,
-                    DUPLICATION,
-                    DELAY,
-                    SLOW_DISK,
-                    STALL_DISK,
-                    READ_ERROR,
-                    WRITE_ERROR,
-                    FULL_DISK,
-                    CLOG,
-                    BANDWIDTH,
-                    BIT_FLIP,
-                    RESET,
-                    STALE,
-                    CLOCK_JUMP,
-                    SUSPEND -> false;
+            default -> false;
         };
     }
 

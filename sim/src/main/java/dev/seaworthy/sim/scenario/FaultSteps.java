@@ -124,4 +124,8 @@ final class FaultSteps {
         long node = dice.between(1, plan.voters());
         plan.on(trigger, REBOOT, null, node, SHORT_WHILE.drawNanos(dice, plan));
     }
+
+    static void echoThroughout(Dice dice, FaultPlan plan, int nth) {
+        plan.at(1, FaultKind.ECHO, null, 0, plan.healNanos());
+    }
 }

@@ -96,9 +96,11 @@ public final class Hazards {
     private static String group(FaultKind kind) {
         return switch (kind) {
             case CRASH, KILL, PAUSE, UPGRADE, REBOOT, SUSPEND -> "process";
-            case PARTITION, LOSS, DUPLICATION, DELAY, CLOG, BANDWIDTH, BIT_FLIP, RESET, STALE -> "network";
+            case PARTITION, LOSS, DUPLICATION, DELAY, CLOG, BANDWIDTH, BIT_FLIP, RESET, STALE, ECHO -> "network";
             case SLOW_DISK, STALL_DISK, WIPE, LOSE_SUFFIX, BIT_ROT, HOLE, READ_ERROR, WRITE_ERROR, FULL_DISK -> "disk";
             case CLOCK_JUMP -> "clock";
+            case IDLE, READ_ONLY -> "clients";
+            case LULL -> "lull";
         };
     }
 
@@ -123,6 +125,13 @@ public final class Hazards {
     /** The kinds of faults that may strike, in declaration order. */
     public List<FaultKind> kinds() {
         return new ArrayList<>(kinds);
+    }
+
+    /** The same without {@linkplain FaultKind#isPhase phases}. */
+    List<FaultKind> briefKinds() {
+        List<FaultKind> brief = kinds();
+        brief.removeIf(FaultKind::isPhase);
+        return brief;
     }
 
     /** Whether every hazard is allowed. */

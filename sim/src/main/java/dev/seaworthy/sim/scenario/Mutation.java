@@ -71,6 +71,7 @@ final class Mutation {
     /** A fault kind with a similar effect. */
     private FaultKind relative(FaultKind kind) {
         return switch (kind) {
+            case ECHO, IDLE, READ_ONLY, LULL -> kind;
             case CRASH, KILL, PAUSE, REBOOT, SUSPEND ->
                 dice.oneOf(FaultKind.CRASH, FaultKind.KILL, FaultKind.PAUSE, FaultKind.REBOOT, FaultKind.SUSPEND);
             case LOSS, DUPLICATION, DELAY, CLOG, BANDWIDTH, BIT_FLIP, RESET, STALE ->

@@ -26,7 +26,8 @@ import java.util.TreeSet;
  *     rest
  * @param operations the operations of clients before the heal, one by one; null if clients run their whole workload,
  *     pausing for a drawn time between operations. After the heal, clients read every key in either case
- * @param expect how the run is expected to fail; null for no expectation. The run itself ignores it
+ * @param expect how the run is expected to fail; null for no expectation. A run that is expected to do harm is not
+ *     ended by the oracles that judge causes
  */
 public record Scenario(
         int format,

@@ -97,6 +97,7 @@ public final class ScenarioGenerator {
         FaultPlan plan = new FaultPlan(nodes, voters, limits, healNanos, hazards);
         addFaults(plan);
         addUpgrades(plan, machines);
+        new TimedFaults(dice(Dice.Part.PHASES), plan).addPhases();
         WorkloadSpec workload = workload(limits, healNanos);
         return new Scenario(
                 Scenario.FORMAT,
@@ -126,9 +127,10 @@ public final class ScenarioGenerator {
         Limits limits = parent.limits();
         FaultPlan plan = new FaultPlan(parent.nodes(), parent.voters(), limits, mutation.healNanos(), hazards);
         mutation.addTo(plan);
-        if (!hazards.kinds().isEmpty()) {
+        if (!hazards.briefKinds().isEmpty()) {
             new TimedFaults(dice, plan).add(dice.between(1, 3), someKinds(dice));
         }
+        new TimedFaults(dice(Dice.Part.PHASES), plan).addPhases();
         boolean noisy = hazards.allows(Hazards.Circumstance.NOISE);
         boolean sameNetwork = parent.network().hasNoNoise() || noisy;
         return new Scenario(
@@ -197,7 +199,7 @@ public final class ScenarioGenerator {
     }
 
     private void addFaults(FaultPlan plan) {
-        if (hazards.kinds().isEmpty()) {
+        if (hazards.briefKinds().isEmpty()) {
             addActionsAlone(plan);
             return;
         }
@@ -207,7 +209,7 @@ public final class ScenarioGenerator {
         TimedActions actions = new TimedActions(acting, plan);
         switch (profile) {
             case EVERYTHING -> {
-                List<FaultKind> all = hazards.kinds();
+                List<FaultKind> all = hazards.briefKinds();
                 Collections.rotate(all, dice.between(0, all.size() - 1));
                 timed.add(dice.between(12, 24), all);
                 actions.add(acting.between(2, 6));
@@ -266,7 +268,7 @@ public final class ScenarioGenerator {
 
     /** Each kind by a coin toss; at least one. */
     private List<FaultKind> someKinds(Dice dice) {
-        List<FaultKind> all = hazards.kinds();
+        List<FaultKind> all = hazards.briefKinds();
         List<FaultKind> kinds = new ArrayList<>();
         for (FaultKind kind : all) {
             if (dice.chance(50)) {

@@ -140,7 +140,7 @@ enum Template {
                     ChangeSteps::cutOffAny),
             on(times(1, 2), anyOf(6, SOON, CONFIGURATION_COMMITTED), fault((dice, plan) -> plan.healNanos(), WIPE))),
     /** Leadership is transferred under load, and messages of the transfer are late or cut off. */
-    HANDOVER(List.of(LEASES, MANY_READS), ChangeSteps::handOver),
+    HANDOVER(List.of(LEASES, MANY_READS), ChangeSteps::handOver, sometimes(50, FaultSteps::echoThroughout)),
     /**
      * Leadership has been transferred, and replies that followers sent to the old leader reach it late, but before it
      * learns of the new term. Does it count them as confirming reads that arrived in between (thesis §6.4)?

@@ -37,9 +37,33 @@ final class TimedFaults {
                             node(),
                             dice.logUniform(plan.electionNanos(), plan.electionNanos() * 6));
                 case FULL_DISK -> plan.at(atNanos(), kind, null, dice.chance(15) ? 0 : node(), forNanos());
+                case ECHO, IDLE, READ_ONLY, LULL -> throw new IllegalArgumentException(kind + " is a phase");
                 case PARTITION -> addPartition();
                 case LOSS, DUPLICATION, DELAY, SLOW_DISK, CLOG, BANDWIDTH, BIT_FLIP, RESET, STALE ->
                     plan.at(atNanos(), kind, null, nodeOrAll(), forNanos());
+            }
+        }
+    }
+
+    /** Adds {@linkplain FaultKind#isPhase phases}, or none. */
+    void addPhases() {
+        addPhases(FaultKind.ECHO, 20, 1, Span.elections(10, 40));
+        addPhases(FaultKind.READ_ONLY, 15, 2, Span.elections(3, 8));
+        addPhases(FaultKind.IDLE, 10, 2, Span.elections(2, 6));
+        addPhases(FaultKind.LULL, 10, 2, Span.elections(5, 8));
+    }
+
+    /** With a probability of {@code percent}, one phase begins early in each of {@code count} parts of the storm. */
+    private void addPhases(FaultKind kind, int percent, int count, Span length) {
+        if (dice.chance(percent)) {
+            long partNanos = plan.healNanos() / count;
+            for (int i = 0; i < count; i++) {
+                plan.at(
+                        i * partNanos + dice.between(1, partNanos / 2),
+                        kind,
+                        null,
+                        0,
+                        Math.min(partNanos, length.drawNanos(dice, plan)));
             }
         }
     }

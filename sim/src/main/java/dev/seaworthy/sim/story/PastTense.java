@@ -266,6 +266,10 @@ final class PastTense {
             case "bandwidth" -> "a bandwidth limit";
             case "bit_flip" -> "message corruption";
             case "reset" -> "a connection reset";
+            case "echo" -> "late delivery of rare messages";
+            case "idle" -> "a pause of the clients";
+            case "read_only" -> "a time without writes";
+            case "lull" -> "a calm period";
             case "stale" -> "redelivery of old messages";
             default -> null;
         };

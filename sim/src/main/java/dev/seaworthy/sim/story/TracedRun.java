@@ -2,6 +2,7 @@ package dev.seaworthy.sim.story;
 
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.Runs;
+import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.ClientEvent.RequestSent;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.scenario.ClientStep;
@@ -45,8 +46,8 @@ public record TracedRun(Optional<Violation> violation, List<Timed> events) {
     }
 
     /**
-     * The operations that clients started before the heal, each at the time at which its client turned to it. A
-     * scenario with exactly these operations gives the same run.
+     * The operations that clients started, or left out, before the heal, each at the time at which its client turned to
+     * it. A scenario with exactly these operations gives the same run.
      */
     public List<ClientStep> operations(Scenario scenario) {
         List<ClientStep> steps = new ArrayList<>();
@@ -65,15 +66,18 @@ public record TracedRun(Optional<Violation> violation, List<Timed> events) {
         // An operation begins with the request for the session that it needs.
         long sessionAskedAt = -1;
         for (Timed timed : events) {
-            if (!(timed.event() instanceof RequestSent request) || request.client() != client) {
+            long operation;
+            if (timed.event() instanceof RequestSent request && request.client() == client) {
+                operation = request.operation();
+            } else if (timed.event() instanceof ClientEvent.OperationLeftOut left && left.client() == client) {
+                operation = left.operation();
+            } else {
                 continue;
             }
-            if (request.operation() < 0) {
+            if (operation < 0) {
                 sessionAskedAt = sessionAskedAt < 0 ? timed.atNanos() : sessionAskedAt;
             } else {
-                if (!begun.containsKey(request.operation())) {
-                    begun.put(request.operation(), sessionAskedAt < 0 ? timed.atNanos() : sessionAskedAt);
-                }
+                begun.putIfAbsent(operation, sessionAskedAt < 0 ? timed.atNanos() : sessionAskedAt);
                 sessionAskedAt = -1;
             }
         }

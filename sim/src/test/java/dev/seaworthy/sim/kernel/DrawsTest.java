@@ -33,7 +33,7 @@ class DrawsTest {
                         .add(draws.logUniform(1, 1 + i, concern, i, 2, 0));
             }
         }
-        assertEquals("980003f51f32552c57be7b041b8bf566", digest.hex());
+        assertEquals("0a0135ab7171a5e2310aed5abea32c7d", digest.hex());
     }
 
     @Test

@@ -136,7 +136,7 @@ class PortfolioTest {
         });
         assertRefused("nothing is left", () -> Hazards.of(List.of("crash"), List.of("process")));
         assertRefused("nothing is left", () -> {
-            Hazards.of(List.of(), List.of("process", "network", "disk", "clock", "membership"));
+            Hazards.of(List.of(), List.of("process", "network", "disk", "clock", "membership", "clients", "lull"));
         });
         assertRefused("no profile 'storm'; there are default, calm, everything, swarm, triggered, corpus", () -> {
             Portfolio.profile("storm");

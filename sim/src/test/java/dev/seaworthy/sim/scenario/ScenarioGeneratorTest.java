@@ -225,6 +225,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("2fa80a7a7708be1096bde7b982d2facf", digest.hex());
+        assertEquals("99cb37916645f597d5cd657d3d09093b", digest.hex());
     }
 }

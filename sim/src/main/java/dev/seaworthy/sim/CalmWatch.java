@@ -1,0 +1,66 @@
+package dev.seaworthy.sim;
+
+import dev.seaworthy.sim.oracle.CalmOracle;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Knows when a run is calm, and shows the cluster to the {@link CalmOracle} then. Not thread safe. */
+final class CalmWatch {
+    private final World world;
+    private final CalmOracle oracle;
+    private int activeFaults;
+
+    /** When the last frame arrives, or the last work of a disk ends, that a fault may have delayed. */
+    private long aftermathNanos;
+
+    CalmWatch(World world) {
+        this.world = world;
+        oracle = new CalmOracle(world.scenario(), world);
+    }
+
+    void faultBegins() {
+        activeFaults++;
+        oracle.disturbed();
+    }
+
+    void faultEnds() {
+        activeFaults--;
+    }
+
+    /** Something that later work may have to wait for is done at this time. */
+    void busyUntil(long atNanos) {
+        if (activeFaults > 0) {
+            aftermathNanos = Math.max(aftermathNanos, atNanos);
+        }
+    }
+
+    void look() {
+        int id = world.oracles().leader();
+        // An older release may lack the means to bring a member up to date.
+        if (activeFaults > 0
+                || world.now() <= aftermathNanos
+                || id == 0
+                || !world.nodes().stream().allMatch(node -> node.isUp() && node.isNewest())) {
+            oracle.disturbed();
+            return;
+        }
+        SimNode leader = world.node(id);
+        List<CalmOracle.Standing> followers = new ArrayList<>();
+        for (SimNode node : world.nodes()) {
+            if (node.id() != id && leader.configuration().contains(node.member())) {
+                followers.add(standing(node));
+            }
+        }
+        oracle.look(world.now(), leader.core().term(), standing(leader), followers);
+    }
+
+    private CalmOracle.Standing standing(SimNode node) {
+        return new CalmOracle.Standing(
+                node.id(),
+                node.appliedIndex(),
+                node.core().lastEntry(),
+                node.watch().chunks(),
+                node.isRecovering(),
+                world.outcomes().owesSince(node.id()));
+    }
+}

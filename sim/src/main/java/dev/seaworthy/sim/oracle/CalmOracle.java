@@ -1,0 +1,143 @@
+package dev.seaworthy.sim.oracle;
+
+import static dev.seaworthy.sim.event.Sentence.index;
+import static dev.seaworthy.sim.event.Sentence.term;
+
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.scenario.DiskSpec;
+import dev.seaworthy.sim.scenario.NetworkSpec;
+import dev.seaworthy.sim.scenario.Scenario;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Checks that one leader gets its work done while no fault is active: every member that is behind gets on, the leader
+ * commits what it has appended, and a member that has applied everything owes no outcome. The {@link LivenessOracle}
+ * looks only at the end, when the next leader or a client's retry may have covered up a standstill.
+ *
+ * <p>Times are virtual nanoseconds. Not thread safe.
+ */
+public final class CalmOracle {
+    static final String PROGRESS = "Progress";
+
+    /** How long nothing may happen on a perfect network, in longest election timeouts. */
+    private static final int PATIENCE_TIMEOUTS = 3;
+
+    /** How many delays and syncs in a row are allowed for on top of that: a probe for each of several terms. */
+    private static final int PATIENCE_DELAYS = 16;
+
+    /**
+     * How far a member has come.
+     *
+     * @param chunks how many chunks of snapshots it has taken
+     * @param owesSinceNanos when it got the oldest request without an outcome; {@link Long#MAX_VALUE} if there is none
+     */
+    public record Standing(
+            int node, long appliedIndex, EntryId last, long chunks, boolean recovering, long owesSinceNanos) {
+        private boolean isAsFarAs(Standing other) {
+            return other != null
+                    && appliedIndex == other.appliedIndex
+                    && last.equals(other.last)
+                    && chunks == other.chunks;
+        }
+    }
+
+    private final ViolationSink sink;
+    private final long patienceNanos;
+
+    /** By node: its standing at the last look if it was behind then, and since when it has not moved. */
+    private Standing[] behind;
+
+    private final long[] movedNanos;
+    private long term;
+    private long calmSinceNanos;
+
+    /** Creates the oracle of one run. */
+    public CalmOracle(Scenario scenario, ViolationSink sink) {
+        this.sink = sink;
+        NetworkSpec network = scenario.network();
+        DiskSpec disk = scenario.disk();
+        long delayNanos = network.delayMinNanos()
+                + network.delayMeanNanos()
+                + (network.tailPpm() > 0 ? network.tailNanos() : 0)
+                + disk.syncMinNanos()
+                + disk.syncMeanNanos()
+                + disk.readMeanNanos();
+        // Two more timeouts for each per cent of the messages that is lost.
+        long timeouts = PATIENCE_TIMEOUTS + (network.lossPpm() + 4_999L) / 5_000;
+        patienceNanos = timeouts * scenario.limits().electionTimeoutMaxNanos() + PATIENCE_DELAYS * delayNanos;
+        behind = new Standing[scenario.nodes() + 1];
+        movedNanos = new long[scenario.nodes() + 1];
+    }
+
+    /** Nothing can be expected of the time since the last look: a fault was at work, or there is no leader. */
+    public void disturbed() {
+        term = 0;
+    }
+
+    /**
+     * Looks at a cluster that is calm.
+     *
+     * @param followers the other members of the leader's configuration
+     */
+    public void look(long nowNanos, long leaderTerm, Standing leader, List<Standing> followers) {
+        if (term != leaderTerm) {
+            term = leaderTerm;
+            calmSinceNanos = nowNanos;
+            Arrays.fill(behind, null);
+        }
+        Standing[] before = behind;
+        behind = new Standing[before.length];
+        boolean awaited = false;
+        for (Standing member : followers) {
+            awaited |= member.last().index() <= leader.appliedIndex()
+                    || member.last().term() < term
+                    || member.recovering();
+            if (member.appliedIndex() < leader.appliedIndex()
+                    || !member.last().equals(leader.last())
+                    || member.recovering()) {
+                expectMove(nowNanos, member, member.isAsFarAs(before[member.node()]), "FOLLOWER_STUCK");
+            } else {
+                expectNoDebt(nowNanos, member);
+            }
+        }
+        if (leader.appliedIndex() < leader.last().index() && !awaited) {
+            Standing was = before[leader.node()];
+            expectMove(nowNanos, leader, was != null && was.appliedIndex() == leader.appliedIndex(), "LEADER_STUCK");
+        }
+        expectNoDebt(nowNanos, leader);
+    }
+
+    private void expectMove(long nowNanos, Standing member, boolean stands, String code) {
+        behind[member.node()] = member;
+        if (!stands) {
+            movedNanos[member.node()] = nowNanos;
+        } else if (nowNanos - movedNanos[member.node()] > patienceNanos) {
+            sink.report(
+                    PROGRESS,
+                    code,
+                    Sentence.node(member.node()),
+                    " has not got beyond ",
+                    index(member.appliedIndex()),
+                    " for ",
+                    (nowNanos - movedNanos[member.node()]) / 1_000_000,
+                    " ms of ",
+                    term(term),
+                    ", although no fault is active");
+        }
+    }
+
+    private void expectNoDebt(long nowNanos, Standing member) {
+        long sinceNanos = Math.max(calmSinceNanos, member.owesSinceNanos());
+        if (member.appliedIndex() == member.last().index() && nowNanos - sinceNanos > patienceNanos) {
+            sink.report(
+                    PROGRESS,
+                    "OUTCOME_OWED",
+                    Sentence.node(member.node()),
+                    " has applied its whole log, but has owed the outcome of a request for ",
+                    (nowNanos - sinceNanos) / 1_000_000,
+                    " ms in which no fault was active");
+        }
+    }
+}

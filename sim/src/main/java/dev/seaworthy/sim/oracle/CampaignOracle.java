@@ -1,0 +1,109 @@
+package dev.seaworthy.sim.oracle;
+
+import static dev.seaworthy.sim.event.Sentence.term;
+
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.RoleName;
+
+/**
+ * Checks that a replica asks for pre-votes only after an election timeout (§5.2), that it raises its term only with the
+ * pre-votes of a quorum (thesis §9.6) or on a current order of its leader (thesis §3.10), and that its requests say the
+ * truth.
+ */
+final class CampaignOracle {
+    static final String CAMPAIGN = "Campaign";
+
+    private final Witness witness;
+
+    /** When the replica last had a reason to begin its election timeout anew. */
+    private long waitsSinceNanos;
+
+    /** The members that have granted a pre-vote since it asked, as bits. */
+    private long preVotes;
+
+    private boolean ordered;
+
+    CampaignOracle(Witness witness) {
+        this.witness = witness;
+        waitsSinceNanos = witness.nowNanos;
+    }
+
+    void received(Message message) {
+        if (witness.hearsLeader()) {
+            waitsSinceNanos = witness.nowNanos;
+        } else if (message instanceof Message.PreVoteReply reply
+                && reply.granted()
+                && reply.term() == witness.hardState.term()) {
+            preVotes |= witness.ghost.roster().bit(reply.from());
+        }
+    }
+
+    void saves(HardState state) {
+        HardState before = witness.hardState;
+        if (state.votedFor() == null || state.term() == before.term() && before.votedFor() != null) {
+            return;
+        }
+        waitsSinceNanos = witness.nowNanos;
+        if (!state.votedFor().equals(witness.options.self())) {
+            return;
+        }
+        ordered = witness.cause instanceof Message.TimeoutNow order
+                && order.term() == before.term()
+                && order.from().nodeId() == witness.leaderId
+                && order.last().equals(witness.lastEntry());
+        if (!ordered && !(witness.role == RoleName.PRE_CANDIDATE && witness.isQuorumWith(preVotes))) {
+            witness.report(
+                    CAMPAIGN,
+                    "NO_MANDATE",
+                    " campaigns for ",
+                    term(state.term()),
+                    " with neither the pre-votes of a quorum nor a current order of its leader");
+        }
+    }
+
+    void becomes(RoleName role) {
+        if (role == RoleName.PRE_CANDIDATE) {
+            long waitedNanos = witness.nowNanos - waitsSinceNanos;
+            if (waitedNanos < witness.limits.electionTimeoutMinNanos() + priorityNanos()) {
+                witness.report(
+                        CAMPAIGN,
+                        "TOO_EARLY",
+                        " asks for pre-votes after ",
+                        waitedNanos / 1_000_000,
+                        " ms, before its election timeout");
+            }
+            preVotes = 0;
+        }
+        if (role == RoleName.PRE_CANDIDATE || witness.role == RoleName.LEADER) {
+            waitsSinceNanos = witness.nowNanos;
+        }
+    }
+
+    void sends(Message message) {
+        EntryId last = LastEntry.of(message);
+        if (last == null) {
+            return;
+        }
+        if (!last.equals(witness.lastEntry())) {
+            witness.report(CAMPAIGN, "FALSE_LOG", " campaigns as if its log ended at ", LastEntry.words(last));
+        } else if (message instanceof Message.RequestVote request && request.transfer() != ordered) {
+            witness.report(CAMPAIGN, "FALSE_ORDER", ordered ? " conceals" : " pretends", " an order to campaign");
+        }
+    }
+
+    /** The replica, which does not lead, wants its next turn at this time. */
+    void rests(long deadlineNanos) {
+        // One whose disk is full lets the others go first.
+        long longestNanos =
+                witness.limits.electionTimeoutMaxNanos() + priorityNanos() + witness.limits.electionTimeoutMinNanos();
+        if (deadlineNanos > witness.nowNanos + longestNanos) {
+            witness.report(CAMPAIGN, "NO_TIMEOUT", " would sleep through its election timeout");
+        }
+    }
+
+    private long priorityNanos() {
+        return witness.options.electionPriority() * witness.limits.electionTimeoutMinNanos();
+    }
+}

@@ -1,0 +1,110 @@
+package dev.seaworthy.sim.oracle;
+
+import dev.seaworthy.engine.core.CoreOptions;
+import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.RoleName;
+import java.util.List;
+
+/**
+ * The entry point to the oracles that judge causes: whether one process had a reason for what it did, and did what it
+ * had a reason for. {@link Oracles} sees a broken rule when it has done harm, which may take a rare coincidence; these
+ * see it when it is broken.
+ *
+ * <p>Every event must have been reported to {@link Oracles} first. Times are those of the process's own clock, in
+ * nanoseconds. Not thread safe.
+ */
+public final class Conduct {
+    /** The names of the properties that are about causes, and about progress before the heal. */
+    public static final List<String> PROPERTIES = List.of(
+            GrantOracle.VOTE_GRANTED, CampaignOracle.CAMPAIGN, ReplyOracle.REPLY, FlowOracle.FLOW, CalmOracle.PROGRESS);
+
+    private final Witness witness;
+    private final GrantOracle grants;
+    private final CampaignOracle campaigns;
+    private final ReplyOracle replies;
+
+    /** Null unless the process leads. */
+    private FlowOracle flow;
+
+    private boolean halted;
+
+    /** Begins to watch a process that starts now. */
+    public Conduct(Oracles oracles, CoreOptions options, long nowNanos) {
+        witness = new Witness(oracles.ghost(), options);
+        witness.nowNanos = nowNanos;
+        grants = new GrantOracle(witness);
+        campaigns = new CampaignOracle(witness);
+        replies = new ReplyOracle(witness);
+    }
+
+    /** The replica begins a turn: everything up to {@link #onTurnEnded} happens at this time. */
+    public void onTurn(long nowNanos) {
+        witness.nowNanos = nowNanos;
+    }
+
+    /** The replica is about to handle a message. */
+    public void onReceived(Message message) {
+        if (isOver()) {
+            return;
+        }
+        replies.handled();
+        witness.cause = message.to().equals(witness.options.self()) ? message : null;
+        if (witness.cause != null) {
+            grants.received();
+            campaigns.received(message);
+            replies.received(message);
+            if (flow != null && message.term() == witness.hardState.term()) {
+                flow.received(message);
+            }
+        }
+    }
+
+    /** The replica's core has emitted an effect. */
+    public void onEffect(Effect effect) {
+        halted |= effect instanceof Effect.Halt;
+        if (isOver()) {
+            return;
+        }
+        if (flow != null) {
+            flow.decided(effect);
+        }
+        if (effect instanceof Effect.Send send) {
+            grants.sends(send.message());
+            campaigns.sends(send.message());
+            replies.sends(send.message());
+        } else if (effect instanceof Effect.Ignore ignore) {
+            grants.ignores(ignore);
+            replies.ignores();
+        } else if (effect instanceof Effect.AdvanceCommit commit) {
+            replies.commits(commit.commitIndex());
+        } else if (effect instanceof Effect.SaveHardState saved) {
+            grants.saves(saved.state());
+            campaigns.saves(saved.state());
+            witness.hardState = saved.state();
+        } else if (effect instanceof Effect.ChangeRole change) {
+            campaigns.becomes(change.role());
+            flow = change.role() == RoleName.LEADER ? new FlowOracle(witness) : null;
+            witness.role = change.role();
+            witness.leaderId = change.leaderId();
+        }
+    }
+
+    /** The replica has handled all that had arrived, and wants its next turn at this time. */
+    public void onTurnEnded(long deadlineNanos) {
+        if (isOver()) {
+            return;
+        }
+        replies.handled();
+        witness.cause = null;
+        if (flow != null) {
+            flow.rests(deadlineNanos);
+        } else {
+            campaigns.rests(deadlineNanos);
+        }
+    }
+
+    private boolean isOver() {
+        return halted || witness.ghost.reported();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.seaworthy.sim.oracle;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.Reason;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks the work of a leader during one term: what it sends to each member ({@link MemberFlow}), and that it steps
+ * down for lack of a quorum exactly when it has not heard from one for an election timeout (thesis §6.2).
+ */
+final class FlowOracle {
+    static final String FLOW = "Flow";
+
+    private final Witness witness;
+    private final List<MemberFlow> members = new ArrayList<>();
+
+    /** When to check next that the leader has a quorum. */
+    private long countsAtNanos;
+
+    FlowOracle(Witness witness) {
+        this.witness = witness;
+        activate(witness.ghost.electorate(witness.node).configuration());
+    }
+
+    /** A message of the leader's term has arrived. */
+    void received(Message message) {
+        MemberFlow member = of(message.from());
+        if (member != null) {
+            member.received(message);
+        }
+    }
+
+    void decided(Effect effect) {
+        if (effect instanceof Effect.SendEntries send) {
+            MemberFlow member = of(send.header().to());
+            if (member != null) {
+                member.sends(send);
+            }
+        } else if (effect instanceof Effect.SendChunk send) {
+            MemberFlow member = of(send.header().to());
+            if (member != null) {
+                member.sends(send);
+            }
+        } else if (effect instanceof Effect.ActivateConfiguration active) {
+            activate(active.configuration());
+        } else if (effect instanceof Effect.ChangeRole change
+                && change.reason() == Reason.QUORUM_LOST
+                && hasQuorumWithin(witness.limits.electionTimeoutMaxNanos(), false)) {
+            witness.report(FLOW, "QUORUM_NOT_LOST", " steps down although a quorum has answered in time");
+        }
+    }
+
+    /** The leader wants its next turn at this time. */
+    void rests(long deadlineNanos) {
+        for (int i = 0; i < members.size(); i++) {
+            members.get(i).rests(deadlineNanos);
+        }
+        if (witness.nowNanos >= countsAtNanos) {
+            countsAtNanos = witness.nowNanos + witness.limits.heartbeatNanos();
+            // The leader itself counts only with its heartbeats.
+            if (!hasQuorumWithin(witness.limits.electionTimeoutMaxNanos() + witness.limits.heartbeatNanos(), true)) {
+                witness.report(
+                        FLOW,
+                        "LEADS_WITHOUT_QUORUM",
+                        " leads on although no quorum has answered for an election timeout");
+            }
+        }
+    }
+
+    /** @param orNew whether a member counts that has not been one for so long */
+    private boolean hasQuorumWithin(long nanos, boolean orNew) {
+        long since = witness.nowNanos - nanos;
+        long heard = 0;
+        for (MemberFlow member : members) {
+            if (member.heardNanos() > since || orNew && member.joinedNanos() > since) {
+                heard |= witness.ghost.roster().bit(member.member());
+            }
+        }
+        return witness.isQuorumWith(heard);
+    }
+
+    private void activate(Configuration configuration) {
+        countsAtNanos = witness.nowNanos + witness.limits.heartbeatNanos();
+        members.removeIf(member -> !configuration.contains(member.member()));
+        for (Member member : configuration.members()) {
+            if (!member.equals(witness.options.self()) && of(member) == null) {
+                members.add(new MemberFlow(witness, member));
+            }
+        }
+    }
+
+    /** Null for whoever is not in the configuration. */
+    private MemberFlow of(Member member) {
+        for (int i = 0; i < members.size(); i++) {
+            if (members.get(i).member().equals(member)) {
+                return members.get(i);
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,118 @@
+package dev.seaworthy.sim.oracle;
+
+import static dev.seaworthy.sim.event.Sentence.term;
+
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.sim.event.Sentence;
+
+/**
+ * Checks that a vote or pre-vote answers a request of its term from a candidate whose log is not behind (§5.4.1), and
+ * that a replica turns candidates away exactly while it knows a leader to be alive (thesis §4.2.3).
+ */
+final class GrantOracle {
+    static final String VOTE_GRANTED = "VoteGranted";
+
+    private final Witness witness;
+    private long promisedUntilNanos = Long.MIN_VALUE;
+
+    GrantOracle(Witness witness) {
+        this.witness = witness;
+        // Thesis §6.4.1: a lease may rest on what the previous process promised.
+        if (witness.options.leaseClock() != null && knows(Capabilities.LEASE)) {
+            promise();
+        }
+    }
+
+    void received() {
+        if (witness.hearsLeader()) {
+            promise();
+        }
+    }
+
+    void saves(HardState state) {
+        Member vote = state.votedFor();
+        if (witness.options.self().equals(vote)) {
+            return;
+        }
+        if (state.term() > witness.hardState.term()) {
+            adopts(state.term());
+        }
+        if (vote != null && !vote.equals(witness.hardState.votedFor())) {
+            grants("its vote", vote, state.term(), witness.cause instanceof Message.RequestVote);
+        }
+    }
+
+    void sends(Message message) {
+        if (message instanceof Message.PreVoteReply reply && reply.granted()) {
+            grants("a pre-vote", reply.to(), reply.term(), witness.cause instanceof Message.PreVote);
+        }
+    }
+
+    void ignores(Effect.Ignore ignore) {
+        if (ignore.reason() == Reason.LEADER_ALIVE && !mustTurnAway(ignore.message())) {
+            witness.report(
+                    VOTE_GRANTED,
+                    "TURNED_AWAY",
+                    " turned ",
+                    MemberName.in(ignore.message().from()),
+                    " away although it owes that to no leader");
+        }
+    }
+
+    private void adopts(long newTerm) {
+        Message cause = witness.cause;
+        if (cause == null || cause.term() != newTerm) {
+            witness.report(VOTE_GRANTED, "TERM_UNHEARD_OF", " went to ", term(newTerm), " without a message of it");
+        } else if (mustTurnAway(cause)) {
+            witness.report(
+                    VOTE_GRANTED,
+                    "LEADER_DESERTED",
+                    " followed the candidate ",
+                    MemberName.in(cause.from()),
+                    " to ",
+                    term(newTerm),
+                    " while a leader may rely on it");
+        }
+    }
+
+    private void grants(String what, Member candidate, long inTerm, boolean asked) {
+        Message request = witness.cause;
+        Sentence gave = Sentence.of(" gave ", MemberName.in(candidate), " ", what, " in ", term(inTerm));
+        if (!asked || request.term() != inTerm || !request.from().equals(candidate)) {
+            witness.report(VOTE_GRANTED, "UNASKED", gave, " without a request of that term");
+        } else if (LastEntry.isBehind(LastEntry.of(request), witness.lastEntry())) {
+            witness.report(
+                    VOTE_GRANTED,
+                    "LOG_BEHIND",
+                    gave,
+                    " although the candidate's log ends at ",
+                    LastEntry.words(LastEntry.of(request)),
+                    " and its own at ",
+                    LastEntry.words(witness.lastEntry()));
+        } else if (mustTurnAway(request)) {
+            witness.report(VOTE_GRANTED, "PROMISE_BROKEN", gave, " while a leader may rely on it");
+        }
+    }
+
+    private boolean mustTurnAway(Message message) {
+        boolean ordered =
+                message instanceof Message.RequestVote request && request.transfer() && knows(Capabilities.TRANSFER);
+        return LastEntry.of(message) != null
+                && !ordered
+                && (witness.role == RoleName.LEADER || witness.nowNanos < promisedUntilNanos);
+    }
+
+    private void promise() {
+        promisedUntilNanos = witness.nowNanos + witness.limits.electionTimeoutMinNanos();
+    }
+
+    private boolean knows(int capability) {
+        return Capabilities.have(witness.options.capabilities(), capability);
+    }
+}
