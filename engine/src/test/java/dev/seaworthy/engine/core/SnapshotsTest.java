@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots and log compaction (§7). */
@@ -147,6 +148,47 @@ class SnapshotsTest {
         node.persistAll();
         assertTrue(node.left(Message.InstallSnapshotReply.class).stream()
                 .anyMatch(Message.InstallSnapshotReply::installed));
+    }
+
+    @Test
+    void aHostThatReportsAnImpossibleSnapshotHaltsTheCore() {
+        List<Consumer<CoreHarness>> reports = List.of(
+                node -> node.core.onSnapshotSaved(node.now, snapshot(1, 11)),
+                node -> node.core.onSnapshotSaved(node.now, snapshot(2, 10)),
+                node -> node.core.onSnapshotReceived(node.now, snapshot(1, 20), true),
+                node -> {
+                    receive(node, 2, 1, snapshot(1, 30), 0, 20);
+                    node.core.onSnapshotReceived(node.now, snapshot(1, 20), true);
+                });
+        for (Consumer<CoreHarness> report : reports) {
+            CoreHarness node = follower(10);
+            report.accept(node);
+            node.drain();
+            assertEquals(
+                    HaltCode.CONTRACT_BROKEN,
+                    node.effects(Effect.Halt.class).get(0).code());
+        }
+    }
+
+    @Test
+    void aSnapshotThatIsNoNewerCompactsNothing() {
+        CoreHarness node = follower(10);
+        node.core.onSnapshotSaved(node.now, snapshot(1, 10));
+        node.core.onSnapshotSaved(node.now, snapshot(1, 10));
+        node.core.onSnapshotSaved(node.now, snapshot(1, 9));
+        node.drain();
+        assertEquals(1, node.effects(Effect.CompactLog.class).size());
+        assertEquals(List.of(new Effect.DropSnapshot(snapshot(1, 9))), node.effects(Effect.DropSnapshot.class));
+    }
+
+    @Test
+    void aLeaderThatContradictsTheEndOfASnapshotHaltsTheCore() {
+        CoreHarness node = follower(1);
+        install(node, snapshot(1, 20));
+        node.receive(new Message.AppendEntries(
+                member(3), member(1), 2, new EntryId(2, 20), 0, 0, Progress.UNKNOWN, Entries.NONE));
+        assertEquals(
+                HaltCode.SPLIT_BRAIN, node.effects(Effect.Halt.class).get(0).code());
     }
 
     private static void install(CoreHarness node, SnapshotMeta snapshot) {

@@ -22,6 +22,10 @@ final class TestWorld {
     TestWorld run(String... commands) {
         for (String command : commands) {
             lines.addAll(world.run(command));
+            // Every test goes on with copies, and so shows that nothing of a core's state is missing from them.
+            world.nodes.values().stream()
+                    .filter(node -> node.core != null && node.core.effects().isEmpty())
+                    .forEach(node -> node.core = node.core.fork());
         }
         return this;
     }

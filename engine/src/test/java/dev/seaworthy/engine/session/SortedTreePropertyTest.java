@@ -39,6 +39,9 @@ class SortedTreePropertyTest {
                     <= SortedTreeTest.heightMax(trees.get(i).size()));
             for (int key = 0; key <= 40; key++) {
                 assertEquals(models.get(i).get(key), trees.get(i).get(key));
+                List<Integer> rest = new ArrayList<>();
+                trees.get(i).from(key).forEachRemaining(entry -> rest.add(entry.key()));
+                assertEquals(List.copyOf(models.get(i).tailMap(key).keySet()), rest);
             }
         }
     }
