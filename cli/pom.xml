@@ -74,6 +74,12 @@
             <artifactId>archunit</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Runs the tests of other modules against mutants. -->
+        <dependency>
+            <groupId>org.junit.platform</groupId>
+            <artifactId>junit-platform-launcher</artifactId>
+            <scope>test</scope>
+        </dependency>
         <!-- Compares today's API with that of the releases. -->
         <dependency>
             <groupId>com.github.siom79.japicmp</groupId>
@@ -102,6 +108,17 @@
                         <seaworthy.maven>${maven.home}</seaworthy.maven>
                         <seaworthy.maven.session>${settings.offline};${settings.localRepository};${session.request.userSettingsFile}</seaworthy.maven.session>
                     </systemPropertyVariables>
+                </configuration>
+            </plugin>
+            <plugin>
+                <groupId>de.thetaphi</groupId>
+                <artifactId>forbiddenapis</artifactId>
+                <configuration>
+                    <!-- com.sun.source is the compiler's supported API, whatever its name suggests. -->
+                    <excludes>
+                        <exclude>**/mutation/Mutator*.class</exclude>
+                        <exclude>**/zoo/Declarations*.class</exclude>
+                    </excludes>
                 </configuration>
             </plugin>
             <!-- Everything the command needs beside its own jar, where the launcher finds it. -->

@@ -26,6 +26,7 @@ import dev.seaworthy.cli.common.Terminals;
 import dev.seaworthy.cli.common.TlsOptions;
 import dev.seaworthy.cli.common.Version;
 import dev.seaworthy.cli.doctor.DoctorCommand;
+import dev.seaworthy.cli.mutation.MutantsCommand;
 import dev.seaworthy.cli.node.ClusterCommand;
 import dev.seaworthy.cli.node.InitCommand;
 import dev.seaworthy.cli.node.NodeCommand;
@@ -135,7 +136,8 @@ public final class Main implements Runnable {
         main.addSubcommand(new ShrinkCommand(surroundings));
         main.addSubcommand(new ScenarioCommand(surroundings));
         main.addSubcommand(new CheckCommand(surroundings));
-        main.addSubcommand(new ZooCommand(surroundings));
+        main.addSubcommand(
+                new CommandLine(new ZooCommand(surroundings)).addSubcommand(new MutantsCommand(surroundings)));
         main.addSubcommand(new ClusterCommand());
         main.addSubcommand(new TortureCommand(surroundings));
         main.addSubcommand(new InitCommand());

@@ -47,17 +47,18 @@ class ArrowsTest {
             "trace", Set.of("core", "entry", "host"));
 
     /** What each package of the command may use of the command; the entry point uses all, and none uses it. */
-    private static final Map<String, Set<String>> COMMAND = Map.of(
-            "common", Set.of(),
-            "node", Set.of("common"),
-            "client", Set.of("common", "node"),
-            "check", Set.of("common"),
-            "zoo", Set.of("common"),
-            "disk", Set.of("common"),
-            "shard", Set.of(),
-            "sim", Set.of("common", "zoo", "disk", "shard"),
-            "doctor", Set.of("common", "sim"),
-            "torture", Set.of("common", "node", "check", "zoo"));
+    private static final Map<String, Set<String>> COMMAND = Map.ofEntries(
+            entry("common", Set.of()),
+            entry("node", Set.of("common")),
+            entry("client", Set.of("common", "node")),
+            entry("check", Set.of("common")),
+            entry("zoo", Set.of("common")),
+            entry("mutation", Set.of("common", "zoo")),
+            entry("disk", Set.of("common")),
+            entry("shard", Set.of()),
+            entry("sim", Set.of("common", "zoo", "disk", "shard")),
+            entry("doctor", Set.of("common", "sim")),
+            entry("torture", Set.of("common", "node", "check", "zoo")));
 
     /** Modules that this one does not stand on, whose classes are therefore not on its class path. */
     private static final Set<String> ELSEWHERE = Set.of("bench", "fuzz");

@@ -199,7 +199,7 @@ public final class TortureCommand implements Callable<Integer> {
         String classPath = System.getProperty("java.class.path");
         if (broken.isPresent()) {
             Path classes = folder.resolve("broken-classes");
-            write(broken.get(), classes);
+            BrokenBuild.write(broken.get().classes(), classes);
             classPath = classes + File.pathSeparator + classPath;
         }
         TortureCluster cluster =
@@ -233,14 +233,6 @@ public final class TortureCommand implements Callable<Integer> {
             line.erase();
             forget(hook);
             keepLogsOnly(folder);
-        }
-    }
-
-    private static void write(BrokenBuild build, Path folder) throws IOException {
-        for (Map.Entry<String, byte[]> entry : build.classes().entrySet()) {
-            Path file = folder.resolve(entry.getKey().replace('.', '/') + ".class");
-            Files.createDirectories(file.getParent());
-            Files.write(file, entry.getValue());
         }
     }
 

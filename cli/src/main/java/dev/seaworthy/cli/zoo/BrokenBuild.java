@@ -11,8 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
@@ -27,10 +30,10 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The modules a patch touches, compiled with it, in memory, against the class path of this JVM.
+ * The sources a patch touches, compiled with it, in memory, against the class path of this JVM.
  *
  * @param patch the bug
- * @param classes all classes of those modules, by binary name
+ * @param classes their classes, by binary name
  */
 public record BrokenBuild(ZooPatch patch, SortedMap<String, byte[]> classes) {
     private static final int ERRORS_SHOWN_MAX = 3;
@@ -38,16 +41,37 @@ public record BrokenBuild(ZooPatch patch, SortedMap<String, byte[]> classes) {
             List.of("--release", "17", "-proc:none", "-encoding", "UTF-8", "-g", "-nowarn", "-classpath");
 
     /**
-     * Compiles. Whole modules are, since constants and records reach into classes whose sources did not change.
+     * Compiles a patch.
      *
      * @param home the folder of the project's sources
      * @throws ZooPatchException if the patch does not apply or does not compile
      */
     public static BrokenBuild of(ZooPatch patch, Path home) throws ZooPatchException {
-        SortedMap<String, String> changed = patch.apply(home);
+        return new BrokenBuild(patch, compile(patch.file().toString(), patch.apply(home), home));
+    }
+
+    /** Writes classes, given by binary name, to a folder for the class path. */
+    public static void write(SortedMap<String, byte[]> classes, Path folder) throws IOException {
+        for (Map.Entry<String, byte[]> type : classes.entrySet()) {
+            Path file = folder.resolve(type.getKey().replace('.', '/') + ".class");
+            Files.createDirectories(file.getParent());
+            Files.write(file, type.getValue());
+        }
+    }
+
+    /**
+     * The classes of changed sources, by binary name. Where more than the bodies of methods has changed, the whole
+     * module is compiled, since constants and records reach into classes whose sources did not change.
+     *
+     * @param what names the change in messages
+     * @param changed the texts of sources, by path from {@code home}
+     * @throws ZooPatchException if they do not compile
+     */
+    public static SortedMap<String, byte[]> compile(String what, SortedMap<String, String> changed, Path home)
+            throws ZooPatchException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
-            throw new ZooPatchException("a JDK is needed to compile " + patch.file() + "; this JVM has no compiler");
+            throw new ZooPatchException("a JDK is needed to compile " + what + "; this JVM has no compiler");
         }
         DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
         List<String> options = new ArrayList<>(OPTIONS);
@@ -55,25 +79,31 @@ public record BrokenBuild(ZooPatch patch, SortedMap<String, byte[]> classes) {
         try (StandardJavaFileManager files =
                         compiler.getStandardFileManager(problems, Locale.ROOT, StandardCharsets.UTF_8);
                 ClassesInMemory classes = new ClassesInMemory(files)) {
-            List<JavaFileObject> sources = sources(files, changed, home);
+            List<JavaFileObject> sources = sources(compiler, files, changed, home);
             if (!compiler.getTask(null, classes, problems, options, null, sources)
                     .call()) {
-                throw new ZooPatchException(patch.file() + " does not compile: " + brief(problems));
+                throw new ZooPatchException(what + " does not compile: " + brief(problems));
             }
-            return new BrokenBuild(patch, classes.bytes());
+            return classes.bytes();
         } catch (IOException | UncheckedIOException failure) {
             throw new ZooPatchException("cannot read the sources below " + home + ": " + failure, failure);
         }
     }
 
     private static List<JavaFileObject> sources(
-            StandardJavaFileManager files, SortedMap<String, String> changed, Path home) throws IOException {
+            JavaCompiler compiler, StandardJavaFileManager files, SortedMap<String, String> changed, Path home)
+            throws IOException {
         List<JavaFileObject> sources = new ArrayList<>();
         List<Path> unchanged = new ArrayList<>();
-        List<String> modules = changed.keySet().stream()
-                .map(path -> path.substring(0, path.indexOf('/')))
-                .distinct()
-                .toList();
+        Set<String> modules = new TreeSet<>();
+        for (String path : changed.keySet()) {
+            JavaFileObject before = new SourceText(path, Files.readString(home.resolve(path)));
+            JavaFileObject after = new SourceText(path, changed.get(path));
+            sources.add(after);
+            if (!Declarations.of(compiler, files, before).equals(Declarations.of(compiler, files, after))) {
+                modules.add(path.substring(0, path.indexOf('/')));
+            }
+        }
         for (String module : modules) {
             try (Stream<Path> tree = Files.walk(home.resolve(module).resolve("src/main/java"))) {
                 tree.filter(path -> path.toString().endsWith(".java")).sorted().forEach(path -> {
@@ -85,7 +115,7 @@ public record BrokenBuild(ZooPatch patch, SortedMap<String, byte[]> classes) {
             }
         }
         files.getJavaFileObjectsFromPaths(unchanged).forEach(sources::add);
-        changed.forEach((path, text) -> sources.add(new SourceText(path, text)));
+
         return sources;
     }
 

@@ -1,0 +1,27 @@
+package dev.seaworthy.cli.mutation;
+
+import java.util.List;
+
+/**
+ * One small mistake in a source.
+ *
+ * @param path the source, from the project's folder
+ * @param line where the changed code begins, from 1
+ * @param start the offset of its first character
+ * @param end the offset after its last character
+ * @param replacement the expression in its place, on one line; empty if it is a statement that is dropped
+ * @param name class, method and change: unique, and the same after changes elsewhere in the file
+ */
+record Mutant(String path, long line, int start, int end, String replacement, String name) {
+    /** The parts that are mutated, as folders of packages. */
+    static final List<String> PARTS = List.of("engine/core", "engine/host", "engine/session", "storage");
+
+    /** The folder of a part's sources, from the project's folder. */
+    static String folderOf(String part) {
+        return part.split("/", 2)[0] + "/src/main/java/dev/seaworthy/" + part;
+    }
+
+    boolean isIn(String part) {
+        return path.startsWith(folderOf(part));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.seaworthy.cli.mutation;
+
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Figures;
+import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.cli.common.Surroundings;
+import dev.seaworthy.cli.zoo.ZooPatchException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code seaworthy zoo mutants}: the mutation score of the simulator. */
+@Command(
+        name = "mutants",
+        description = "Make small mistakes in the engine and in storage, drawn at random, and count how many of "
+                + "them the simulator finds.",
+        footerHeading = "%nExit codes: ",
+        footer = "0 all killed or equivalent, 1 a mutant survived, 2 bad usage.")
+public final class MutantsCommand implements Callable<Integer> {
+    private static final int SEEDS_MAX = 1_000_000;
+
+    private final Surroundings surroundings;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--sample",
+            paramLabel = "N",
+            description = "Number of mutants to draw; default: all, which takes hours.")
+    private int sample = Integer.MAX_VALUE;
+
+    @Option(names = "--draw", paramLabel = "N", description = "Another number gives another sample; default: 1.")
+    private long draw = 1;
+
+    @Option(
+            names = "--only",
+            paramLabel = "TEXT",
+            description = "Only mutants of a part, such as engine/core, or with this in their "
+                    + "names, such as Elections.onPreVote.")
+    private String only = "";
+
+    @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds to try for each mutant; default: 300.")
+    private int seeds = 300;
+
+    @Option(names = "--jobs", paramLabel = "J", description = "Number of processes; default: one per core.")
+    private Integer jobs;
+
+    @Option(names = "--json", description = "Print one JSON object and nothing else.")
+    private boolean json;
+
+    /** The command in these surroundings. */
+    public MutantsCommand(Surroundings surroundings) {
+        this.surroundings = surroundings;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (sample < 1 || seeds < 1 || seeds > SEEDS_MAX || jobs != null && jobs < 1) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--sample, --seeds and --jobs must be at least 1, and --seeds at most " + Figures.count(SEEDS_MAX));
+        }
+        MutationScore score;
+        try {
+            score = hunt(surroundings.requireHome());
+        } catch (IOException | ZooPatchException failure) {
+            throw new BadInputException("cannot run the mutants: " + failure.getMessage(), failure);
+        }
+        if (json) {
+            Json.print(spec.commandLine().getOut(), score.toJson());
+        } else {
+            score.print(spec.commandLine().getOut());
+        }
+        return score.survivors().isEmpty() ? ExitCode.CLEAN : ExitCode.FOUND;
+    }
+
+    private MutationScore hunt(Path home) throws IOException, ZooPatchException, InterruptedException {
+        Set<String> equivalents = MutationScore.equivalentsIn(home);
+        List<Mutant> mutants = MutantBuild.draw(home, only, sample, draw);
+        if (mutants.isEmpty()) {
+            throw new BadInputException(
+                    "no mutant has '" + only + "' in its name, which begins like Elections.onPreVote, with a class of "
+                            + String.join(", ", Mutant.PARTS));
+        }
+        try (MutantBuild build = MutantBuild.of(mutants, home)) {
+            MutantHunt hunt =
+                    new MutantHunt(build, jobs == null ? surroundings.cores() : jobs, MutantHunt.PATIENCE, this::tell);
+            hunt.run(Suite.seeds(seeds), mutant -> true);
+            return hunt.score(equivalents);
+        }
+    }
+
+    private void tell(String line) {
+        if (!json) {
+            spec.commandLine().getErr().println(line);
+            spec.commandLine().getErr().flush();
+        }
+    }
+}

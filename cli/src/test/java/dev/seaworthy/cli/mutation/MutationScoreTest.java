@@ -1,0 +1,54 @@
+package dev.seaworthy.cli.mutation;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * The mutation score of the simulator and the unit tests together. The properties {@code seaworthy.mutants},
+ * {@code .draw}, {@code .only}, {@code .seeds} and {@code .jobs} are the options of {@code seaworthy zoo mutants}.
+ */
+@EnabledIfSystemProperty(
+        named = MutationScoreTest.SAMPLE,
+        matches = "\\d+",
+        disabledReason = "takes long: give the size of the sample")
+class MutationScoreTest {
+    static final String SAMPLE = "seaworthy.mutants";
+
+    private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
+
+    /** Lower than the published score, because nobody has marked the equivalent mutants of a new sample. */
+    private static final int PERCENT_MIN = 80;
+
+    @Test
+    void mostMutantsAreKilled() throws Exception {
+        List<Mutant> mutants = MutantBuild.draw(
+                HOME,
+                System.getProperty(SAMPLE + ".only", ""),
+                Integer.getInteger(SAMPLE),
+                Long.getLong(SAMPLE + ".draw", 1));
+        Set<String> equivalents = MutationScore.equivalentsIn(HOME);
+        PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+        try (MutantBuild build = MutantBuild.of(mutants, HOME)) {
+            int jobs = Integer.getInteger(SAMPLE + ".jobs", Runtime.getRuntime().availableProcessors());
+            MutantHunt hunt = new MutantHunt(build, jobs, MutantHunt.PATIENCE, out::println);
+            // Unit tests first, as they take the least time for a kill.
+            for (String module : List.of("engine", "storage")) {
+                hunt.run(UnitTests.of(HOME.resolve(module)), mutant -> mutant.isIn(module));
+            }
+            hunt.run(Suite.seeds(Integer.getInteger(SAMPLE + ".seeds", 300)), mutant -> true);
+            MutationScore score = hunt.score(equivalents);
+            score.print(out);
+            int killed = score.kills().size();
+            assertTrue(
+                    100 * killed >= PERCENT_MIN * (killed + score.survivors().size()),
+                    score.survivors().size() + " survivors");
+        }
+    }
+}
