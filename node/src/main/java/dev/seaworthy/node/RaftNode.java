@@ -24,6 +24,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -77,6 +78,7 @@ public final class RaftNode implements AutoCloseable {
     private final Requests<TransferOutcome> transfers;
     private final Requests<NodeStatus> statuses;
     private final Requests<CapturedState> captures;
+    private final Requests<OptionalLong> snapshots;
     private final ShortTurns turns = new ShortTurns();
     private final StateMachine stateMachine;
     private final UsedStateMachines.Use use;
@@ -166,6 +168,7 @@ public final class RaftNode implements AutoCloseable {
         transfers = requests(wanted, this::transferFailed, () -> transferFailed(endReason()));
         statuses = requests(wanted, reason -> lastStatus, () -> lastStatus);
         captures = requests(wanted, reason -> null, () -> null);
+        snapshots = requests(wanted, reason -> OptionalLong.empty(), OptionalLong::empty);
         stateMachine = wanted.stateMachine;
         CoreOptions core = new CoreOptions(
                 self,
@@ -367,6 +370,11 @@ public final class RaftNode implements AutoCloseable {
                         new CapturedState(new EntryId(it.core().term(), it.appliedIndex()), stateMachine.snapshot())));
     }
 
+    /** Does what {@link Replica#takeSnapshot} does. Yields nothing if the node stops before, or is overloaded. */
+    public CompletableFuture<OptionalLong> takeSnapshot() {
+        return snapshots.ask(0, Replica::takeSnapshot);
+    }
+
     /** The state of the node now, or its final state if it has stopped. */
     public CompletableFuture<NodeStatus> status() {
         return statuses.ask(0, (it, told) -> told.accept(statusNow(true)));
@@ -449,7 +457,8 @@ public final class RaftNode implements AutoCloseable {
         ended = true;
         quietly("ask the replica", () -> lastStatus = statusNow(false));
         inbox.close();
-        List.of(proposals, reads, changes, transfers, statuses, captures).forEach(Requests::endAll);
+        List.of(proposals, reads, changes, transfers, statuses, captures, snapshots)
+                .forEach(Requests::endAll);
         callbacks.finish();
         quietly("close the network", transport::close);
         quietly("close the disk", disk::close);

@@ -23,6 +23,8 @@ final class Applier {
     /** Index of the last entry of the newest snapshot, whether saved, being saved or restored. */
     private long snapshotIndex;
 
+    /** Index of the last entry that a snapshot was asked to cover. */
+    private long wantedIndex;
     /** The last entry of the snapshot being saved; null if there is none. */
     private EntryId saving;
 
@@ -129,7 +131,7 @@ final class Applier {
      * @return the reason for a failure; null on success or if no snapshot is due
      */
     String captureIfDue(RaftCore core) {
-        if (takesSnapshots && saving == null && appliedTerm > 0 && appliedIndex - snapshotIndex >= snapshotEntries) {
+        if (takesSnapshots && saving == null && appliedTerm > 0 && isSnapshotDue()) {
             EntryId last = new EntryId(appliedTerm, appliedIndex);
             SnapshotView view;
             try {
@@ -149,6 +151,16 @@ final class Applier {
                             view);
         }
         return null;
+    }
+
+    private boolean isSnapshotDue() {
+        return appliedIndex - snapshotIndex >= snapshotEntries || wantedIndex > snapshotIndex;
+    }
+
+    /** Makes a snapshot of the present state due, if one can be taken. Returns the index that a snapshot will cover. */
+    long wantSnapshot() {
+        wantedIndex = takesSnapshots && appliedTerm > 0 ? appliedIndex : snapshotIndex;
+        return wantedIndex;
     }
 
     /** Records that the snapshot was saved. Must be called before the core is told. */

@@ -119,6 +119,7 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
     public void compactLog(Effect.CompactLog effect) {
         log.compactTo(effect.base().index());
         batch.start(new LogStart(effect.snapshot(), effect.base()), effect.ioSeq());
+        waiting.snapshots().written(effect.ioSeq(), effect.snapshot().last().index());
     }
 
     @Override
@@ -132,6 +133,7 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
         if (failure != null) {
             core.onFailure(nowNanos, HaltCode.STORAGE_FAILED, failure);
         }
+        waiting.snapshots().written(effect.ioSeq(), snapshot.last().index());
     }
 
     @Override

@@ -83,6 +83,14 @@ sealed interface Input {
         }
     }
 
+    /** Work of the host in which the core has no part. */
+    record Task(Runnable work) implements Input {
+        @Override
+        public void deliverTo(Handler handler) {
+            work.run();
+        }
+    }
+
     record EntriesRead(List<LogEntry> entries) implements Input {
         @Override
         public void deliverTo(Handler handler) {

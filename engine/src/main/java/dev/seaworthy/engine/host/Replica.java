@@ -19,6 +19,8 @@ import dev.seaworthy.engine.wire.FrameException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * The loop around the core, the same in production and simulation. It drains the inbox into the core and then flushes
@@ -88,6 +90,7 @@ public final class Replica {
                 waiting.changes(),
                 options.core().limits().electionTimeoutMaxNanos());
         effects = new EffectRunner(ports, core, new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting));
+        waiting.snapshots().durable(snapshot == null ? 0 : snapshot.last().index());
     }
 
     /** Starts the replica. Must be called once, before {@link #run}. */
@@ -140,6 +143,15 @@ public final class Replica {
      */
     public void transferLeadership(long nodeId, TransferOutcome.Listener listener) {
         inbox.add(new Input.Transfer(nodeId, listener));
+    }
+
+    /**
+     * Takes a snapshot of what this replica has applied since its start, unless there is one, and compacts the log.
+     *
+     * @param listener gets the snapshot's last index once a restart would begin with it; nothing if the replica halts
+     */
+    public void takeSnapshot(Consumer<OptionalLong> listener) {
+        inbox.add(new Input.Task(() -> waiting.snapshots().add(applier.wantSnapshot(), listener)));
     }
 
     /** Reports that every write up to {@code ioSeq} (inclusive) is durable. */
@@ -411,6 +423,7 @@ public final class Replica {
             core.onPersisted(nowNanos, input.ioSeq());
             if (!core.isHalted()) {
                 outbox.persisted(input.ioSeq());
+                waiting.snapshots().persisted(input.ioSeq());
             }
         }
 

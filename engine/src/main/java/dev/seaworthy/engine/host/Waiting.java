@@ -7,6 +7,7 @@ final class Waiting {
     private final PendingProposals proposals = new PendingProposals();
     private final PendingChanges changes = new PendingChanges();
     private final PendingReads reads = new PendingReads();
+    private final PendingSnapshots snapshots = new PendingSnapshots();
     private TransferOutcome.Listener transfer;
     /** Why this node lost leadership; null if there is no loss left to report. */
     private Reason leadershipLost;
@@ -24,6 +25,10 @@ final class Waiting {
 
     PendingReads reads() {
         return reads;
+    }
+
+    PendingSnapshots snapshots() {
+        return snapshots;
     }
 
     /** Adds the transfer that the core has just accepted. The core accepts one at a time. */
@@ -72,5 +77,6 @@ final class Waiting {
         changes.loseAll(Reason.HALTED);
         endTransfer(new TransferOutcome.Failed(Reason.HALTED, leaderId));
         reads.failAll(Reason.HALTED, leaderId);
+        snapshots.failAll();
     }
 }

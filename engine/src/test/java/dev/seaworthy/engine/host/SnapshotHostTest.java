@@ -14,8 +14,10 @@ import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.SnapshotChunk;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -68,6 +70,31 @@ class SnapshotHostTest {
         node.disk.snapshots.work(node.replica);
         node.run();
         assertEquals(List.of("captured 2", "captured 6"), captures(node));
+    }
+
+    @Test
+    void aSnapshotOnDemandIsReportedOnceARestartWouldBeginWithIt() {
+        ReplicaHarness node = ReplicaHarness.restarted(new MemoryDisk(), 3, 1000);
+        List<OptionalLong> told = new ArrayList<>();
+        node.receive(append(2, 1, EntryId.ZERO, 2, "ab"));
+        node.run();
+        node.replica.takeSnapshot(told::add);
+        node.sync();
+        node.disk.snapshots.work(node.replica);
+        node.run();
+        assertEquals(List.of(), told, "the log's new start is not durable yet");
+        node.sync();
+        assertEquals(List.of(OptionalLong.of(2)), told);
+
+        ReplicaHarness again = ReplicaHarness.restarted(node.disk, 3, 1000);
+        again.replica.takeSnapshot(told::add);
+        again.receive(append(2, 1, new EntryId(1, 2), 3, "c"));
+        again.run();
+        assertEquals(List.of(), captures(again), "there was one already");
+        again.replica.takeSnapshot(told::add);
+        again.replica.storageFailed("broken");
+        again.run();
+        assertEquals(List.of(OptionalLong.of(2), OptionalLong.of(2), OptionalLong.empty()), told);
     }
 
     @Test
