@@ -16,10 +16,12 @@
         <module>storage</module>
         <module>checker</module>
         <module>kv</module>
+        <module>retry</module>
         <module>sim</module>
         <module>junit</module>
         <module>node</module>
         <module>etcd</module>
+        <module>client</module>
         <module>service</module>
         <module>cli</module>
         <module>fuzz</module>

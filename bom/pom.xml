@@ -57,6 +57,11 @@
             </dependency>
             <dependency>
                 <groupId>dev.seaworthy</groupId>
+                <artifactId>seaworthy-retry</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.seaworthy</groupId>
                 <artifactId>seaworthy-sim</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -73,6 +78,11 @@
             <dependency>
                 <groupId>dev.seaworthy</groupId>
                 <artifactId>seaworthy-etcd</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.seaworthy</groupId>
+                <artifactId>seaworthy-client</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

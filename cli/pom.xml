@@ -47,6 +47,10 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-client</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-service</artifactId>
         </dependency>
         <dependency>

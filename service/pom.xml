@@ -33,6 +33,10 @@
             <artifactId>seaworthy-etcd</artifactId>
         </dependency>
         <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-client</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.grpc</groupId>
             <artifactId>grpc-netty</artifactId>
         </dependency>

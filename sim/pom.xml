@@ -33,6 +33,10 @@
             <artifactId>seaworthy-checker</artifactId>
         </dependency>
         <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-retry</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
         </dependency>

@@ -76,6 +76,16 @@
             <destName>seaworthy-etcd-${project.version}.pom</destName>
         </file>
         <file>
+            <source>../retry/pom.xml</source>
+            <outputDirectory>maven/dev/seaworthy/seaworthy-retry/${project.version}</outputDirectory>
+            <destName>seaworthy-retry-${project.version}.pom</destName>
+        </file>
+        <file>
+            <source>../client/pom.xml</source>
+            <outputDirectory>maven/dev/seaworthy/seaworthy-client/${project.version}</outputDirectory>
+            <destName>seaworthy-client-${project.version}.pom</destName>
+        </file>
+        <file>
             <source>../service/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-service/${project.version}</outputDirectory>
             <destName>seaworthy-service-${project.version}.pom</destName>
@@ -94,6 +104,15 @@
                 <exclude>Dockerfile</exclude>
                 <exclude>**/*.test.yml</exclude>
             </excludes>
+        </fileSet>
+        <fileSet>
+            <directory>../sample</directory>
+            <outputDirectory>sample</outputDirectory>
+            <includes>
+                <include>README.md</include>
+                <include>pom.xml</include>
+                <include>src/**</include>
+            </includes>
         </fileSet>
     </fileSets>
     <dependencySets>

@@ -28,12 +28,14 @@ class ArrowsTest {
             entry("storage", Set.of("engine")),
             entry("kv", Set.of("engine")),
             entry("checker", Set.of()),
-            entry("sim", Set.of("engine", "storage", "kv", "checker")),
+            entry("retry", Set.of()),
+            entry("sim", Set.of("engine", "storage", "kv", "checker", "retry")),
             entry("junit", Set.of("sim")),
             entry("node", Set.of("engine", "storage")),
             entry("etcd", Set.of()),
-            entry("service", Set.of("engine", "storage", "kv", "node", "etcd")),
-            entry("cli", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "service")),
+            entry("client", Set.of("retry", "etcd")),
+            entry("service", Set.of("engine", "storage", "kv", "node", "etcd", "client")),
+            entry("cli", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "client", "service")),
             entry("fuzz", Set.of()),
             entry("bench", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "cli")));
 

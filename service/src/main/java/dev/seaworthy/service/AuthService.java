@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import com.google.protobuf.Message;
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.AuthDisableRequest;
 import dev.seaworthy.etcd.AuthDisableResponse;
 import dev.seaworthy.etcd.AuthEnableRequest;

@@ -142,6 +142,9 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes)
     public static void convert(Path from, Path to) throws IOException {
         ServedStateMachine state = new ServedStateMachine(records -> {});
         Backup read = read(from, state);
+        if (state.hasApplicationState()) {
+            throw new IOException(from + " holds a state machine beside the store, which a file for etcd would lose");
+        }
         boolean isOurs;
         try (DataInputStream in = new DataInputStream(Files.newInputStream(from))) {
             isOurs = in.readLong() == MAGIC;

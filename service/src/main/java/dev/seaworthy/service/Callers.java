@@ -1,5 +1,7 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
+import dev.seaworthy.client.Login;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.kv.AuthState;
@@ -33,10 +35,7 @@ import javax.net.ssl.SSLSession;
  * client's certificate. Thread-safe.
  */
 final class Callers implements ServerInterceptor {
-    /** The header in which etcd's clients send their token. */
-    static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-
-    /** The same for requests that arrived as HTTP with JSON. */
+    /** The header with the token of a request that arrived as HTTP with JSON. */
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -63,7 +62,7 @@ final class Callers implements ServerInterceptor {
         if (!auth.enabled() || FOR_ALL.contains(call.getMethodDescriptor().getFullMethodName())) {
             return next.startCall(call, headers);
         }
-        String token = headers.containsKey(TOKEN) ? headers.get(TOKEN) : headers.get(AUTHORIZATION);
+        String token = headers.containsKey(Login.TOKEN) ? headers.get(Login.TOKEN) : headers.get(AUTHORIZATION);
         Identity caller = token == null
                 ? byCertificate(call, headers, auth)
                 : Tokens.verify(token, auth, clusterNanos.getAsLong());

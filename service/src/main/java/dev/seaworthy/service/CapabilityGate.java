@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
@@ -57,6 +58,18 @@ final class CapabilityGate {
      */
     CompletableFuture<ProposalOutcome> proposeAboutUsers(Supplier<CompletableFuture<byte[]>> command) {
         return ifAllKnow(Capabilities.STORE_USERS, ATTEMPTS, () -> command.get().thenCompose(requests::propose));
+    }
+
+    /** Proposes the first command for the application on this member, as {@link Requests#propose} does. */
+    CompletableFuture<ProposalOutcome> proposeFirstForApplication(byte[] command) {
+        return ifAllKnow(Capabilities.STATE_MACHINE, ATTEMPTS, () -> requests.propose(command))
+                .thenApply(outcome -> {
+                    if (outcome instanceof ProposalOutcome.Refused refused
+                            && refused.reason() == Reason.CAPABILITY_MISSING) {
+                        throw Certainty.notExecuted(EtcdErrors.STATE_MACHINE_NOT_EVERYWHERE);
+                    }
+                    return outcome;
+                });
     }
 
     private CompletableFuture<ProposalOutcome> ifAllKnow(

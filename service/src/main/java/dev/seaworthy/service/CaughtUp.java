@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.LeaseGrpc;

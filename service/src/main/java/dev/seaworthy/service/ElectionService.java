@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.election.CampaignRequest;
 import dev.seaworthy.etcd.election.CampaignResponse;
 import dev.seaworthy.etcd.election.ElectionGrpc;

@@ -1,5 +1,7 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
+import dev.seaworthy.client.Login;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.kv.KvReply;
 import io.grpc.Status;
@@ -65,10 +67,17 @@ final class EtcdErrors {
     static final Status TOO_MANY = Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "too many requests");
     static final Status NO_SPACE = Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "mvcc: database space exceeded");
 
-    static final Status INVALID_TOKEN = Status.UNAUTHENTICATED.withDescription(PREFIX + "invalid auth token");
-    static final Status AUTH_FAILED = invalid("authentication failed, invalid user ID or password");
-    static final Status AUTH_NOT_ENABLED = precondition("authentication is not enabled");
-    static final Status USER_EMPTY = invalid("user name is empty");
+    /** Has no counterpart in etcd. */
+    static final Status NO_STATE_MACHINE = Status.FAILED_PRECONDITION.withDescription(
+            "this member runs no state machine beside its store: start it with --state-machine");
+
+    static final Status STATE_MACHINE_NOT_EVERYWHERE = Status.FAILED_PRECONDITION.withDescription(
+            "for the first command, every member must be running, with the state machine");
+
+    static final Status INVALID_TOKEN = Login.INVALID_TOKEN;
+    static final Status AUTH_FAILED = Login.AUTH_FAILED;
+    static final Status AUTH_NOT_ENABLED = Login.AUTH_NOT_ENABLED;
+    static final Status USER_EMPTY = Login.USER_EMPTY;
     static final Status ROLE_EMPTY = invalid("role name is empty");
     static final Status PERMISSION_NOT_GIVEN = invalid("permission not given");
     static final Status PERMISSION_DENIED = Status.PERMISSION_DENIED.withDescription(PREFIX + "permission denied");
@@ -95,6 +104,7 @@ final class EtcdErrors {
             case READ_TIMED_OUT -> READ_TIMED_OUT;
             case NOT_CAUGHT_UP -> LEARNER_NOT_READY;
             case VOTERS_MISSING -> UNHEALTHY;
+            case QUERY_FAILED -> Status.INVALID_ARGUMENT.withDescription(reason.sentence() + ": see the node's log");
             case CAPABILITY_MISSING -> precondition(reason.sentence());
             default -> Status.UNAVAILABLE.withDescription(PREFIX + reason.sentence());
         };

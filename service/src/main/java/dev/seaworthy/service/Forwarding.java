@@ -1,5 +1,7 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
+import dev.seaworthy.client.Login;
 import dev.seaworthy.node.transport.Complaints;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
@@ -158,7 +160,7 @@ final class Forwarding implements AutoCloseable {
         }
         Metadata both = new Metadata();
         both.merge(mark);
-        both.put(Callers.TOKEN, token);
+        both.put(Login.TOKEN, token);
         return both;
     }
 

@@ -1,6 +1,9 @@
 package dev.seaworthy.service;
 
 import com.google.protobuf.Message;
+import dev.seaworthy.client.Certainty;
+import dev.seaworthy.client.Credentials;
+import dev.seaworthy.client.Login;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.node.transport.HostPort;

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.HashAt;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.members.ServedStateMachine;
@@ -20,14 +21,18 @@ import io.grpc.Server;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,19 +72,33 @@ public final class KvServer implements AutoCloseable {
 
     /** Like {@link #start(ServiceOptions)}, with tuning. */
     public static KvServer start(ServiceOptions options, ServiceTuning tuning) throws IOException {
-        return new KvServer(options, tuning);
+        return new KvServer(options, tuning, null);
     }
 
-    private KvServer(ServiceOptions options, ServiceTuning tuning) throws IOException {
+    /**
+     * Like {@link #start(ServiceOptions, ServiceTuning)}, with your own state machine beside the store, which clients
+     * reach through {@link dev.seaworthy.client.StateMachineClient}. All members must have it.
+     *
+     * @param application called once, for a new, empty state machine. For a backup, its view is written twice
+     * @throws IllegalArgumentException if the state machine says that it is not empty, or cannot restore the snapshot
+     */
+    public static KvServer start(
+            ServiceOptions options, ServiceTuning tuning, Supplier<? extends StateMachine> application)
+            throws IOException {
+        return new KvServer(options, tuning, Objects.requireNonNull(application.get(), "the state machine"));
+    }
+
+    /** @param application null if there is none */
+    private KvServer(ServiceOptions options, ServiceTuning tuning, StateMachine application) throws IOException {
         StoreIdentity identity = DataDirectory.identityOf(options.data());
         long self = identity.member().nodeId();
         threads = new ServerThreads(self);
         MemberAddresses addresses = new MemberAddresses(self, options, tuning, threads.files());
         leadership = new Leadership(addresses::on);
         Meters meters = new Meters();
-        MeteredStateMachine store = meters.store(new ServedStateMachine(addresses::on));
         ends.push(threads::end);
         try {
+            MeteredStateMachine store = meters.store(new ServedStateMachine(addresses::on, application));
             Optional<DoorTls> tls = options.tls().isPresent()
                     ? Optional.of(DoorTls.load(
                             options.tls().get(), self, options.clientsWithoutCertificate(), threads.files()))
@@ -196,7 +215,9 @@ public final class KvServer implements AutoCloseable {
                 .identity(identity.clusterId(), identity.member())
                 .directory(options.data())
                 .stateMachine(store)
-                .announcing(Capabilities.STORE_LEASES | Capabilities.STORE_USERS)
+                .announcing(Capabilities.STORE_LEASES
+                        | Capabilities.STORE_USERS
+                        | (store.hasApplication() ? Capabilities.STATE_MACHINE : 0))
                 .observer(meters.replica())
                 .syncObserver(meters.log())
                 .listen(options.listenPeer())
@@ -243,6 +264,20 @@ public final class KvServer implements AutoCloseable {
     /** The address of the probes and metrics; empty if they are not configured. */
     public Optional<HostPort> opsAddress() {
         return ops.listening();
+    }
+
+    /**
+     * This member's metrics, to be registered with the Prometheus registry of the service around it; one member per
+     * registry. They are those of {@code /metrics}, without those of the JVM and the process. Collecting them waits for
+     * the replica, for half a second at most. Always the same object, so that it can be unregistered.
+     */
+    public MultiCollector metrics() {
+        return ops.collector();
+    }
+
+    /** Does what {@link RaftNode#takeSnapshot} does. Callbacks of the future must not block. */
+    public CompletableFuture<OptionalLong> takeSnapshot() {
+        return node.takeSnapshot();
     }
 
     /** What answers occupy that are being built or that clients have not read yet, in bytes. */

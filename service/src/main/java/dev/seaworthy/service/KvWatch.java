@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Login;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchGrpc;
 import dev.seaworthy.etcd.WatchRequest;

@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.LeaseGrantRequest;
 import dev.seaworthy.etcd.LeaseGrantResponse;
 import dev.seaworthy.etcd.LeaseGrpc;

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.DeleteRangeRequest;
 import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;

@@ -21,6 +21,8 @@ import dev.seaworthy.etcd.SnapshotRequest;
 import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.StatusResponse;
+import dev.seaworthy.etcd.TakeSnapshotRequest;
+import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.kv.HashAt;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.node.NodeStatus;
@@ -61,6 +63,19 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     @Override
     public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> client) {
         snapshots.send((ServerCallStreamObserver<SnapshotResponse>) client);
+    }
+
+    /** Takes a snapshot that includes everything acknowledged before the request. */
+    @Override
+    public void takeSnapshot(TakeSnapshotRequest request, StreamObserver<TakeSnapshotResponse> client) {
+        Answers.give(
+                client,
+                () -> queries.stateForRoot(Callers.current(), false)
+                        .thenCompose(state -> node.takeSnapshot()
+                                .thenApply(index -> TakeSnapshotResponse.newBuilder()
+                                        .setHeader(headers.at(state.revision()))
+                                        .setIndex(index.orElseThrow(EtcdErrors.STOPPED::asRuntimeException))
+                                        .build())));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.node.transport.HostPort;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import com.google.protobuf.Message;
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;

@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KvOperation;

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import com.google.protobuf.Message;
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
@@ -89,6 +90,11 @@ final class Requests {
                 0,
                 serializable,
                 (attempt, result) -> attempt.succeed(MemberCodec.decodeDirectory(result)));
+    }
+
+    /** Queries the replica's state machine. */
+    CompletableFuture<byte[]> query(byte[] query, boolean serializable) {
+        return read(query, query.length, serializable, Attempt::succeed);
     }
 
     private <T> CompletableFuture<T> read(

@@ -3,10 +3,12 @@ package dev.seaworthy.service;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.ops.OpsOptions;
+import dev.seaworthy.storage.DataDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The configuration of a member that serves clients.
@@ -67,5 +69,73 @@ public record ServiceOptions(
     public ServiceOptions {
         peers = Map.copyOf(peers);
         clients = Map.copyOf(clients);
+    }
+
+    /**
+     * The options of the member whose data this is. It listens at its own addresses among the given ones, in plaintext
+     * and therefore only on the loopback interface, and reports its version as {@code embedded}.
+     *
+     * @param peers as {@link #addresses} reads them
+     * @param clients likewise
+     * @throws IllegalArgumentException if the addresses are malformed, name different nodes, or lack this one
+     * @throws dev.seaworthy.storage.StoreException if there is no such data directory
+     */
+    public static ServiceOptions of(Path data, String peers, String clients) {
+        Map<Long, HostPort> forPeers = addresses(peers);
+        Map<Long, HostPort> forClients = addresses(clients);
+        long self = DataDirectory.identityOf(data).member().nodeId();
+        if (!forPeers.containsKey(self) || !forPeers.keySet().equals(forClients.keySet())) {
+            throw new IllegalArgumentException("peers and clients must name the same nodes, node " + self
+                    + " among them, not " + forPeers.keySet() + " and " + forClients.keySet());
+        }
+        return new ServiceOptions(
+                data,
+                forPeers.get(self),
+                forClients.get(self),
+                forPeers,
+                forClients,
+                Optional.empty(),
+                false,
+                REQUEST_TIMEOUT,
+                "embedded",
+                Optional.empty());
+    }
+
+    /**
+     * Reads {@code 1=host:port,2=host:port}.
+     *
+     * @throws IllegalArgumentException if it is anything else
+     */
+    public static TreeMap<Long, HostPort> addresses(String text) {
+        TreeMap<Long, HostPort> addresses = new TreeMap<>();
+        for (String part : text.split(",", -1)) {
+            int sign = part.indexOf('=');
+            if (sign < 1 || !part.substring(0, sign).strip().matches("[1-9][0-9]{0,17}")) {
+                throw new IllegalArgumentException(
+                        "\"" + part + "\" is not a node's address; expected 1=host:port,2=host:port");
+            }
+            long node = Long.parseLong(part.substring(0, sign).strip());
+            HostPort address = HostPort.parse(part.substring(sign + 1).strip());
+            if (addresses.put(node, address) != null) {
+                throw new IllegalArgumentException("node " + node + " has two addresses");
+            }
+        }
+        return addresses;
+    }
+
+    /** The same with certificates, for members and clients. */
+    public ServiceOptions withTls(TlsFiles files) {
+        return new ServiceOptions(
+                data,
+                listenPeer,
+                listenClient,
+                peers,
+                clients,
+                Optional.of(files),
+                plaintextAnywhere,
+                requestTimeout,
+                version,
+                ops,
+                clientsWithoutCertificate);
     }
 }

@@ -9,7 +9,7 @@ import io.grpc.Context;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** What a member offers its clients: etcd's services and the one for health. */
+/** What a member offers its clients: etcd's services, the one for the application and the one for health. */
 final class Services {
     /** Whether another member has forwarded the current call. */
     static final Context.Key<Boolean> FORWARDED = Context.key("forwarded");
@@ -52,6 +52,7 @@ final class Services {
                 new AuthService(requests, queries, gate, headers, threads.passwords(), store::clusterNanos, FORWARDED),
                 new ElectionService(line, queries, watching, headers),
                 new MaintenanceService(node, queries, headers, options.data(), options.version(), threads.files()),
+                new StateMachineService(requests, gate, store, headers),
                 new ClusterService(requests, queries, changes, lists, FORWARDED),
                 leadership.health().getHealthService());
     }

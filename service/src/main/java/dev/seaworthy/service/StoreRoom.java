@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.Put;

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import com.google.protobuf.MessageLite;
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.KVGrpc;
 import io.grpc.Attributes;
 import io.grpc.Context;

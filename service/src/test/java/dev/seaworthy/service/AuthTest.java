@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.client.Credentials;
 import dev.seaworthy.etcd.AuthEnableRequest;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthRoleAddRequest;

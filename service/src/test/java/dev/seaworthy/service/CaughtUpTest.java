@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.client.Login;
 import dev.seaworthy.etcd.AuthEnableRequest;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthUserAddRequest;
@@ -62,7 +63,7 @@ class CaughtUpTest {
             servers.awaitLeader();
             enableUsers(servers.channel(1));
             Metadata token = new Metadata();
-            token.put(Callers.TOKEN, token(servers.channel(1)));
+            token.put(Login.TOKEN, token(servers.channel(1)));
             servers.stop(1);
             servers.start(1);
             KVGrpc.KVBlockingStub root =

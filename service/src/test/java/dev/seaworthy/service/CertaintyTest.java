@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RequestOp;

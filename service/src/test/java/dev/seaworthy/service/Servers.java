@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** A cluster of servers in this JVM, with loopback sockets, and channels to them. */
 final class Servers implements AutoCloseable {
@@ -36,6 +38,7 @@ final class Servers implements AutoCloseable {
     private final Duration requestTimeout;
     private final Optional<TlsFiles> tls;
     private final boolean clientsWithoutCertificate;
+    private final Supplier<StateMachine> application;
     private final TreeMap<Long, HostPort> peers = new TreeMap<>();
     private final TreeMap<Long, HostPort> clients = new TreeMap<>();
     private final TreeMap<Long, KvServer> running = new TreeMap<>();
@@ -56,6 +59,19 @@ final class Servers implements AutoCloseable {
      */
     Servers(Path home, int nodes, Duration requestTimeout, Optional<TlsFiles> tls, boolean clientsWithoutCertificate)
             throws IOException {
+        this(home, nodes, requestTimeout, tls, clientsWithoutCertificate, null);
+    }
+
+    /** @param application the state machine beside the store; null for none */
+    Servers(
+            Path home,
+            int nodes,
+            Duration requestTimeout,
+            Optional<TlsFiles> tls,
+            boolean clientsWithoutCertificate,
+            Supplier<StateMachine> application)
+            throws IOException {
+        this.application = application;
         this.clientsWithoutCertificate = clientsWithoutCertificate;
         this.tls = tls;
         this.home = home;
@@ -98,7 +114,18 @@ final class Servers implements AutoCloseable {
     }
 
     void start(long node) throws IOException {
-        running.put(node, KvServer.start(options(node, tls, clients.get(node), false)));
+        start(node, application);
+    }
+
+    void start(long node, Supplier<StateMachine> machine) throws IOException {
+        ServiceOptions options = options(node, tls, clients.get(node), false);
+        running.put(
+                node,
+                machine == null ? KvServer.start(options) : KvServer.start(options, ServiceTuning.DEFAULT, machine));
+    }
+
+    KvServer server(long node) {
+        return running.get(node);
     }
 
     /** Reserves a free address on which a node will listen for the other members. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.kv.Compact;
 import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.KeyRange;

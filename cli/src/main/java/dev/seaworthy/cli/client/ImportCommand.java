@@ -146,6 +146,10 @@ public final class ImportCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new BadInputException("the etcd's snapshot cannot be used: " + e.getMessage(), e);
         }
+        if (state.hasApplicationState()) {
+            throw new BadInputException("that cluster runs a state machine beside its store, which cannot be followed:"
+                    + " use 'snapshot save' and 'snapshot restore'");
+        }
         List<String> starts = StateTransfer.begin(
                 beginning.folder, beginning.peers, beginning.clients, Standby.begin(state, last), state);
         PrintWriter out = options.json()

@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.client;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
@@ -9,7 +10,11 @@ import dev.seaworthy.cli.common.Figures;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.node.AddressMap;
+import dev.seaworthy.etcd.MaintenanceGrpc;
+import dev.seaworthy.etcd.TakeSnapshotRequest;
+import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.Backup;
 import dev.seaworthy.service.Standby;
 import dev.seaworthy.storage.Directories;
@@ -18,6 +23,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,7 +36,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "snapshot",
         description = "Back up the state of a running cluster to a file, verify such a file, create a new cluster "
-                + "from it, or convert it for etcd. Snapshots of etcd can be used like our own.",
+                + "from it, or convert it for etcd. Snapshots of etcd can be used like our own. Or let members "
+                + "take a snapshot on their own disks.",
         commandListHeading = "%nCommands:%n",
         footerHeading = "%nExit codes: ",
         footer = "0 success, or valid; 1 the file is not a valid snapshot; 2 bad usage; 4 no member "
@@ -41,7 +48,7 @@ public final class SnapshotCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "expected save, verify, restore or convert");
+        throw new ParameterException(spec.commandLine(), "expected save, verify, restore, convert or take");
     }
 
     @Command(
@@ -64,6 +71,38 @@ public final class SnapshotCommand implements Runnable {
             return code;
         }
         return named(part, file, options.json());
+    }
+
+    @Command(
+            name = "take",
+            mixinStandardHelpOptions = true,
+            description = "Let every member at --endpoints, one after another, take a snapshot on its own disk and "
+                    + "compact its log. After a restart, it applies no write again that was acknowledged so far.")
+    int take(@Mixin ClientOptions options) {
+        PrintWriter out = spec.commandLine().getOut();
+        ObjectNode all = JsonNodeFactory.instance.objectNode();
+        ArrayNode snapshots = all.putArray("snapshots");
+        int worst = ExitCode.CLEAN;
+        for (HostPort endpoint : options.endpoints()) {
+            int code = options.runAt(
+                    List.of(endpoint), "snapshot take", spec.commandLine().getErr(), client -> {
+                        TakeSnapshotResponse taken = client.askAt(
+                                endpoint,
+                                MaintenanceGrpc.getTakeSnapshotMethod(),
+                                TakeSnapshotRequest.getDefaultInstance());
+                        long node = taken.getHeader().getMemberId();
+                        snapshots.addObject().put("node", node).put("index", taken.getIndex());
+                        if (!options.json()) {
+                            out.println("node " + node + " has a snapshot up to entry " + taken.getIndex());
+                        }
+                        return ExitCode.CLEAN;
+                    });
+            worst = Math.max(worst, code);
+        }
+        if (options.json()) {
+            Json.print(out, all);
+        }
+        return worst;
     }
 
     @Command(
@@ -93,12 +132,14 @@ public final class SnapshotCommand implements Runnable {
                 .put("revision", state.store().revision())
                 .put("compactedRevision", state.store().compactedRevision())
                 .put("keys", state.store().size())
+                .put("stateMachine", state.hasApplicationState())
                 .put("bytes", backup.stateBytes());
         if (json) {
             Json.print(out, found);
         } else {
             out.println(name + ": valid; " + Figures.count(state.store().size(), "key") + " at revision "
-                    + state.store().revision() + ", " + backup.stateBytes() + " bytes, "
+                    + state.store().revision() + (state.hasApplicationState() ? " and a state machine, " : ", ")
+                    + backup.stateBytes() + " bytes, "
                     + (backup.clusterId() == 0
                             ? "from etcd"
                             : "up to entry " + backup.last().index() + " of cluster " + backup.clusterId()));

@@ -1,6 +1,6 @@
 package dev.seaworthy.cli.common;
 
-import dev.seaworthy.service.Credentials;
+import dev.seaworthy.client.Credentials;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 

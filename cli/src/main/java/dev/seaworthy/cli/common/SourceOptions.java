@@ -1,7 +1,7 @@
 package dev.seaworthy.cli.common;
 
+import dev.seaworthy.client.Credentials;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.Credentials;
 import dev.seaworthy.service.KvClient;
 import java.io.IOException;
 import java.nio.file.Path;

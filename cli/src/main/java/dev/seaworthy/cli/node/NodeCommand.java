@@ -184,6 +184,14 @@ public final class NodeCommand implements Callable<Integer> {
     private long electionTimeoutMillis = ServiceTuning.ELECTION_TIMEOUT.toMillis();
 
     @Option(
+            names = "--state-machine",
+            paramLabel = "CLASS",
+            description =
+                    "Your own state machine, to run beside the store: a class on SEAWORTHY_CLASSPATH with a public "
+                            + "constructor without parameters. Must be the same on all members; default: none.")
+    private String stateMachine;
+
+    @Option(
             names = "--stop-at-end-of-input",
             description =
                     "Also stop when standard input ends, for a program that starts a node and may be " + "killed.")
@@ -233,9 +241,11 @@ public final class NodeCommand implements Callable<Integer> {
         return Integer.parseInt(variable.strip());
     }
 
-    private static KvServer start(ServiceOptions options, ServiceTuning tuning) {
+    private KvServer start(ServiceOptions options, ServiceTuning tuning) {
         try {
-            return KvServer.start(options, tuning);
+            return stateMachine == null
+                    ? KvServer.start(options, tuning)
+                    : KvServer.start(options, tuning, () -> StateMachineClass.instantiate(stateMachine));
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);
         } catch (IOException | IllegalArgumentException e) {

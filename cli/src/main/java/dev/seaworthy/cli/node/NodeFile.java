@@ -184,6 +184,10 @@ public final class NodeFile {
         });
     }
 
+    Optional<String> text(String key) {
+        return setting(key).map(Setting::text);
+    }
+
     Optional<Long> number(String key) {
         return read(key, Long::valueOf);
     }
@@ -205,6 +209,9 @@ public final class NodeFile {
     Optional<String> textOf(OptionSpec option) {
         String key = NodeKeys.keyOf(option);
         Class<?> type = option.type();
+        if (type == String.class) {
+            return text(key);
+        }
         Optional<?> value = type == Path.class
                 ? path(key)
                 : type == HostPort.class

@@ -71,6 +71,13 @@ public final class RecoverCommand implements Callable<Integer> {
                     + "the file.")
     private Path directory;
 
+    @Option(
+            names = "--state-machine",
+            paramLabel = "CLASS",
+            description = "The state machine that the cluster runs beside its store, as for 'seaworthy node'; default: "
+                    + "the variable SEAWORTHY_NODE_STATE_MACHINE, else the one in the file.")
+    private String stateMachine;
+
     @Option(names = "--confirm", paramLabel = "WORDS", description = "The words \"" + WORDS + "\".")
     private String confirmation;
 
@@ -80,6 +87,8 @@ public final class RecoverCommand implements Callable<Integer> {
         config = NodeFile.chosen(config, environment)
                 .orElseThrow(() -> new BadInputException("--config is required, as an option or in the environment"));
         NodeFile file = NodeFile.read(config).under(environment);
+        stateMachine =
+                stateMachine != null ? stateMachine : file.text("state-machine").orElse(null);
         Path data = Optional.ofNullable(directory)
                 .or(() -> file.path("data"))
                 .orElseThrow(
@@ -133,8 +142,13 @@ public final class RecoverCommand implements Callable<Integer> {
         err.println("  --confirm \"" + WORDS + "\"");
     }
 
-    private static ServedStateMachine replayed(Path data) throws IOException {
-        ServedStateMachine state = new ServedStateMachine(records -> {});
+    private ServedStateMachine emptyState() {
+        return new ServedStateMachine(
+                records -> {}, stateMachine == null ? null : StateMachineClass.instantiate(stateMachine));
+    }
+
+    private ServedStateMachine replayed(Path data) throws IOException {
+        ServedStateMachine state = emptyState();
         EntryId unused = MemberData.replay(data, state);
         FileOwner.of(data).give(data);
         return state;
@@ -152,7 +166,7 @@ public final class RecoverCommand implements Callable<Integer> {
         Path keptConfig = keptConfig();
         requireNew(replacement.kept(), Files.exists(replacement.kept()));
         requireNew(keptConfig, Files.exists(keptConfig) && Files.mismatch(config, keptConfig) >= 0);
-        ServedStateMachine state = new ServedStateMachine(records -> {});
+        ServedStateMachine state = emptyState();
         EntryId last = MemberData.replay(data, state);
         if (last.index() == 0) {
             throw new BadInputException("cannot create a cluster from " + data + ": it has no entries");

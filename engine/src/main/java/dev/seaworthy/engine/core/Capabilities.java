@@ -31,6 +31,9 @@ public final class Capabilities {
     /** The host's key-value store has users and roles. The engine passes this on, and makes no use of it. */
     public static final int STORE_USERS = 1 << 6;
 
+    /** The host runs a state machine beside its store. The engine passes this on, and makes no use of it. */
+    public static final int STATE_MACHINE = 1 << 7;
+
     private Capabilities() {}
 
     /** Whether {@code capabilities} includes all bits of {@code wanted}. */

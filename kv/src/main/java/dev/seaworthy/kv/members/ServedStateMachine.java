@@ -2,6 +2,7 @@ package dev.seaworthy.kv.members;
 
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.SnapshotInput;
 import dev.seaworthy.kv.KvStateMachine;
 import java.io.BufferedInputStream;
@@ -9,38 +10,60 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * The key-value store together with the member records. Commands and queries that begin with
- * {@link MemberCodec#FIRST_BYTE} are for the records, all others for the store.
+ * The key-value store together with the member records and, if the cluster runs one, the application: a state machine
+ * beside the store. Commands and queries that begin with {@link MemberCodec#FIRST_BYTE} are for the records, those that
+ * begin with {@link #APPLICATION} for the application, all others for the store.
  *
- * <p>A snapshot consists of the following, in this order and big-endian: version {@value #VERSION} as a byte;
- * {@link #lastApplied} and {@link #timeNanos} as 64 bits each; the size of the records as 32 bits, and the records as
- * encoded by {@link MemberCodec}; and the store's own snapshot.
+ * <p>A snapshot consists of the following, in this order and big-endian: version 'M' as a byte; {@link #lastApplied}
+ * and {@link #timeNanos} as 64 bits each; the size of the records as 32 bits, and the records as encoded by
+ * {@link MemberCodec}; and the store's own snapshot. Once a command was applied to the application, the version is 'S',
+ * the store's snapshot is in pieces, each after its size as 32 bits, with a size of 0 at the end, and the application's
+ * snapshot follows, as a {@link SessionedStateMachine} writes it.
  *
  * <p>Like every state machine, called only on the replica's thread.
  */
 public final class ServedStateMachine implements StateMachine {
+    /** The first byte of commands and queries for the application. */
+    private static final byte APPLICATION = 'S';
+
     /** Differs from the first byte of the store's own snapshots, 2. */
     private static final byte VERSION = 'M';
+
+    private static final byte VERSION_WITH_APPLICATION = 'S';
 
     private static final byte[] NOTHING = {};
 
     private final Consumer<MemberDirectory> changed;
+    private final Application application;
     private KvStateMachine store = new KvStateMachine();
     private MemberDirectory directory = MemberDirectory.NONE;
     private long lastApplied;
     private long timeNanos;
 
     /**
-     * Creates an empty store without member records.
+     * Creates an empty store without member records. The state of the application is kept as it is, but commands for it
+     * cannot be applied.
      *
      * @param changed called with the records whenever they have changed, on the thread that applies commands; must not
      *     block
      */
     public ServedStateMachine(Consumer<MemberDirectory> changed) {
+        this(changed, null);
+    }
+
+    /**
+     * The same with the application.
+     *
+     * @param machine called by nobody else from now on; null if there is none
+     */
+    public ServedStateMachine(Consumer<MemberDirectory> changed, StateMachine machine) {
         this.changed = changed;
+        application = new Application(machine);
     }
 
     /** Puts a store without a log in the place of the current one. Used to begin a cluster with it. */
@@ -52,7 +75,23 @@ public final class ServedStateMachine implements StateMachine {
     public byte[] apply(long index, long now, byte[] command) {
         lastApplied = index;
         timeNanos = now;
+        if (isForApplication(command)) {
+            return application.machine().apply(index, now, withoutFirst(command));
+        }
         return MemberCodec.isMeant(command) ? change(command) : store.apply(index, now, command);
+    }
+
+    /** Marks a query, or a command of a session, as one for the application. */
+    public static byte[] forApplication(byte[] bytes) {
+        return ByteBuffer.allocate(1 + bytes.length).put(APPLICATION).put(bytes).array();
+    }
+
+    private static boolean isForApplication(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == APPLICATION;
+    }
+
+    private static byte[] withoutFirst(byte[] bytes) {
+        return Arrays.copyOfRange(bytes, 1, bytes.length);
     }
 
     private byte[] change(byte[] bytes) {
@@ -111,6 +150,8 @@ public final class ServedStateMachine implements StateMachine {
     public byte[] query(byte[] query) {
         if (query.length == 0) {
             return NOTHING;
+        } else if (isForApplication(query)) {
+            return application.machine().query(withoutFirst(query));
         }
         return MemberCodec.isQuery(query) ? MemberCodec.encode(directory) : store.query(query);
     }
@@ -118,21 +159,31 @@ public final class ServedStateMachine implements StateMachine {
     /** Takes constant time, except for encoding the records, which are few. */
     @Override
     public SnapshotView snapshot() {
-        return new View(lastApplied, timeNanos, MemberCodec.encode(directory), store.snapshot());
+        SnapshotView other = application.hasState() ? application.snapshot() : null;
+        return new View(lastApplied, timeNanos, MemberCodec.encode(directory), store.snapshot(), other);
     }
 
-    private record View(long lastApplied, long timeNanos, byte[] directory, SnapshotView store)
+    /** @param application null if it has no state yet */
+    private record View(
+            long lastApplied, long timeNanos, byte[] directory, SnapshotView store, SnapshotView application)
             implements SnapshotView {
         @Override
         public void writeTo(OutputStream stream) throws IOException {
             DataOutputStream out = new DataOutputStream(stream);
-            out.writeByte(VERSION);
+            out.writeByte(application == null ? VERSION : VERSION_WITH_APPLICATION);
             out.writeLong(lastApplied);
             out.writeLong(timeNanos);
             out.writeInt(directory.length);
             out.write(directory);
             out.flush();
-            store.writeTo(stream);
+            if (application == null) {
+                store.writeTo(stream);
+                return;
+            }
+            PieceOutput pieces = new PieceOutput(stream);
+            store.writeTo(pieces);
+            pieces.end();
+            application.writeTo(stream);
         }
     }
 
@@ -140,12 +191,23 @@ public final class ServedStateMachine implements StateMachine {
     public void restore(InputStream stream) throws IOException {
         BufferedInputStream buffered = new BufferedInputStream(stream);
         SnapshotInput in = new SnapshotInput(buffered);
-        in.version(VERSION);
+        int version = in.version(VERSION, VERSION_WITH_APPLICATION);
+        if (version != VERSION && version != VERSION_WITH_APPLICATION) {
+            throw new IllegalArgumentException("snapshot of version " + version + ", which this code does not know");
+        }
         long index = in.number("lastApplied", 0, Long.MAX_VALUE);
         long time = in.number("time", 0, Long.MAX_VALUE);
         MemberDirectory records = MemberCodec.decodeDirectory(in.bytes("records", Integer.MAX_VALUE));
         KvStateMachine restored = new KvStateMachine();
-        restored.restore(buffered);
+        if (version == VERSION) {
+            if (application.hasState()) {
+                throw new IllegalArgumentException("the snapshot lacks the application's state");
+            }
+            restored.restore(buffered);
+        } else {
+            restored.restore(new PieceInput(buffered));
+            application.restore(buffered); // last: if it refuses, nothing has changed yet
+        }
         store = restored;
         lastApplied = index;
         timeNanos = time;
@@ -170,6 +232,23 @@ public final class ServedStateMachine implements StateMachine {
 
     public MemberDirectory directory() {
         return directory;
+    }
+
+    /** @throws IllegalArgumentException if the cluster has used an application whose code is not here */
+    public void requireApplicationIfUsed() {
+        if (application.hasState()) {
+            StateMachine unused = application.machine();
+        }
+    }
+
+    /** Whether the code of an application is here, so that commands for it can be applied. */
+    public boolean hasApplication() {
+        return application.hasMachine();
+    }
+
+    /** Whether a command was ever applied to the application. */
+    public boolean hasApplicationState() {
+        return application.hasState();
     }
 
     public KvStateMachine store() {

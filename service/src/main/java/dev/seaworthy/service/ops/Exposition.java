@@ -4,6 +4,8 @@ import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.node.NodeStatus;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
+import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -16,12 +18,14 @@ import java.util.List;
 /** Writes all metrics of a member. Thread-safe; takes as long as it takes to scan the data directory. */
 final class Exposition {
     private final ExpositionFormats formats = ExpositionFormats.init();
+    private final PrometheusRegistry process = new PrometheusRegistry();
     private final Meters meters;
     private final OpsSubject subject;
 
     Exposition(Meters meters, OpsSubject subject) {
         this.meters = meters;
         this.subject = subject;
+        JvmMetrics.builder().register(process);
     }
 
     /**
@@ -31,12 +35,8 @@ final class Exposition {
      * @param now the node's status, or null if the replica does not respond; its metrics are then omitted
      */
     Reply page(String accept, NodeStatus now) {
-        List<MetricSnapshot> all = new ArrayList<>();
-        meters.registry().scrape().forEach(all::add);
-        all.addAll(member(now));
-        if (now != null) {
-            all.addAll(NodeFamilies.of(now));
-        }
+        List<MetricSnapshot> all = own(now);
+        process.scrape().forEach(all::add);
         ExpositionFormatWriter writer = writerFor(accept);
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         try {
@@ -45,6 +45,17 @@ final class Exposition {
             throw new UncheckedIOException(impossible);
         }
         return new Reply(Reply.FINE, writer.getContentType(), body.toByteArray());
+    }
+
+    /** The metrics of the {@link #page} without those of the process and its JVM. */
+    List<MetricSnapshot> own(NodeStatus now) {
+        List<MetricSnapshot> all = new ArrayList<>();
+        meters.registry().scrape().forEach(all::add);
+        all.addAll(member(now));
+        if (now != null) {
+            all.addAll(NodeFamilies.of(now));
+        }
+        return all;
     }
 
     /**

@@ -15,9 +15,11 @@ public final class MeteredStateMachine implements StateMachine {
     private static final double NANOS = 1e9;
 
     private final ServedStateMachine store;
+    private final boolean hasApplication;
     private final DoubleConsumer applied;
     private final List<Follower> followers = new ArrayList<>();
     private volatile StoreView view;
+    private volatile boolean hasApplicationState;
     /** What has to be added to {@link System#nanoTime} to get about the cluster time of now. */
     private volatile long clockNanos;
 
@@ -28,6 +30,7 @@ public final class MeteredStateMachine implements StateMachine {
 
     MeteredStateMachine(ServedStateMachine store, DoubleConsumer applied) {
         this.store = store;
+        hasApplication = store.hasApplication();
         this.applied = applied;
         view = store.store().view();
     }
@@ -46,6 +49,16 @@ public final class MeteredStateMachine implements StateMachine {
     /** The state after the last command applied. */
     public StoreView view() {
         return view;
+    }
+
+    /** Whether a state machine runs beside the store. */
+    public boolean hasApplication() {
+        return hasApplication;
+    }
+
+    /** Whether a command was ever applied to it. */
+    public boolean hasApplicationState() {
+        return hasApplicationState;
     }
 
     @Override
@@ -71,6 +84,8 @@ public final class MeteredStateMachine implements StateMachine {
     @Override
     public void restore(InputStream in) throws IOException {
         store.restore(in);
+        // Better now than at the next command, when a majority may have been restarted in this way.
+        store.requireApplicationIfUsed();
         clockNanos = store.timeNanos() - System.nanoTime();
         look();
     }
@@ -88,6 +103,7 @@ public final class MeteredStateMachine implements StateMachine {
     private void look() {
         StoreView before = view;
         view = store.store().view();
+        hasApplicationState = store.hasApplicationState();
         for (Follower follower : followers) {
             follower.moved(before, view);
         }

@@ -10,7 +10,6 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServiceDescriptor;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
-import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 
@@ -75,11 +74,6 @@ public final class Meters {
 
     private volatile int watchStreams;
     private volatile int watches;
-
-    /** Also registers metrics of the process and its JVM. */
-    public Meters() {
-        JvmMetrics.builder().register(registry);
-    }
 
     private Histogram latencies(String name, String help) {
         return Histogram.builder()

@@ -5,6 +5,8 @@ import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslContext;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +28,7 @@ public final class Ops implements Pages, AutoCloseable {
 
     private final Probes probes;
     private final Exposition exposition;
+    private final MultiCollector collector;
     private final ExecutorService scrapes;
     private final Reply version;
     /** Null if not configured. */
@@ -66,6 +69,7 @@ public final class Ops implements Pages, AutoCloseable {
     private Ops(HostPort listen, SslContext tls, Meters meters, OpsSubject subject) throws IOException {
         probes = new Probes(subject.question());
         exposition = new Exposition(meters, subject);
+        collector = () -> new MetricSnapshots(exposition.own(probes.status().join()));
         version = Reply.version(subject.etcdVersion(), subject.version());
         scrapes = Executors.newSingleThreadExecutor(work -> {
             Thread thread = new Thread(work, "seaworthy-metrics-" + subject.nodeId());
@@ -96,6 +100,11 @@ public final class Ops implements Pages, AutoCloseable {
             case "/version" -> CompletableFuture.completedFuture(version);
             default -> CompletableFuture.completedFuture(Reply.text(NOT_FOUND, CONTENTS));
         };
+    }
+
+    /** The metrics for another registry, which has those of the process already. */
+    public MultiCollector collector() {
+        return collector;
     }
 
     /** The address of the server; empty if there is none. */

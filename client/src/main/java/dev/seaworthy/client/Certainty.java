@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.client;
 
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class Certainty {
     /** Set by a member that refuses a request and certainly has not executed it and never will. */
-    static final Metadata.Key<String> NOT_EXECUTED =
+    public static final Metadata.Key<String> NOT_EXECUTED =
             Metadata.Key.of("seaworthy-not-executed", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final Set<Status.Code> REFUSALS = Set.of(
@@ -66,7 +66,7 @@ public final class Certainty {
     }
 
     /** A failure whose trailer says that the request was not executed. */
-    static StatusRuntimeException notExecuted(Status status) {
+    public static StatusRuntimeException notExecuted(Status status) {
         Metadata trailers = new Metadata();
         trailers.put(NOT_EXECUTED, "true");
         return status.asRuntimeException(trailers);

@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.client;
 
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthenticateRequest;
@@ -24,14 +24,31 @@ import java.util.concurrent.atomic.AtomicReference;
  * Says in every call of a client who it is. Gets a token from the member that is called first, and another one after a
  * member has refused it; that call fails and can be sent again. Thread-safe.
  */
-final class Login implements ClientInterceptor {
+public final class Login implements ClientInterceptor {
+    /** The header with the token, as in etcd. */
+    public static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** What etcd says of a token that is not valid, or not any more. */
+    public static final Status INVALID_TOKEN = Status.UNAUTHENTICATED.withDescription("etcdserver: invalid auth token");
+
+    /** What etcd says if a call has no user, and needs one. */
+    public static final Status USER_EMPTY = Status.INVALID_ARGUMENT.withDescription("etcdserver: user name is empty");
+
+    /** What etcd says of a wrong password. */
+    public static final Status AUTH_FAILED =
+            Status.INVALID_ARGUMENT.withDescription("etcdserver: authentication failed, invalid user ID or password");
+
+    /** What etcd says if a cluster has no use for tokens. */
+    public static final Status AUTH_NOT_ENABLED =
+            Status.FAILED_PRECONDITION.withDescription("etcdserver: authentication is not enabled");
+
     private static final long SECONDS_MAX = 10;
 
     private final AuthenticateRequest request;
     /** Null if there is none; empty if the cluster has no use for one. */
     private final AtomicReference<Optional<String>> token = new AtomicReference<>();
 
-    Login(Credentials credentials) {
+    public Login(Credentials credentials) {
         request = AuthenticateRequest.newBuilder()
                 .setName(credentials.user())
                 .setPassword(credentials.password())
@@ -39,9 +56,9 @@ final class Login implements ClientInterceptor {
     }
 
     /** Whether a member has refused a token, so that another one is needed. */
-    static boolean isOutdated(Status told) {
-        return told.getCode() == EtcdErrors.INVALID_TOKEN.getCode()
-                && EtcdErrors.INVALID_TOKEN.getDescription().equals(told.getDescription());
+    public static boolean isOutdated(Status told) {
+        return told.getCode() == INVALID_TOKEN.getCode()
+                && INVALID_TOKEN.getDescription().equals(told.getDescription());
     }
 
     @Override
@@ -54,11 +71,9 @@ final class Login implements ClientInterceptor {
                             @Override
                             public void onClose(Status status, Metadata trailers) {
                                 // The cluster may have had no use for a token until now.
-                                boolean wanted = EtcdErrors.USER_EMPTY.getCode() == status.getCode()
-                                        && EtcdErrors.USER_EMPTY
-                                                .getDescription()
-                                                .equals(status.getDescription());
-                                Status told = wanted ? EtcdErrors.INVALID_TOKEN : status;
+                                boolean wanted = USER_EMPTY.getCode() == status.getCode()
+                                        && USER_EMPTY.getDescription().equals(status.getDescription());
+                                Status told = wanted ? INVALID_TOKEN : status;
                                 if (isOutdated(told)) {
                                     token.set(null);
                                 }
@@ -96,11 +111,11 @@ final class Login implements ClientInterceptor {
                     @Override
                     public void onError(Throwable failure) {
                         Status status = Status.fromThrowable(failure);
-                        boolean needless = String.valueOf(EtcdErrors.AUTH_NOT_ENABLED.getDescription())
+                        boolean needless = String.valueOf(AUTH_NOT_ENABLED.getDescription())
                                 .equals(status.getDescription());
                         if (needless) {
                             apply(Optional.empty());
-                        } else if (EtcdErrors.AUTH_FAILED.getCode() == status.getCode()) {
+                        } else if (AUTH_FAILED.getCode() == status.getCode()) {
                             // gRPC would take the original code for a mistake of its own.
                             applier.fail(Status.UNAUTHENTICATED.withDescription(status.getDescription()));
                         } else {
@@ -122,7 +137,7 @@ final class Login implements ClientInterceptor {
 
     private static Metadata headers(Optional<String> token) {
         Metadata headers = new Metadata();
-        token.ifPresent(text -> headers.put(Callers.TOKEN, text));
+        token.ifPresent(text -> headers.put(TOKEN, text));
         return headers;
     }
 }

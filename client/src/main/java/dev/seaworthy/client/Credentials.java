@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.client;
 
 import java.util.Objects;
 

@@ -1,0 +1,28 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>dev.seaworthy</groupId>
+        <artifactId>seaworthy</artifactId>
+        <version>0.1.0</version>
+    </parent>
+    <artifactId>seaworthy-client</artifactId>
+    <name>Seaworthy client</name>
+    <description>A client for replicated state machines, without the engine.</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-retry</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-etcd</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.grpc</groupId>
+            <artifactId>grpc-netty</artifactId>
+        </dependency>
+    </dependencies>
+</project>

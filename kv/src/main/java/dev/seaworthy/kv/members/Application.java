@@ -1,0 +1,79 @@
+package dev.seaworthy.kv.members;
+
+import static dev.seaworthy.kv.members.PieceOutput.PIECE_BYTES;
+
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.engine.session.SessionedStateMachine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The state machine that a cluster runs beside its store, with the sessions of its clients. Programs that only verify
+ * or restore backups do not have its code, and keep its state as bytes.
+ */
+final class Application {
+    /** Part of the stored state, so they must not follow {@link SessionLimits#DEFAULT} if that changes. */
+    private static final SessionLimits LIMITS = new SessionLimits(10_000, 64, 64L << 20, 3_600_000_000_000L);
+
+    /** Null if this program does not have it. */
+    private final SessionedStateMachine machine;
+    /** Its state if this program does not have it. */
+    private List<byte[]> pieces = List.of();
+
+    Application(StateMachine machine) {
+        if (machine != null && machine.lastApplied() != 0) {
+            throw new IllegalArgumentException("the state machine has applied entry " + machine.lastApplied()
+                    + " already, but a server rebuilds it from snapshot and log: give it an empty one");
+        }
+        this.machine = machine == null ? null : new SessionedStateMachine(machine, LIMITS);
+    }
+
+    /** @throws IllegalArgumentException if this program does not have it */
+    StateMachine machine() {
+        if (machine == null) {
+            throw new IllegalArgumentException("the cluster runs a state machine beside its store, which this process"
+                    + " does not have: name its class with --state-machine");
+        }
+        return machine;
+    }
+
+    boolean hasMachine() {
+        return machine != null;
+    }
+
+    boolean hasState() {
+        return machine == null ? !pieces.isEmpty() : machine.lastApplied() > 0;
+    }
+
+    SnapshotView snapshot() {
+        if (machine != null) {
+            return machine.snapshot();
+        }
+        List<byte[]> kept = pieces;
+        return out -> {
+            for (byte[] piece : kept) {
+                out.write(piece);
+            }
+        };
+    }
+
+    /** Reads the state to the end of the stream. */
+    void restore(InputStream in) throws IOException {
+        if (machine != null) {
+            machine.restore(in);
+            return;
+        }
+        List<byte[]> read = new ArrayList<>();
+        for (byte[] piece = in.readNBytes(PIECE_BYTES); piece.length > 0; piece = in.readNBytes(PIECE_BYTES)) {
+            read.add(piece);
+        }
+        if (read.isEmpty()) {
+            throw new IllegalArgumentException("the snapshot ends before the application's state");
+        }
+        pieces = read;
+    }
+}

@@ -1,0 +1,37 @@
+package dev.seaworthy.retry;
+
+import java.util.TreeSet;
+
+/** The client's side of a session: numbers commands, and knows which answers the cluster must keep. */
+final class ClientSession {
+    private final SessionId id;
+    private final TreeSet<Long> unanswered = new TreeSet<>();
+    private long next = 1;
+
+    ClientSession(SessionId id) {
+        this.id = id;
+    }
+
+    SessionId id() {
+        return id;
+    }
+
+    boolean hasRoom() {
+        return unanswered.isEmpty() || next - unanswered.first() < ClientCore.SEQUENCES_MAX;
+    }
+
+    /** Returns the sequence for a new command. */
+    long begin() {
+        unanswered.add(next);
+        return next++;
+    }
+
+    MemberCall.Execute call(long sequence, byte[] command) {
+        return new MemberCall.Execute(id, sequence, unanswered.first(), command);
+    }
+
+    /** The answer for this sequence has arrived, or is no longer wanted. */
+    void end(long sequence) {
+        unanswered.remove(sequence);
+    }
+}

@@ -1,0 +1,23 @@
+package dev.seaworthy.retry;
+
+/** What a client asks a member. Nobody may change the arrays. */
+public sealed interface MemberCall {
+    /** Opens a session. */
+    record Open() implements MemberCall {}
+
+    /**
+     * Executes a command within a session, at most once.
+     *
+     * @param sequence the client's number for the command, at least 1; the same in each attempt
+     * @param firstUnanswered the smallest sequence whose answer the client still wants; smaller ones that were not
+     *     executed never will be
+     */
+    record Execute(SessionId session, long sequence, long firstUnanswered, byte[] command) implements MemberCall {}
+
+    /**
+     * Reads the state.
+     *
+     * @param stale whether the member that is asked may answer from its own state as it is
+     */
+    record Query(byte[] query, boolean stale) implements MemberCall {}
+}

@@ -1,0 +1,23 @@
+package dev.seaworthy.retry;
+
+/** How one attempt at a {@link MemberCall} has ended. Reasons are for people. */
+public sealed interface MemberReply {
+    /** The session is open. */
+    record Opened(SessionId session) implements MemberReply {}
+
+    /** The command was executed, at this attempt or at another one, or the query was answered. */
+    record Answered(byte[] result) implements MemberReply {}
+
+    /** The session has ended. This attempt was not executed, but another one may have been before. */
+    record Expired() implements MemberReply {}
+
+    /** This attempt was not executed, and any member would refuse it in the same way. */
+    record Refused(String reason) implements MemberReply {}
+
+    /**
+     * There is no answer, but another attempt may get one.
+     *
+     * @param notExecuted whether this attempt was certainly not executed and never will be
+     */
+    record Failed(boolean notExecuted, String reason) implements MemberReply {}
+}
