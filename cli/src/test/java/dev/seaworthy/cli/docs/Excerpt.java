@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Java on a page is an excerpt of a source among the tests, which the build compiles and runs: its first line names the
- * file ({@code // CounterNode.java}), the others stand there one after the other. Indentation and empty lines are left
- * out of the comparison.
+ * Java on a page is an excerpt of a source among the tests or of the sample, which the build compiles and runs: its
+ * first line names the file ({@code // CounterNode.java}), the others stand there one after the other. Indentation and
+ * empty lines are left out of the comparison.
  */
 final class Excerpt {
     private static final Pattern NAME = Pattern.compile("// (\\w+\\.java)");
@@ -28,7 +28,8 @@ final class Excerpt {
         if (!name.matches()) {
             throw block.wrong("Java on a page is an excerpt of a test: name its file in the first line, // Name.java");
         }
-        List<Path> sources = Pages.testSources(root, name.group(1));
+        Path ofSample = root.resolve("sample/src/main/java/com/example").resolve(name.group(1));
+        List<Path> sources = Files.exists(ofSample) ? List.of(ofSample) : Pages.testSources(root, name.group(1));
         if (sources.isEmpty()) {
             throw block.wrong("no module has src/test/java/**/" + name.group(1));
         }
@@ -37,7 +38,7 @@ final class Excerpt {
         for (Path source : sources) {
             List<String> there = bare(Files.readAllLines(source));
             if (!shown.isEmpty() && Collections.indexOfSubList(there, shown) >= 0) {
-                if (!isRun(source)) {
+                if (!source.equals(ofSample) && !isRun(source)) {
                     throw block.wrong("no test beside " + root.relativize(source) + " uses it: it is never run");
                 }
                 return;

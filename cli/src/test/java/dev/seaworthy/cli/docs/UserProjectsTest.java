@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.seaworthy.cli.Shell;
+import dev.seaworthy.cli.node.Nodes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Projects with the pom words of our pages build and run their tests, outside these sources, whatever JUnit they use.
+ * The sample, and projects with the pom words of our pages, build and run their tests, outside these sources, whatever
+ * JUnit they use.
  *
  * <p>Maven finds our libraries in a repository below {@code target}, and everything else in the one of this build,
  * which it only reads. What is missing there comes from Maven Central; a build with {@code -o} leaves this test out if
@@ -29,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class UserProjectsTest {
     private static final Path ROOT = Path.of(System.getProperty("seaworthy.home"));
-    private static final String EMBEDDING = "docs/embedding.md";
+    private static final String RAFT_NODE = "docs/raft-node.md";
     private static final String TESTING = "docs/testing-your-state-machine.md";
     private static final String MAVEN = System.getProperty("seaworthy.maven");
     private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
@@ -41,17 +44,6 @@ class UserProjectsTest {
 
     /** The oldest JUnit that {@value #TESTING} promises. */
     private static final String OLDEST_JUNIT = "5.11.4";
-
-    private static final String JUNIT = """
-            <dependencies>
-                <dependency>
-                    <groupId>org.junit.jupiter</groupId>
-                    <artifactId>junit-jupiter</artifactId>
-                    <version>%s</version>
-                    <scope>test</scope>
-                </dependency>
-            </dependencies>
-            """.formatted(OLDEST_JUNIT);
 
     private static final String PROPERTY = """
             import dev.seaworthy.junit.jqwik.Scenarios;
@@ -79,12 +71,12 @@ class UserProjectsTest {
     @Test
     void theirTestsRunWithEveryJUnitWithAndWithoutJqwik() throws Exception {
         assumeTrue(MAVEN != null, "only a build with Maven says where Maven is");
-        String ours = words(EMBEDDING, "seaworthy-bom");
+        String ours = words(RAFT_NODE, "seaworthy-bom");
         String jqwik = words(TESTING, "jqwik");
         String olderJqwik = jqwik.replaceFirst(
                 "(?s)(junit-bom</artifactId>\\s*<version>)[^<]+", "$1" + Matcher.quoteReplacement(OLDEST_JUNIT));
         write("as-shown", ours);
-        write("junit-5", ours, JUNIT);
+        copySample();
         write("jqwik", ours, jqwik);
         write("jqwik-junit-5", ours, olderJqwik);
 
@@ -99,9 +91,52 @@ class UserProjectsTest {
         String scores = "ScoreTableTest 1 of 1";
         String both = "PropertyTest 1 of 1, " + scores;
         assertEquals(
-                new TreeMap<>(Map.of("as-shown", scores, "junit-5", scores, "jqwik", both, "jqwik-junit-5", both)),
+                new TreeMap<>(Map.of(
+                        "as-shown", scores, "sample", "BoxOfficeTest 1 of 1", "jqwik", both, "jqwik-junit-5", both)),
                 ran,
                 said);
+        theSampleServesItsClient();
+    }
+
+    private void copySample() throws IOException {
+        Path pom = Files.copy(
+                ROOT.resolve("sample/pom.xml"),
+                Files.createDirectory(home.resolve("sample")).resolve("pom.xml"));
+        assertTrue(Files.readString(pom).contains(OLDEST_JUNIT), "the sample stands for the oldest JUnit");
+        try (Stream<Path> files = Files.walk(ROOT.resolve("sample/src"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, home.resolve(ROOT.relativize(file)));
+            }
+        }
+        projects.add("sample");
+    }
+
+    /** Maven may choose other versions of gRPC and Netty for a user than for these sources. */
+    private void theSampleServesItsClient() throws Exception {
+        List<String> addresses = Nodes.freeAddresses(2);
+        String clients = "1=" + addresses.get(0);
+        String peers = "1=" + addresses.get(1);
+        Shell.run("init", "--dir", home.toString(), "--peers", peers, "--clients", clients)
+                .expect(0);
+        Process server = startSample("BoxOfficeServer", "node-1/data", peers, clients);
+        try {
+            Process client = startSample("BoxOfficeClient", addresses.get(0), "hamlet", "2");
+            String answer = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertEquals("198 left", answer.strip(), Files.readString(home.resolve("sample.log")));
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    private Process startSample(String main, String... arguments) throws IOException {
+        List<String> words = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", SHORT_LIVED));
+        words.addAll(List.of("-cp", "sample/target/classes:sample/target/*", "com.example." + main));
+        words.addAll(List.of(arguments));
+        return new ProcessBuilder(words)
+                .directory(home.toFile())
+                .redirectError(ProcessBuilder.Redirect.appendTo(
+                        home.resolve("sample.log").toFile()))
+                .start();
     }
 
     /** The part of a pom on the page that names the artifact. */
