@@ -13,7 +13,6 @@ import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.StateDigest;
-import dev.seaworthy.sim.client.Client;
 import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.MessageEvent;
@@ -205,7 +204,7 @@ final class NodeWatch implements ReplicaObserver {
                 && SessionCommand.decode(entry.payload()) instanceof SessionCommand.Execute command) {
             world.oracles().onExecuted(entry.index(), command.clientId(), command.sequence());
             int client = world.history().executed(entry.index(), command.clientId(), command.sequence());
-            tellExecuted(client, Client.operationOf(command.sequence()), entry.index());
+            tellExecuted(client, world.history().operationOf(command.clientId(), command.sequence()), entry.index());
             world.history().timed(entry.index(), entry.timeNanos());
             world.history().carriedOut(entry.index(), command, result);
             executed(entry.index(), command.command());

@@ -32,7 +32,7 @@ import java.util.BitSet;
  *
  * <p>Driven by events, each of which carries the virtual time. Not thread safe.
  */
-public final class Client {
+public final class Client implements SimClient {
     private enum Phase {
         THINKING,
         WAITING,
@@ -95,12 +95,12 @@ public final class Client {
         process = history.newClient();
     }
 
-    /** Schedules the client's first operation. */
+    @Override
     public void start(long now) {
         think(now);
     }
 
-    /** A node's reply arrives; it may be late, duplicated, or for an operation given up long ago. */
+    @Override
     public void onReply(long now, int node, ClientReply reply) {
         if (open == null || reply.operation() != open.number()) {
             return;
@@ -129,7 +129,7 @@ public final class Client {
         }
     }
 
-    /** A wake-up that the client requested is due; false if it is obsolete. */
+    @Override
     public boolean onWake(long now, long token) {
         if (token != wakeToken || phase == Phase.DONE) {
             return false;
@@ -151,12 +151,12 @@ public final class Client {
         return true;
     }
 
-    /** Since when the client has been waiting for an answer, in virtual nanoseconds; -1 if it is not waiting. */
+    @Override
     public long waitsSince() {
         return open == null ? -1 : invokedAt;
     }
 
-    /** Whether the client has completed all its operations. */
+    @Override
     public boolean isDone() {
         return phase == Phase.DONE;
     }
@@ -362,7 +362,7 @@ public final class Client {
         think(now);
     }
 
-    private static String words(ClientOperation operation, Object answer) {
+    static String words(ClientOperation operation, Object answer) {
         try {
             Object output = operation.isAboutAll() ? null : operation.output(answer);
             return output == null ? "done" : output.toString();

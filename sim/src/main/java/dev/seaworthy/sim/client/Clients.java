@@ -6,22 +6,19 @@ import dev.seaworthy.sim.scenario.WorkloadSpec;
 
 /** All clients of a run, numbered from 1. Not thread safe. */
 public final class Clients {
-    private final Client[] clients;
+    private final SimClient[] clients;
 
     /** Creates the clients of a scenario, which {@link #start} starts. */
     public Clients(Scenario scenario, Subject subject, Draws draws, ClientWorld world, HistoryRecorder history) {
         WorkloadSpec spec = scenario.workload();
         Pace pace = new Pace(spec, scenario.nodes(), subject.closingOperations(spec), draws, scenario.operations());
-        clients = new Client[spec.clients() + 1];
+        clients = new SimClient[spec.clients() + 1];
         for (int number = 1; number < clients.length; number++) {
-            clients[number] = new Client(
-                    number,
-                    pace,
-                    subject.script(number, spec, draws),
-                    scenario.healNanos(),
-                    world,
-                    history,
-                    scenario.sessions() != null);
+            Script script = subject.script(number, spec, draws);
+            clients[number] = subject.usesClientLibrary() && scenario.sessions() != null
+                    ? new LibraryClient(number, pace, script, scenario, world, history)
+                    : new Client(
+                            number, pace, script, scenario.healNanos(), world, history, scenario.sessions() != null);
         }
     }
 
@@ -32,7 +29,7 @@ public final class Clients {
         }
     }
 
-    public Client client(int number) {
+    public SimClient client(int number) {
         return clients[number];
     }
 

@@ -68,6 +68,9 @@ public final class HistoryRecorder {
     private final Budget budget;
     private final ArrayList<Recorded> operations = new ArrayList<>();
     private final TreeMap<Long, Integer> clientOfSession = new TreeMap<>();
+    /** By session and sequence, the operations of clients that choose their sequences freely. */
+    private final TreeMap<Long, TreeMap<Long, Long>> numbered = new TreeMap<>();
+
     private long[][] executedAt = new long[8][];
     private long events;
     private long clients;
@@ -197,6 +200,18 @@ public final class HistoryRecorder {
         clientOfSession.put(clientId, client);
     }
 
+    /** A client sends an operation in this session, with this sequence. */
+    void numbered(long clientId, long sequence, ClientOperation operation) {
+        opened(clientId, operation.client());
+        numbered.computeIfAbsent(clientId, id -> new TreeMap<>()).putIfAbsent(sequence, operation.number());
+    }
+
+    /** The number of the operation that was sent in this session with this sequence. */
+    public long operationOf(long clientId, long sequence) {
+        TreeMap<Long, Long> ofSession = numbered.get(clientId);
+        return ofSession == null ? Client.operationOf(sequence) : ofSession.get(sequence);
+    }
+
     /** The entry at this index executed a command. Returns the client that sent it; 0 if no client has that session. */
     public int executed(long index, long clientId, long sequence) {
         Integer known = clientOfSession.get(clientId);
@@ -209,7 +224,7 @@ public final class HistoryRecorder {
                     " was executed, which was never given to a client");
             return 0;
         }
-        executedBy(index, known, Client.operationOf(sequence));
+        executedBy(index, known, operationOf(clientId, sequence));
         return known;
     }
 
@@ -255,7 +270,7 @@ public final class HistoryRecorder {
                     " was executed, but its session answered ",
                     told);
         } else if (client != null) {
-            long operation = Client.operationOf(command.sequence());
+            long operation = operationOf(command.clientId(), command.sequence());
             specification.executed(index, client, operation, command.command(), told.result());
         }
     }

@@ -19,6 +19,11 @@ public interface Subject {
     /** How many closing operations each client performs after the heal, when it has completed all others. */
     long closingOperations(WorkloadSpec spec);
 
+    /** Whether clients with sessions run the code of the client library, as those of this subject do in production. */
+    default boolean usesClientLibrary() {
+        return false;
+    }
+
     /** The correct answers, for one run. */
     Specification specification(ViolationSink sink);
 }

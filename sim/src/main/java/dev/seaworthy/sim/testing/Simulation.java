@@ -53,12 +53,13 @@ import java.util.function.Supplier;
  * }</pre>
  *
  * <p>Each seed stands for one run with its own cluster, workload and faults. Clients use
- * {@linkplain dev.seaworthy.engine.session.SessionedStateMachine sessions} in odd seeds; in even ones, the state
- * machine stands alone, and clients repeat no command that may have been executed. The model judges the answers. In
- * addition, every run is checked for properties that hold for any state machine: all replicas have the same state at
- * the same index, a snapshot is equivalent to the entries that it replaces, every command is executed once, and after
- * everything is healed every call is answered. A state machine that throws breaks {@code StateMachineAnswers}, and any
- * other exception breaks {@code Crash}; neither ends the simulation.
+ * {@linkplain dev.seaworthy.engine.session.SessionedStateMachine sessions} in odd seeds, through the
+ * {@linkplain dev.seaworthy.retry.ClientCore code of the client library}; in even ones, the state machine stands alone,
+ * and clients repeat no command that may have been executed. The model judges the answers. In addition, every run is
+ * checked for properties that hold for any state machine: all replicas have the same state at the same index, a
+ * snapshot is equivalent to the entries that it replaces, every command is executed once, and after everything is
+ * healed every call is answered. A state machine that throws breaks {@code StateMachineAnswers}, and any other
+ * exception breaks {@code Crash}; neither ends the simulation.
  *
  * <p>Immutable: every configuration method returns a new simulation. Thread safe, provided that state machines share no
  * state and that the workload and the model are stateless.

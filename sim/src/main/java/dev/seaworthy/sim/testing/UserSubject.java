@@ -41,6 +41,11 @@ record UserSubject(Supplier<? extends StateMachine> machines, Workload workload,
     }
 
     @Override
+    public boolean usesClientLibrary() {
+        return true;
+    }
+
+    @Override
     public Specification specification(ViolationSink sink) {
         return new ModelReplay<>(model, sink);
     }

@@ -1,0 +1,171 @@
+package dev.seaworthy.sim.client;
+
+import dev.seaworthy.retry.ClientCore;
+import dev.seaworthy.retry.ClientEffect;
+import dev.seaworthy.retry.MemberCall;
+import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.RequestOutcome;
+import dev.seaworthy.sim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Performs one operation at a time through the {@link ClientCore} of the client library, which alone decides whom to
+ * ask and what the outcome is. The history records what it says. Each client has another node as its nearest. Not
+ * thread safe.
+ */
+final class LibraryClient implements SimClient {
+    private final int number;
+    private final Pace pace;
+    private final Script script;
+    private final Scenario scenario;
+    private final ClientWorld world;
+    private final HistoryRecorder history;
+    private final ClientCore core;
+    /** What was sent for the open operation, including requests for a session. */
+    private final List<ClientEffect.Send> attempts = new ArrayList<>();
+
+    private long wakeToken;
+    private long process;
+    private long nextOperation;
+    private ClientOperation open;
+    private int recorded;
+    private long invokedAt;
+
+    LibraryClient(int number, Pace pace, Script script, Scenario scenario, ClientWorld world, HistoryRecorder history) {
+        this.number = number;
+        this.pace = pace;
+        this.script = script;
+        this.scenario = scenario;
+        this.world = world;
+        this.history = history;
+        core = new ClientCore(scenario.nodes(), pace.spec().retryNanos());
+        process = history.newClient();
+    }
+
+    @Override
+    public void start(long now) {
+        think(now);
+    }
+
+    @Override
+    public void onReply(long now, int node, ClientReply reply) {
+        if (open == null || reply.operation() != open.number()) {
+            return;
+        }
+        ClientEffect.Send attempt = attempts.get(reply.attempt() - 1);
+        if (open.isWrite() && reply.kind() == ClientReply.Kind.ANSWERED) {
+            core.onLeader(attempt.member());
+        }
+        try {
+            MemberReply told = MemberCalls.reply(attempt.call(), reply);
+            core.onReply(now, attempt, told);
+            carryOut(now, reply.index());
+        } catch (IllegalArgumentException e) {
+            history.misanswered(open, e.getMessage());
+        }
+    }
+
+    @Override
+    public boolean onWake(long now, long token) {
+        if (token != wakeToken) {
+            return false;
+        }
+        if (open == null) {
+            invoke(now, script.operation(nextOperation++));
+        } else {
+            core.onTime(now);
+            carryOut(now, 0);
+        }
+        return true;
+    }
+
+    @Override
+    public long waitsSince() {
+        return open == null ? -1 : invokedAt;
+    }
+
+    @Override
+    public boolean isDone() {
+        return open == null && nextOperation == pace.operationsInAll();
+    }
+
+    private void think(long now) {
+        open = null;
+        wakeToken++;
+        nextOperation = pace.next(number, nextOperation);
+        if (!isDone()) {
+            long earliest = nextOperation < pace.operations() ? now : scenario.healNanos();
+            world.wakeAt(number, Math.max(earliest, pace.beginNanos(number, nextOperation, now)), wakeToken);
+        }
+    }
+
+    private void invoke(long now, ClientOperation operation) {
+        if (world.leavesOut(operation)) {
+            think(now);
+            return;
+        }
+        open = operation;
+        invokedAt = now;
+        attempts.clear();
+        recorded = open.isRecorded() ? history.invoked(process, open) : -1;
+        world.began(open, recorded);
+        long giveUpAt = now + pace.spec().giveUpNanos();
+        // From the heal on, everything must be answered.
+        long deadline = giveUpAt < scenario.healNanos() ? giveUpAt : Long.MAX_VALUE;
+        if (open.isRead()) {
+            core.query(now, open.encode(), open.request() == ClientRequest.Kind.LOCAL_READ, deadline);
+        } else {
+            core.execute(now, open.encode(), deadline);
+        }
+        carryOut(now, 0);
+    }
+
+    /** @param index the log index of the reply that the core has just taken; 0 if there is none */
+    private void carryOut(long now, long index) {
+        for (ClientEffect effect : core.takeEffects()) {
+            if (effect instanceof ClientEffect.Send send) {
+                send(send);
+            } else if (effect instanceof ClientEffect.Complete complete) {
+                record(complete.outcome(), index);
+                think(now);
+            }
+        }
+        if (open != null) {
+            world.wakeAt(number, core.nextDeadlineNanos(), ++wakeToken);
+        }
+    }
+
+    private void send(ClientEffect.Send send) {
+        if (send.call() instanceof MemberCall.Execute execute) {
+            history.numbered(execute.session().number(), execute.sequence(), open);
+        }
+        attempts.add(send);
+        world.send(
+                1 + (number - 1 + send.member()) % scenario.nodes(),
+                new ClientRequest(
+                        number, open.number(), attempts.size(), open.request(), 0, MemberCalls.body(send.call())));
+    }
+
+    private void record(RequestOutcome outcome, long index) {
+        if (outcome instanceof RequestOutcome.Done done) {
+            ClientOperation operation = open;
+            Object answer = script.answered(operation, done.result());
+            if (operation.isRecorded()) {
+                history.answered(recorded, answer, index);
+            } else {
+                history.answeredLocally(operation, answer, index);
+            }
+            world.ended(operation, recorded, () -> Client.words(operation, answer), index);
+        } else if (outcome instanceof RequestOutcome.Unknown) {
+            history.unknown(recorded);
+            process = history.nextProcess(process);
+            world.ended(open, recorded, () -> "unknown", 0);
+        } else {
+            if (open.isRecorded()) {
+                history.failed(recorded);
+            }
+            world.ended(open, recorded, () -> "refused", 0);
+        }
+    }
+}
