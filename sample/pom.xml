@@ -53,6 +53,14 @@
 
     <build>
         <plugins>
+            <plugin>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <version>3.16.0</version>
+            </plugin>
+            <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <version>3.6.1</version>
+            </plugin>
             <!-- Puts the libraries beside the jar, so that target/* is the class path. -->
             <plugin>
                 <artifactId>maven-dependency-plugin</artifactId>

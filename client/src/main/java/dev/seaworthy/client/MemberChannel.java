@@ -24,6 +24,8 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.netty.handler.ssl.NotSslRecordException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -133,15 +135,21 @@ final class MemberChannel {
 
     private MemberReply failed(Throwable failure, Certainty certainty) {
         Status status = Status.fromThrowable(failure);
-        String reason = address + ": "
-                + (status.getDescription() == null
-                        ? status.getCode()
-                        : status.getDescription().lines().findFirst().orElse(""))
-                + (status.getCause() == null ? "" : ": " + status.getCause().getMessage());
+        String reason = address + ": " + words(status);
         boolean notExecuted = failure instanceof StatusRuntimeException told && certainty.isNotExecuted(told);
         return notExecuted && FINAL.contains(status.getCode()) && !Login.isOutdated(status)
                 ? new MemberReply.Refused(reason)
                 : new MemberReply.Failed(notExecuted, reason);
+    }
+
+    private static String words(Status status) {
+        if (status.getCause() instanceof NotSslRecordException) {
+            return "this client uses TLS, and the member does not";
+        }
+        String description = Objects.requireNonNullElse(status.getDescription(), "");
+        // Further lines are gRPC's inner state.
+        return description.lines().findFirst().orElse(status.getCode().name())
+                + (status.getCause() == null ? "" : ": " + status.getCause().getMessage());
     }
 
     /** Ends a session, and waits briefly for that. If it fails, the session expires by itself. */
