@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.node;
 
+import dev.seaworthy.cli.common.BadInputException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
  * @param requireNodeName whether every certificate must name its node; one that names any node must always name the
  *     right one
  * @param reload how often to check whether the files have changed
- * @throws IllegalArgumentException if one of the paths is the content of a file
  */
 public record TlsFiles(
         Path certificate, Path key, Path authorities, boolean verifyHost, boolean requireNodeName, Duration reload) {
@@ -42,6 +41,7 @@ public record TlsFiles(
         return new TlsFiles(certificate, key, authorities, verifyHost, true, reload);
     }
 
+    /** @throws IllegalArgumentException if one of the paths is the content of a file */
     public TlsFiles {
         Objects.requireNonNull(authorities, "authorities");
         if (certificate == null && key != null || certificate != null && key == null) {
