@@ -16,7 +16,6 @@ final class HeadRecords implements OrderedStore.Visitor {
     private LogStart start;
     private int startChecksum;
     private String headerDamage;
-    private boolean met;
 
     /**
      * Adds a record that is not a log entry.
@@ -26,7 +25,7 @@ final class HeadRecords implements OrderedStore.Visitor {
      */
     @Override
     public void pair(byte[] key, byte[] value) {
-        met = true;
+
         if (KeyLayout.isHeaderKey(key)) {
             header(key, value);
             return;
@@ -65,11 +64,6 @@ final class HeadRecords implements OrderedStore.Visitor {
         } catch (StoreException e) {
             headerDamage = KeyLayout.describe(key) + " is damaged";
         }
-    }
-
-    /** Whether the scan has met no record at all. */
-    boolean isEmpty() {
-        return !met;
     }
 
     /** The header of the newest batch; null if none can be read. */

@@ -51,6 +51,13 @@ class LevelDbLogScanTest {
     }
 
     @Test
+    void aGarbledLastRecordIsDamageAlsoIfItEndsWithASector() {
+        byte[] garbled = new LogImage().add(LogImage.data(1, 2 * SECTOR - 7)).bytes();
+        Arrays.fill(garbled, 100, 120, (byte) 0x55);
+        assertEnds(garbled, Ending.DAMAGED, 0, 0);
+    }
+
+    @Test
     void aRecordWhoseEndIsStillZeroIsTorn() {
         LogImage image = new LogImage().add(LogImage.data(1, 500));
         int sound = image.size();

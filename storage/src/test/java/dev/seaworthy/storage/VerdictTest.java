@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
@@ -41,6 +42,15 @@ class VerdictTest {
         write(null, 0, null, entry(4, 3), entry(5, 3));
         disk = before;
         assertDamaged(4, 5, "was acknowledged");
+    }
+
+    @Test
+    void aLogThatEndsBeforeItsSnapshotIsDamagedFromItsEnd() {
+        SnapshotMeta snapshot = new SnapshotMeta(new EntryId(2, 3), 0, 0, LogModel.CONFIGURATION, 0, 0, 0);
+        write(null, 0, new LogStart(snapshot, new EntryId(1, 1)));
+        disk.remove(KeyLayout.entryKey(3));
+        Verdict.Damaged damaged = assertInstanceOf(Verdict.Damaged.class, open().verdict());
+        assertTrue(damaged.why().contains("ends at entry 2, though its snapshot covers entry 3"), damaged.why());
     }
 
     @Test
