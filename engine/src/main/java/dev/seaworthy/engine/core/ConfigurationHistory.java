@@ -121,6 +121,8 @@ final class ConfigurationHistory {
         for (int i = 0; i < count; i++) {
             members.add(in.member());
         }
+        // The reader may have renamed them.
+        members.sort(null);
         return members;
     }
 

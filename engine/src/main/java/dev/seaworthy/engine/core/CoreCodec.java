@@ -32,7 +32,10 @@ final class CoreCodec {
     }
 
     static CoreState decode(CoreOptions options, byte[] bytes) {
-        StateReader in = new StateReader(bytes);
+        return decode(options, new StateReader(bytes));
+    }
+
+    static CoreState decode(CoreOptions options, StateReader in) {
         long version = in.number();
         if (version != VERSION) {
             throw new IllegalArgumentException("core state of version " + version + ", this code knows " + VERSION);

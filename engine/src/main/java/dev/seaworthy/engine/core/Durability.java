@@ -133,6 +133,18 @@ final class Durability {
         return ++issued;
     }
 
+    /** See {@link ClocklessCore#renumberWrites}. */
+    long renumber() {
+        long base = persisted;
+        issued -= base;
+        persisted = 0;
+        hardStateIo = Math.max(0, hardStateIo - base);
+        for (int i = 0; i < pending; i++) {
+            pendingIo[i] -= base;
+        }
+        return base;
+    }
+
     void encode(StateWriter out) {
         out.number(issued)
                 .number(persisted)

@@ -306,6 +306,22 @@ final class Progress {
         return toldCommit;
     }
 
+    /** See {@link ClocklessCore#elapse}. */
+    void elapse() {
+        roundLeftNanos = Long.MIN_VALUE;
+    }
+
+    /** See {@link ClocklessCore#forgetBookkeeping}. */
+    void forgetBookkeeping(boolean isLearner) {
+        toldCommit = 0;
+        recoveryIndex = 0;
+        recoveryReadSequence = Long.MAX_VALUE;
+        if (!isLearner) {
+            catchUpIndex = 0;
+            caughtUp = false;
+        }
+    }
+
     void encode(StateWriter out) {
         out.member(member).number(nextIndex).number(contactNanos).number(mode).number(matchIndex);
         out.flag(awaitsReply).number(readSequence).number(roundLeftNanos);

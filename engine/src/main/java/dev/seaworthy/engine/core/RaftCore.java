@@ -13,7 +13,7 @@ package dev.seaworthy.engine.core;
  * <p>Not thread-safe.
  */
 public final class RaftCore {
-    private final CoreState state;
+    final CoreState state;
     private final Transitions transitions;
     private final Elections elections;
     private final Replication replication;

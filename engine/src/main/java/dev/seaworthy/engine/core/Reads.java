@@ -167,6 +167,13 @@ final class Reads {
         pending.clear();
     }
 
+    /** See {@link ClocklessCore#elapse}. */
+    void elapse() {
+        for (int i = 0; i < ROUNDS; i++) {
+            roundLeftNanos[i] = Long.MIN_VALUE;
+        }
+    }
+
     void encode(StateWriter out) {
         out.number(lastSequence).flag(roundDue).flag(rollCallDue).number(pending.size());
         for (Pending read : pending) {

@@ -2,12 +2,20 @@ package dev.seaworthy.engine.core;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.function.UnaryOperator;
 
 /** Reads what {@link StateWriter} wrote. */
 final class StateReader {
     private final ByteBuffer in;
+    private final UnaryOperator<Member> names;
 
     StateReader(byte[] bytes) {
+        this(bytes, UnaryOperator.identity());
+    }
+
+    /** Reads every member under the name that {@code names} gives it. */
+    StateReader(byte[] bytes, UnaryOperator<Member> names) {
+        this.names = names;
         in = ByteBuffer.wrap(bytes);
     }
 
@@ -40,7 +48,7 @@ final class StateReader {
     /** A member or null. */
     Member member() {
         long nodeId = number();
-        return nodeId == HardState.NOBODY ? null : new Member(nodeId, number());
+        return nodeId == HardState.NOBODY ? null : names.apply(new Member(nodeId, number()));
     }
 
     void end() {
