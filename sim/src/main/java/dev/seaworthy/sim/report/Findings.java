@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * What is known about a run besides its events.
  *
- * @param scenario the scenario that was run
+ * @param subject what was run
  * @param violation the property that was broken, if any
  * @param command the command line that shows the run again; the report file itself serves as the scenario
  * @param bug the zoo bug that the engine contained; null for none
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param taken descriptions of the faults that shrinking removed, in order; empty if the scenario was not shrunk
  */
 public record Findings(
-        Scenario scenario,
+        RunSubject subject,
         Optional<Violation> violation,
         String command,
         String bug,
@@ -26,5 +26,16 @@ public record Findings(
     public Findings {
         needs = List.copyOf(needs);
         taken = List.copyOf(taken);
+    }
+
+    /** What is known about the run of a scenario. */
+    public Findings(
+            Scenario scenario,
+            Optional<Violation> violation,
+            String command,
+            String bug,
+            List<Necessity> needs,
+            List<String> taken) {
+        this(RunSubject.of(scenario), violation, command, bug, needs, taken);
     }
 }

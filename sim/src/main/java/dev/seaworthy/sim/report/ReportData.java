@@ -9,7 +9,6 @@ import dev.seaworthy.sim.report.Recording.Deed;
 import dev.seaworthy.sim.report.Recording.Event;
 import dev.seaworthy.sim.report.Recording.Flight;
 import dev.seaworthy.sim.scenario.Fault;
-import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.story.Story;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,18 +55,18 @@ final class ReportData {
     }
 
     private String write(Findings findings, List<Story.Step> steps, Optional<Contradiction> conflict) {
-        Scenario scenario = findings.scenario();
-        for (int node = 1; node <= scenario.nodes(); node++) {
+        RunSubject subject = findings.subject();
+        for (int node = 1; node <= subject.nodes(); node++) {
             numberOf("n" + node, places);
         }
-        for (int client = 1; client <= scenario.workload().clients(); client++) {
+        for (int client = 1; client <= subject.clients(); client++) {
             numberOf("c" + client, places);
         }
         json.beginObject();
-        json.name("nodes").value(scenario.nodes());
-        json.name("clients").value(scenario.workload().clients());
-        json.name("leases").value(scenario.replica().hasLeases());
-        json.name("heal").value(scenario.healNanos());
+        json.name("nodes").value(subject.nodes());
+        json.name("clients").value(subject.clients());
+        json.name("leases").value(subject.leases());
+        json.name("heal").value(subject.healNanos());
         json.name("brokenAt").value(findings.violation().map(Violation::atNanos).orElse(-1L));
         events();
         flights();
@@ -201,7 +200,7 @@ final class ReportData {
 
     private void faults(Findings findings) {
         json.name("faults").beginArray();
-        List<Fault> faults = findings.scenario().faults();
+        List<Fault> faults = findings.subject().faults();
         for (int i = 0; i < faults.size(); i++) {
             json.beginArray().value(faults.get(i).id()).value(name(faults.get(i)));
             if (i < findings.needs().size()) {

@@ -7,7 +7,6 @@ import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.Crash;
 import dev.seaworthy.sim.event.RunEnded;
 import dev.seaworthy.sim.scenario.Fault;
-import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.scenario.Trigger;
 import dev.seaworthy.sim.shrink.Necessity;
 import dev.seaworthy.sim.story.Story;
@@ -55,7 +54,7 @@ public final class ReportPage {
         }
         long atNanos = events.get(events.size() - 1).atNanos();
         return new Findings(
-                findings.scenario(),
+                findings.subject(),
                 Optional.of(new Violation(violation.violated(), atNanos)),
                 findings.command(),
                 findings.bug(),
@@ -91,7 +90,7 @@ public final class ReportPage {
         parts.put("styleHash", PageTemplate.hash(style));
         parts.put("script", script.toString());
         parts.put("scriptHash", PageTemplate.hash(script.toString()));
-        parts.put("scenario", SCENARIO + '\n' + safe(ScenarioJson.write(findings.scenario())) + END);
+        parts.put("scenario", SCENARIO + '\n' + safe(findings.subject().json()) + END);
         parts.put("data", ReportData.of(recording, findings, steps, conflict));
         return PageTemplate.fill(PageTemplate.resource(ReportPage.class, "report.html"), parts);
     }
@@ -109,8 +108,8 @@ public final class ReportPage {
     }
 
     private static String title(Findings findings) {
-        return findings.violation().map(Violation::property).orElse("No violation") + " · seed "
-                + findings.scenario().seed();
+        return findings.violation().map(Violation::property).orElse("No violation") + " · "
+                + findings.subject().name();
     }
 
     private static String verdict(Findings findings, Recording recording) {
@@ -120,7 +119,7 @@ public final class ReportPage {
                 .orElse("<b class=\"good\">NO VIOLATION</b>");
         String hash =
                 recording.figures().map(figures -> " · hash " + figures.hash()).orElse("");
-        return name + PageTemplate.escape(" · seed " + findings.scenario().seed() + hash);
+        return name + PageTemplate.escape(" · " + findings.subject().name() + hash);
     }
 
     private static String broken(Violation violation) {
@@ -145,7 +144,7 @@ public final class ReportPage {
 
     private static String faults(Findings findings) {
         StringBuilder rows = new StringBuilder();
-        List<Fault> faults = findings.scenario().faults();
+        List<Fault> faults = findings.subject().faults();
         for (int i = 0; i < faults.size(); i++) {
             Fault fault = faults.get(i);
             String need = i < findings.needs().size() ? words(findings.needs().get(i)) : "";

@@ -6,9 +6,6 @@ import dev.seaworthy.sim.campaign.Crash;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.event.RunEvent;
-import dev.seaworthy.sim.scenario.Departures;
-import dev.seaworthy.sim.scenario.Scenario;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -44,25 +41,10 @@ final class VerdictFacts {
         StringBuilder rows = new StringBuilder();
         findings.violation().ifPresent(violation -> broken(rows, recording, violation));
         conflict.ifPresent(found -> row(rows, "client history", PageTemplate.escape(found.sentence())));
-        Scenario scenario = findings.scenario();
+        RunSubject subject = findings.subject();
         String bug = findings.bug() == null ? "" : ", engine with the zoo bug " + findings.bug();
-        row(
-                rows,
-                "run",
-                PageTemplate.escape("seed " + scenario.seed() + ", " + scenario.nodes()
-                        + (scenario.nodes() == 1 ? " node, profile " : " nodes, profile ")
-                        + scenario.profile() + bug));
-        row(
-                rows,
-                "timeouts",
-                "election timeout " + rough(scenario.limits().electionTimeoutMinNanos()) + " to "
-                        + rough(scenario.limits().electionTimeoutMaxNanos()) + " ms, heartbeat every "
-                        + rough(scenario.limits().heartbeatNanos()) + " ms"
-                        + (scenario.replica().hasLeases() ? ", lease reads enabled" : ""));
-        List<String> departures = Departures.of(scenario);
-        if (!departures.isEmpty()) {
-            row(rows, "non-default settings", PageTemplate.escape(String.join("; ", departures)));
-        }
+        row(rows, "run", PageTemplate.escape(subject.name() + ", " + subject.cluster() + bug));
+        subject.settings().forEach((name, words) -> row(rows, name, PageTemplate.escape(words)));
         return rows.toString();
     }
 
@@ -142,9 +124,5 @@ final class VerdictFacts {
 
     private static String millis(long nanos) {
         return String.format(Locale.ROOT, "%.1f", nanos / NANOS_PER_MILLI);
-    }
-
-    private static String rough(long nanos) {
-        return String.format(Locale.ROOT, "%.0f", nanos / NANOS_PER_MILLI);
     }
 }

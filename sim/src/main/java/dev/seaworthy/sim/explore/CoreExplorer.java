@@ -1,0 +1,51 @@
+package dev.seaworthy.sim.explore;
+
+import dev.seaworthy.checker.Workers;
+import dev.seaworthy.sim.RunSink;
+import dev.seaworthy.sim.schedule.Bounds;
+import dev.seaworthy.sim.schedule.ClusterSchedule;
+import dev.seaworthy.sim.schedule.Coverage;
+import dev.seaworthy.sim.schedule.Exploration;
+import dev.seaworthy.sim.schedule.Explorer;
+import dev.seaworthy.sim.schedule.Reduction;
+import dev.seaworthy.sim.schedule.Replayed;
+import dev.seaworthy.sim.schedule.ScheduleShrinker;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Explores the engine of its own class loader. A {@link java.util.ServiceLoader} provider. */
+public final class CoreExplorer implements Explorer {
+    @Override
+    public Exploration explore(Bounds bounds, Set<Reduction> reductions, Workers workers, Predicate<Coverage> goesOn) {
+        Coverage[] last = {new Coverage(0, 0, 0)};
+        BreadthFirstSearch.End end;
+        try {
+            end = new BreadthFirstSearch(bounds, reductions).run(workers, coverage -> {
+                last[0] = coverage;
+                return goesOn.test(coverage);
+            });
+        } catch (Staleness.RefutedException refuted) {
+            Set<Reduction> fewer = EnumSet.copyOf(reductions);
+            fewer.remove(Reduction.STALENESS);
+            return explore(bounds, fewer, workers, goesOn);
+        } catch (OutOfMemoryError full) {
+            // Nothing refers to the search any more, so there is room to say how far it came.
+            return new Exploration(Exploration.Ending.OUT_OF_MEMORY, last[0], null);
+        }
+        if (end.ending() != Exploration.Ending.VIOLATED) {
+            return new Exploration(end.ending(), end.coverage(), null);
+        }
+        Replayed replayed = replay(new ClusterSchedule(bounds.shape(), end.moves(), ""), null);
+        if (replayed.violated() == null) {
+            throw new IllegalStateException("a violation does not repeat on live cores: " + end.moves());
+        }
+        // The search has every message answered, whether or not the violation needs the answer.
+        return new Exploration(end.ending(), end.coverage(), ScheduleShrinker.shrink(this, replayed));
+    }
+
+    @Override
+    public Replayed replay(ClusterSchedule schedule, RunSink listener) {
+        return new ScheduleRun(schedule.shape(), listener).run(schedule.moves());
+    }
+}

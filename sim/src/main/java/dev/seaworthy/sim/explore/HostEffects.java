@@ -1,0 +1,248 @@
+package dev.seaworthy.sim.explore;
+
+import dev.seaworthy.engine.core.ClocklessCore;
+import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.Entries;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.EntryBatch;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.LogStart;
+import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.engine.host.StorageBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Carries out the effects of one process on a {@link HostState}, in the order of the production host. */
+final class HostEffects implements Effect.Handler {
+    private final Blueprint blueprint;
+    private final RaftCore core;
+    private final HostState host;
+    private final Consumer<Observation> observer;
+    private List<LogEntry> offered = List.of();
+    private long appliedIndex;
+
+    /** The newest write since the last flush; 0 if there is none. */
+    private long io;
+
+    HostEffects(Blueprint blueprint, RaftCore core, HostState host, Consumer<Observation> observer) {
+        this.blueprint = blueprint;
+        this.core = core;
+        this.host = host;
+        this.observer = observer;
+        appliedIndex = core.commitIndex();
+    }
+
+    /** Notes the entries that came with the event. */
+    void offer(List<LogEntry> entries) {
+        offered = entries;
+    }
+
+    /** Ends an event: carries out its effects, sends what is due, submits one batch, applies and answers reads. */
+    void flush() {
+        Restored before = host.written;
+        core.effects().drainTo(this);
+        core.onFlush(ClocklessCore.NOW);
+        core.effects().drainTo(this);
+        if (core.isHalted()) {
+            return;
+        }
+        if (io != 0) {
+            host.unsynced.add(new HostState.Unsynced(io, host.written));
+            observer.accept(new Observation.Submitted(batch(before, host.written)));
+            io = 0;
+        }
+        host.entries(appliedIndex, core.commitIndex())
+                .forEach(entry -> observer.accept(new Observation.EntryApplied(entry)));
+        appliedIndex = core.commitIndex();
+        for (int slot : List.copyOf(host.reads.keySet())) {
+            if (host.reads.get(slot).index() <= appliedIndex) {
+                host.reads.remove(slot);
+                observer.accept(new Observation.ReadServed(slot, appliedIndex));
+            }
+        }
+    }
+
+    /** Sends the messages that have waited for the writes up to this one. */
+    void release(long persisted) {
+        host.held.stream().filter(send -> send.afterIo() <= persisted).forEach(send -> leave(send.message()));
+        host.held.removeIf(send -> send.afterIo() <= persisted);
+    }
+
+    @Override
+    public void saveHardState(Effect.SaveHardState effect) {
+        tell(effect);
+        host.written = new Restored(blueprint.initial, effect.state(), host.written.start(), host.written.entries());
+        io = effect.ioSeq();
+    }
+
+    @Override
+    public void truncateLog(Effect.TruncateLog effect) {
+        tell(effect);
+        write(host.written.start(), host.entries(host.written.base().index(), effect.fromIndex() - 1), effect.ioSeq());
+    }
+
+    @Override
+    public void appendLog(Effect.AppendLog effect) {
+        tell(effect);
+        for (long index = effect.firstIndex(); index <= effect.lastIndex(); index++) {
+            append(offered.get((int) (index - offered.get(0).index())), effect.ioSeq());
+        }
+    }
+
+    @Override
+    public void appendOwn(Effect.AppendOwn effect) {
+        tell(effect);
+        append(
+                new LogEntry(effect.index(), core.term(), effect.kind(), blueprint.payload(effect.configuration())),
+                effect.ioSeq());
+    }
+
+    @Override
+    public void compactLog(Effect.CompactLog effect) {
+        tell(effect);
+        List<LogEntry> kept = host.entries(effect.base().index(), host.written.lastIndex());
+        write(new LogStart(effect.snapshot(), effect.base()), kept, effect.ioSeq());
+    }
+
+    @Override
+    public void installSnapshot(Effect.InstallSnapshot effect) {
+        tell(effect);
+        SnapshotMeta snapshot = effect.snapshot();
+        write(new LogStart(snapshot, snapshot.last()), List.of(), effect.ioSeq());
+        appliedIndex = snapshot.last().index();
+        observer.accept(new Observation.Loaded(snapshot));
+    }
+
+    @Override
+    public void receiveChunk(Effect.ReceiveChunk effect) {
+        tell(effect);
+    }
+
+    @Override
+    public void finishSnapshot(Effect.FinishSnapshot effect) {
+        tell(effect);
+        host.arrived = effect.snapshot();
+    }
+
+    @Override
+    public void sendChunk(Effect.SendChunk effect) {
+        tell(effect);
+        leave(effect.bytes() == 0 ? effect.header() : effect.header().withChunk(Blueprint.CHUNK));
+    }
+
+    @Override
+    public void dropSnapshot(Effect.DropSnapshot effect) {
+        tell(effect);
+    }
+
+    @Override
+    public void send(Effect.Send effect) {
+        tell(effect);
+        if (effect.afterIo() == 0) {
+            leave(effect.message());
+        } else if (!host.held.contains(effect)) {
+            // The network can repeat every message, so one copy is as good as many.
+            host.held.add(effect);
+        }
+    }
+
+    @Override
+    public void sendEntries(Effect.SendEntries effect) {
+        tell(effect);
+        Message.AppendEntries m = effect.header();
+        Entries entries = new EntryBatch(host.entries(m.prev().index(), effect.lastIndex()));
+        // No disk loses synced entries here, so no receiver looks at whether it has recovered.
+        leave(new Message.AppendEntries(
+                m.from(), m.to(), m.term(), m.prev(), m.leaderCommit(), m.readSequence(), -1, entries));
+    }
+
+    @Override
+    public void advanceCommit(Effect.AdvanceCommit effect) {
+        tell(effect);
+        host.led.replace(core.term(), effect.commitIndex());
+    }
+
+    @Override
+    public void readReady(Effect.ReadReady effect) {
+        tell(effect);
+        host.reads.replaceAll((slot, read) -> read.sequence() == effect.sequence()
+                ? new HostState.OpenRead(0, effect.readIndex(), read.horizon())
+                : read);
+    }
+
+    @Override
+    public void readFailed(Effect.ReadFailed effect) {
+        tell(effect);
+        host.reads.values().removeIf(read -> read.sequence() == effect.sequence());
+    }
+
+    @Override
+    public void changeRole(Effect.ChangeRole effect) {
+        tell(effect);
+        if (effect.role() == RoleName.LEADER) {
+            host.led.put(effect.term(), 0L);
+        }
+    }
+
+    @Override
+    public void activateConfiguration(Effect.ActivateConfiguration effect) {
+        tell(effect);
+    }
+
+    @Override
+    public void endTransfer(Effect.EndTransfer effect) {
+        tell(effect);
+    }
+
+    @Override
+    public void ignore(Effect.Ignore effect) {
+        tell(effect);
+    }
+
+    @Override
+    public void halt(Effect.Halt effect) {
+        tell(effect);
+    }
+
+    private void tell(Effect effect) {
+        observer.accept(new Observation.Decided(effect));
+    }
+
+    private void leave(Message message) {
+        if (message instanceof Message.RequestVoteReply reply && reply.granted()) {
+            host.votes.put(reply.term(), reply.to());
+        } else if (message instanceof Message.ReadIndex) {
+            host.nextSeed = host.seed + 1;
+        }
+        observer.accept(new Observation.Left(message));
+    }
+
+    private void append(LogEntry entry, long ioSeq) {
+        List<LogEntry> longer = new ArrayList<>(host.written.entries());
+        longer.add(entry);
+        write(host.written.start(), List.copyOf(longer), ioSeq);
+        observer.accept(new Observation.Appended(entry, core.role() == RoleName.LEADER));
+    }
+
+    private void write(LogStart start, List<LogEntry> entries, long ioSeq) {
+        host.written = new Restored(blueprint.initial, host.written.hardState(), start, entries);
+        io = ioSeq;
+    }
+
+    /** The batch that turns one content of the disk into the other. */
+    private StorageBatch batch(Restored before, Restored after) {
+        List<LogEntry> added =
+                after.entries().stream().dropWhile(before.entries()::contains).toList();
+        long kept = after.lastIndex() - added.size();
+        return new StorageBatch(
+                io,
+                after.hardState().equals(before.hardState()) ? null : after.hardState(),
+                kept < before.lastIndex() ? kept + 1 : 0,
+                after.base().equals(before.base()) ? null : after.start(),
+                added);
+    }
+}

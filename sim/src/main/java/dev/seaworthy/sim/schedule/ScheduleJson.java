@@ -1,0 +1,102 @@
+package dev.seaworthy.sim.schedule;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads and writes schedules as JSON, one move per line. Reading is strict: every field is required, and no other. */
+public final class ScheduleJson {
+    private static final int FORMAT = 1;
+    private static final List<String> FIELDS =
+            List.of("schedule", "nodes", "voters", "leases", "entriesPerMessage", "expect", "moves");
+    private static final Pattern MARK = Pattern.compile("\"schedule\"\\s*:");
+    private static final JsonMapper MAPPER = JsonMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
+    private ScheduleJson() {}
+
+    /** Whether the text is meant to be a schedule, and not a scenario. */
+    public static boolean isSchedule(String text) {
+        return MARK.matcher(text).find();
+    }
+
+    /** The schedule as text that ends with a newline. */
+    public static String write(ClusterSchedule schedule) {
+        ClusterShape shape = schedule.shape();
+        return "{\n  \"schedule\": " + FORMAT
+                + ",\n  \"nodes\": " + shape.nodes()
+                + ",\n  \"voters\": " + shape.voters()
+                + ",\n  \"leases\": " + shape.leases()
+                + ",\n  \"entriesPerMessage\": " + shape.entriesPerMessage()
+                + ",\n  \"expect\": " + quoted(schedule.expect())
+                + ",\n  \"moves\": ["
+                + schedule.moves().stream()
+                        .map(move -> "\n    " + quoted(move.toString()))
+                        .collect(Collectors.joining(","))
+                + "\n  ]\n}\n";
+    }
+
+    /**
+     * Parses a schedule. A byte-order mark before it is ignored.
+     *
+     * @throws IllegalArgumentException if the text is not a schedule; the message names the line, field or move
+     */
+    public static ClusterSchedule read(String text) {
+        JsonNode root = tree(text.startsWith("\uFEFF") ? text.substring(1) : text);
+        field(root, "schedule", "format " + FORMAT, format -> format.isInt() && format.intValue() == FORMAT);
+        root.fieldNames().forEachRemaining(name -> {
+            if (!FIELDS.contains(name)) {
+                throw new IllegalArgumentException("unknown field '" + name + "', expected one of " + FIELDS);
+            }
+        });
+        ClusterShape shape = new ClusterShape(
+                number(root, "nodes"),
+                number(root, "voters"),
+                field(root, "leases", "true or false", JsonNode::isBoolean).booleanValue(),
+                number(root, "entriesPerMessage"));
+        List<Move> moves = new ArrayList<>();
+        for (JsonNode move : field(root, "moves", "a list", JsonNode::isArray)) {
+            moves.add(Move.parse(move.isTextual() ? move.textValue() : move.toString()));
+        }
+        return new ClusterSchedule(
+                shape,
+                moves,
+                field(root, "expect", "a text", JsonNode::isTextual).textValue());
+    }
+
+    private static JsonNode tree(String text) {
+        try {
+            return MAPPER.readTree(text);
+        } catch (JsonProcessingException e) {
+            String where =
+                    e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
+            throw new IllegalArgumentException("malformed JSON or a repeated field" + where, e);
+        }
+    }
+
+    private static int number(JsonNode root, String name) {
+        return field(root, name, "a whole number", JsonNode::isInt).intValue();
+    }
+
+    private static JsonNode field(JsonNode root, String name, String expected, Predicate<JsonNode> fits) {
+        JsonNode value = root.path(name);
+        if (!fits.test(value)) {
+            throw new IllegalArgumentException(
+                    name + ": expected " + expected + ", found " + (value.isMissingNode() ? "nothing" : value));
+        }
+        return value;
+    }
+
+    private static String quoted(String text) {
+        return MAPPER.getNodeFactory().textNode(text).toString();
+    }
+}
