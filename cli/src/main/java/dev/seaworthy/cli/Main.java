@@ -35,6 +35,7 @@ import dev.seaworthy.cli.node.OptionsCommand;
 import dev.seaworthy.cli.node.RecoverCommand;
 import dev.seaworthy.cli.node.StorageCommand;
 import dev.seaworthy.cli.sim.EventsCommand;
+import dev.seaworthy.cli.sim.ExploreCommand;
 import dev.seaworthy.cli.sim.HashCommand;
 import dev.seaworthy.cli.sim.MergeCommand;
 import dev.seaworthy.cli.sim.ReplayCommand;
@@ -134,6 +135,7 @@ public final class Main implements Runnable {
         main.addSubcommand(sim);
         main.addSubcommand(new ReplayCommand(surroundings));
         main.addSubcommand(new ShrinkCommand(surroundings));
+        main.addSubcommand(new ExploreCommand(surroundings));
         main.addSubcommand(new ScenarioCommand(surroundings));
         main.addSubcommand(new CheckCommand(surroundings));
         main.addSubcommand(

@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.check;
 
+import dev.seaworthy.cli.common.Heap;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

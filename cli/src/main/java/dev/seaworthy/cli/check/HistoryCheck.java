@@ -6,6 +6,7 @@ import dev.seaworthy.checker.LinearizabilityChecker;
 import dev.seaworthy.checker.knossos.KnossosAlgorithm;
 import dev.seaworthy.checker.knossos.KnossosSettings;
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.Heap;
 import dev.seaworthy.cli.common.PoolWorkers;
 import dev.seaworthy.cli.common.Surroundings;
 import java.nio.file.Path;

@@ -21,6 +21,7 @@ import dev.seaworthy.sim.event.RunEnded;
 import dev.seaworthy.sim.report.RunRecorder;
 import dev.seaworthy.sim.scenario.Departures;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.schedule.ClusterSchedule;
 import dev.seaworthy.sim.story.Story;
 import dev.seaworthy.sim.story.TracedRun;
 import java.io.PrintWriter;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy replay}: one run again, the same to the last event. */
 @Command(
         name = "replay",
-        description = "Run one seed or one scenario again: the same run, with the same hash.",
+        description = "Run one seed, scenario or schedule again: the same run, with the same hash.",
         footerHeading = "%nExit codes: ",
         footer = "0 no violation, 1 a property was violated, 2 bad usage or a scenario that cannot be read.")
 public final class ReplayCommand implements Callable<Integer> {
@@ -80,6 +81,14 @@ public final class ReplayCommand implements Callable<Integer> {
         }
         if (zoo.bug() != null && !storage.asArguments().isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--zoo works only with simulated disks: omit --storage");
+        }
+        Optional<ClusterSchedule> schedule = what.schedule(spec.commandLine());
+        if (schedule.isPresent()) {
+            if (!storage.asArguments().isEmpty()) {
+                throw new ParameterException(spec.commandLine(), "a schedule runs without storage: omit --storage");
+            }
+            return new ScheduleCommands(surroundings, spec.commandLine(), zoo, html)
+                    .replay(schedule.get(), trace, json);
         }
         Scenario scenario = what.scenario(surroundings, spec.commandLine());
         try (RunStorage disks = storage.open(surroundings, spec.commandLine())) {

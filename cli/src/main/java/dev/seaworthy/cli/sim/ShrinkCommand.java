@@ -8,6 +8,7 @@ import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.report.RunRecorder;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.sim.schedule.ClusterSchedule;
 import dev.seaworthy.sim.shrink.Shrinker;
 import dev.seaworthy.sim.shrink.Shrunk;
 import dev.seaworthy.sim.story.Story;
@@ -68,6 +69,11 @@ public final class ShrinkCommand implements Callable<Integer> {
         if (jobs != null && jobs < 1) {
             throw new ParameterException(spec.commandLine(), "--jobs must be at least 1, not " + jobs);
         }
+        Optional<ClusterSchedule> schedule = what.schedule(spec.commandLine());
+        if (schedule.isPresent()) {
+            return new ScheduleCommands(surroundings, spec.commandLine(), zoo, html)
+                    .shrink(schedule.get(), this::write);
+        }
         Scenario scenario = what.scenario(surroundings, spec.commandLine());
         Runs runs = zoo.runs(surroundings);
         PrintWriter err = spec.commandLine().getErr();
@@ -84,7 +90,7 @@ public final class ShrinkCommand implements Callable<Integer> {
             return ExitCode.FOUND;
         }
         Scenario small = shrunk.get().scenario();
-        write(small);
+        write(ScenarioJson.write(small));
         line.summary(scenario, shrunk.get(), Story.of(TracedRun.of(runs, small)));
         if (html != null) {
             RunRecorder recorder = new RunRecorder(null);
@@ -93,8 +99,7 @@ public final class ShrinkCommand implements Callable<Integer> {
         return ExitCode.CLEAN;
     }
 
-    private void write(Scenario small) {
-        String json = ScenarioJson.write(small);
+    private void write(String json) {
         if (out == null) {
             spec.commandLine().getOut().println(json.strip());
             return;

@@ -4,6 +4,7 @@ import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.campaign.ScenarioRunner;
 import dev.seaworthy.sim.campaign.ScenarioVerdict;
 import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.schedule.Explorer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Iterator;
@@ -51,6 +52,7 @@ final class BrokenClassLoader extends ClassLoader {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (SHARED.contains(name)
                 || name.startsWith(SHARED_PACKAGE)
+                || name.startsWith(Explorer.class.getPackageName() + ".")
                 || OWN_PACKAGES.stream().noneMatch(name::startsWith)) {
             return super.loadClass(name, resolve);
         }

@@ -4,9 +4,12 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.Surroundings;
 import dev.seaworthy.sim.campaign.Crash;
 import dev.seaworthy.sim.campaign.Runs;
+import dev.seaworthy.sim.explore.CoreExplorer;
+import dev.seaworthy.sim.schedule.Explorer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import picocli.CommandLine.Option;
 
 /** Which engine runs: this one, or one with a bug of the zoo. */
@@ -36,6 +39,19 @@ public final class ZooOption {
         return build(surroundings)
                 .map(build -> (Runs) new BrokenRuns(build))
                 .orElse((scenario, trace) -> Crash.orViolation(surroundings.simulator(), scenario, trace));
+    }
+
+    /**
+     * Where schedules run.
+     *
+     * @throws BadInputException if there is no such bug, or its patch is of no use
+     */
+    public Explorer explorer(Surroundings surroundings) {
+        return build(surroundings)
+                .map(build -> ServiceLoader.load(Explorer.class, new BrokenClassLoader(build.classes()))
+                        .findFirst()
+                        .orElseThrow())
+                .orElseGet(CoreExplorer::new);
     }
 
     /**

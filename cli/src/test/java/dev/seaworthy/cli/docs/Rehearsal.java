@@ -72,6 +72,8 @@ final class Rehearsal implements AutoCloseable {
 
     /** What does not end with 0, and where the page says so. A sample may say so, too: {@link #expectedCode}. */
     static final Map<String, Integer> ENDS = Map.of(
+            "explore --zoo 013 --elections 1 --late-syncs 1 -o found.json",
+            1,
             "replay 35 --zoo due-snapshot-forgotten --html report.html",
             1,
             "recover --force-new-cluster --config node-1/node.properties",

@@ -1,4 +1,4 @@
-package dev.seaworthy.cli.check;
+package dev.seaworthy.cli.common;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -6,7 +6,7 @@ import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 
 /** What memory this JVM has. Stateless. */
-final class Heap {
+public final class Heap {
     private static final int BYTES_PER_MEGABYTE = 1 << 20;
 
     /** The share of the old objects' pool that is still in use after a collection when it is as good as full. */
@@ -15,7 +15,7 @@ final class Heap {
     private Heap() {}
 
     /** How much can still be taken, once what nobody needs any more was given back. */
-    static long freeBytes() {
+    public static long freeBytes() {
         Runtime runtime = Runtime.getRuntime();
         long used = runtime.totalMemory() - runtime.freeMemory();
         if (used > runtime.maxMemory() / 4) {
@@ -30,7 +30,7 @@ final class Heap {
      *
      * @throws OutOfMemoryError if so
      */
-    static void requireRoom() {
+    public static void requireRoom() {
         if (isFull()) {
             // A partial collection leaves garbage behind; a full one tells for certain.
             System.gc();
@@ -52,7 +52,7 @@ final class Heap {
         return false;
     }
 
-    static long maxMegabytes() {
+    public static long maxMegabytes() {
         return Runtime.getRuntime().maxMemory() / BYTES_PER_MEGABYTE;
     }
 }
