@@ -147,7 +147,7 @@ final class ClusterGraph {
         }
     }
 
-    /** Time passes for all nodes and shows nothing, so the edge of n1 stands for those of all. */
+    /** Time passes for all nodes and shows the same on each, so the edge of n1 stands for those of all. */
     private NodeEdge edge(ClusterState state, Stimulus stimulus) {
         return nodes.edge(state.node(Math.max(1, stimulus.move.node())), stimulus);
     }

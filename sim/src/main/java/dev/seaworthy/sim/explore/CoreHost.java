@@ -95,7 +95,7 @@ final class CoreHost {
         boolean syncsAtOnce = !move.late() && !host.isDiskBehind();
         try {
             if (move.kind() == Move.Kind.ELAPSE) {
-                clockless.elapse();
+                elapse();
                 return true;
             }
             if (!begin(move, message, horizon)) {
@@ -105,15 +105,21 @@ final class CoreHost {
             while (syncsAtOnce && !core.isHalted() && (sync() || syncSnapshot())) {
                 effects.flush();
             }
+            observer.accept(new Observation.MoveEnded());
             if (!blueprint.shape.leases()) {
                 // Without leases, a promise only makes a node ignore requests, as if the network had lost them.
-                clockless.elapse();
+                elapse();
             }
         } catch (RuntimeException | AssertionError | StackOverflowError failure) {
             threw = true;
             observer.accept(new Observation.Threw(Crash.of(failure).violated()));
         }
         return true;
+    }
+
+    private void elapse() {
+        clockless.elapse();
+        observer.accept(new Observation.Elapsed());
     }
 
     private boolean begin(Move move, Message message, HostState.Horizon horizon) {

@@ -42,5 +42,10 @@ sealed interface Observation {
 
     record ChangeAsked(MembershipChange change) implements Observation {}
 
+    record MoveEnded() implements Observation {}
+
+    /** Promises and leases have run out, on all nodes. */
+    record Elapsed() implements Observation {}
+
     record Threw(Violated violated) implements Observation {}
 }

@@ -23,6 +23,7 @@ final class Referee implements DurableView {
     private final Blueprint blueprint;
     private final Restored[] disks;
     private final Oracles oracles;
+    private final ClocklessConduct[] conducts;
 
     /** By client, the number of its newest read. */
     private final TreeMap<Integer, Long> reads = new TreeMap<>();
@@ -33,6 +34,7 @@ final class Referee implements DurableView {
     Referee(Blueprint blueprint) {
         this.blueprint = blueprint;
         disks = new Restored[blueprint.shape.nodes() + 1];
+        conducts = new ClocklessConduct[disks.length];
         Arrays.fill(disks, blueprint.emptyDisk());
         oracles = new Oracles(
                 this, blueprint.initial, blueprint.limits.electionTimeoutMaxNanos(), found -> violated = found);
@@ -66,10 +68,18 @@ final class Referee implements DurableView {
         }
         if (what instanceof Observation.Decided it) {
             oracles.onEffect(node, it.effect());
+            conducts[node].decided(it.effect());
         } else if (what instanceof Observation.Left it) {
             oracles.onSent(node, it.message());
         } else if (what instanceof Observation.Got it) {
             oracles.onReceived(node, it.message());
+            conducts[node].received(it.message());
+        } else if (what instanceof Observation.MoveEnded) {
+            conducts[node].moveEnded();
+        } else if (what instanceof Observation.Elapsed) {
+            for (int each = 1; each < conducts.length; each++) {
+                conducts[each].elapse();
+            }
         } else if (what instanceof Observation.Durable it) {
             disks[node] = it.disk();
             oracles.onDurable(node);
@@ -80,6 +90,7 @@ final class Referee implements DurableView {
             }
         } else if (what instanceof Observation.Booted it) {
             oracles.onStarted(node, it.disk(), blueprint.capabilities());
+            conducts[node] = new ClocklessConduct(oracles, blueprint.options(node, 0));
         } else if (what instanceof Observation.PowerLost) {
             oracles.onCrashed(node);
         } else if (what instanceof Observation.ChangeAsked it) {
