@@ -23,6 +23,9 @@ public final class FileBlobStore implements BlobStore {
     private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1," + NAME_MAX + "}");
     private static final String DRAFT_SUFFIX = ".draft";
 
+    /** A draft is synced in steps of this size: a sync of the log may have to wait for all that the disk was given. */
+    private static final int UNSYNCED_BYTES_MAX = 4 << 20;
+
     private final Path directory;
     private final AtomicLong drafts = new AtomicLong();
     /** Why all operations are refused; null while the store is usable. */
@@ -187,6 +190,7 @@ public final class FileBlobStore implements BlobStore {
     private final class FileDraft implements Draft {
         private final Path file;
         private final FileChannel channel;
+        private long unsyncedBytes;
         private boolean ended;
 
         private FileDraft(Path file, FileChannel channel) {
@@ -205,6 +209,10 @@ public final class FileBlobStore implements BlobStore {
             } catch (IOException e) {
                 throw failed("written", e);
             }
+            unsyncedBytes += count;
+            if (unsyncedBytes >= UNSYNCED_BYTES_MAX) {
+                sync();
+            }
         }
 
         @Override
@@ -212,6 +220,7 @@ public final class FileBlobStore implements BlobStore {
             requireOpen();
             try {
                 channel.force(true);
+                unsyncedBytes = 0;
             } catch (IOException e) {
                 throw failed("synced", e);
             }

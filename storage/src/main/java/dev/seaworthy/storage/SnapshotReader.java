@@ -29,8 +29,7 @@ final class SnapshotReader {
         }
         ContentDigest digest = new ContentDigest();
         for (long at = 0; at < snapshot.bytes(); at += SnapshotFormat.CHUNK_BYTES) {
-            byte[] content = piece(at, chunkBytes(at));
-            digest.add(content, 0, content.length);
+            digest.add(sealedChunk(at), 0, chunkBytes(at));
         }
         Digest found = digest.finish();
         if (found.high() != snapshot.digestHigh() || found.low() != snapshot.digestLow()) {
@@ -74,6 +73,15 @@ final class SnapshotReader {
         return new Content();
     }
 
+    /** The verified chunk whose content begins at this offset, followed by its checksum. */
+    private byte[] sealedChunk(long chunkOffset) {
+        long number = chunkOffset / SnapshotFormat.CHUNK_BYTES;
+        int size = chunkBytes(chunkOffset);
+        byte[] sealed = blobs.read(name, SnapshotFormat.chunkAt(number), size + Seal.BYTES);
+        requireSound(number, sealed, 0, size);
+        return sealed;
+    }
+
     private void requireSound(long number, byte[] sealed, int at, int size) {
         int computed = SnapshotFormat.checksum(snapshot.last(), number, sealed, at, size);
         if (BigEndian.getInt(sealed, at + size) != computed) {
@@ -89,6 +97,7 @@ final class SnapshotReader {
     /** Reads and verifies the content chunk by chunk. */
     private final class Content extends InputStream {
         private byte[] chunk = new byte[0];
+        private int size;
         private int at;
         private long next;
 
@@ -105,7 +114,7 @@ final class SnapshotReader {
             if (!fill()) {
                 return -1;
             }
-            int part = Math.min(count, chunk.length - at);
+            int part = Math.min(count, size - at);
             System.arraycopy(chunk, at, into, from, part);
             at += part;
             return part;
@@ -113,16 +122,17 @@ final class SnapshotReader {
 
         /** Reads the next chunk if necessary. Returns false at the end of the content. */
         private boolean fill() throws IOException {
-            if (at == chunk.length && next < snapshot.bytes()) {
+            if (at == size && next < snapshot.bytes()) {
                 try {
-                    chunk = piece(next, chunkBytes(next));
+                    chunk = sealedChunk(next);
                 } catch (StoreException e) {
                     throw new IOException(e.getMessage(), e);
                 }
-                next += chunk.length;
+                size = chunkBytes(next);
+                next += size;
                 at = 0;
             }
-            return at < chunk.length;
+            return at < size;
         }
     }
 }
