@@ -2,6 +2,7 @@ package dev.seaworthy.storage;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.seaworthy.engine.core.Configuration;
@@ -13,6 +14,7 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.fuzz.Allocation;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -51,7 +53,7 @@ class RecordFuzzTest {
                 of(HARD_STATE, new HardStateRecord(3, new HardState(4, one, 1, true)).encode()),
                 of(HARD_STATE, new HardStateRecord(3, HardState.INITIAL).encode()),
                 of(MARK, new Mark(3, 2, 9, true).encode()),
-                of(IDENTITY, new StoreIdentity(42, one).encode()));
+                of(IDENTITY, new StoreIdentity(42, one).encode(LogStoreKind.LEVELDB)));
     }
 
     @MethodSource("records")
@@ -65,6 +67,32 @@ class RecordFuzzTest {
         Allocation.bounded(bytes, () -> {
             read(kind, record);
             read(kind, sealed(kind, record));
+        });
+    }
+
+    static Stream<byte[]> segmentBatches() {
+        WriteBatch changes = new WriteBatch()
+                .put(ENTRY_KEY, new byte[3])
+                .put(HEADER_KEY, new byte[2])
+                .delete(ENTRY_KEY)
+                .delete(HEADER_KEY);
+        ByteBuffer batch = SegmentBatch.encode(changes, 2, 1, 5, ByteBuffer.allocate(SegmentBatch.bytesMax(changes)));
+        return Stream.of(batch.limit(), 50, 70).map(bytes -> Arrays.copyOf(batch.array(), bytes));
+    }
+
+    @MethodSource("segmentBatches")
+    @FuzzTest(maxDuration = "2m")
+    void aBatchOfASegmentIsIndexedOrCalledImpossible(byte[] bytes) throws Exception {
+        ByteBuffer content = ByteBuffer.wrap(bytes);
+        Allocation.bounded(bytes, () -> {
+            try {
+                // Past the checksum, which a fuzzer would not get right.
+                if (bytes.length >= SegmentBatch.bytesMax(new WriteBatch())) {
+                    new SegmentIndex().apply(new SegmentBatch(1, 0, content));
+                }
+            } catch (StoreException refused) {
+                assertTrue(refused.getMessage().contains("impossible contents"), refused.getMessage());
+            }
         });
     }
 
@@ -83,7 +111,7 @@ class RecordFuzzTest {
                 case MARK -> assertMark(record);
                 case IDENTITY -> {
                     StoreIdentity identity = StoreIdentity.decode(record);
-                    assertEquals(identity, StoreIdentity.decode(identity.encode()));
+                    assertEquals(identity, StoreIdentity.decode(identity.encode(LogStoreKind.LEVELDB)));
                 }
                 default -> LevelDbLogScan.of(record, new LevelDbManifest());
             }

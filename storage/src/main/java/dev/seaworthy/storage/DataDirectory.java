@@ -8,7 +8,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Everything that one member stores on disk, in one directory with an exclusive lock:
@@ -19,7 +22,7 @@ import java.util.stream.Collectors;
  *   lock                          held while the directory is open
  *   hard-state-a, hard-state-b    term and vote, in two copies
  *   mark-a, mark-b                marks of the last acknowledged batches
- *   log/                          LevelDB
+ *   log/ or segments/             the log, depending on its {@link LogStoreKind}
  *   snapshots/                    one file per snapshot
  *   native/                       LevelDB's native library, unpacked
  *   initialising                  exists only during initialization
@@ -44,11 +47,15 @@ public final class DataDirectory implements AutoCloseable {
     private final DirectoryLock lock;
     private final DurableLogStore log;
     private final SnapshotArchive snapshots;
-    private final FreeSpace space;
+    private final LongSupplier space;
     private volatile long founders;
 
     private DataDirectory(
-            FreeSpace space, StoreIdentity identity, DirectoryLock lock, DurableLogStore log, SnapshotArchive archive) {
+            LongSupplier space,
+            StoreIdentity identity,
+            DirectoryLock lock,
+            DurableLogStore log,
+            SnapshotArchive archive) {
         path = lock.directory();
         this.space = space;
         this.identity = identity;
@@ -69,6 +76,12 @@ public final class DataDirectory implements AutoCloseable {
      *     is in use, or cannot be written
      */
     public static void init(Path path, StoreIdentity identity, Configuration configuration) {
+        init(path, identity, configuration, LogStoreKind.LEVELDB);
+    }
+
+    /** The same, with the log in this kind of store instead of LevelDB. */
+    public static void init(Path path, StoreIdentity identity, Configuration configuration, LogStoreKind logStore) {
+        Objects.requireNonNull(logStore, "logStore");
         requireAmong(path, identity, configuration);
         try {
             Directories.create(path);
@@ -85,7 +98,7 @@ public final class DataDirectory implements AutoCloseable {
                     // Another process has initialized the directory since the check above.
                     throw notEmpty(path);
                 }
-                make(path, identity, configuration);
+                make(path, identity, configuration, logStore);
             } finally {
                 lock.close();
             }
@@ -112,8 +125,12 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void make(Path path, StoreIdentity identity, Configuration configuration) throws IOException {
-        for (String leftover : new String[] {LOG, SNAPSHOTS, IDENTITY + ".draft"}) {
+    private static void make(Path path, StoreIdentity identity, Configuration configuration, LogStoreKind logStore)
+            throws IOException {
+        for (LogStoreKind kind : LogStoreKind.values()) {
+            Directories.delete(kind.in(path));
+        }
+        for (String leftover : new String[] {SNAPSHOTS, IDENTITY + ".draft"}) {
             Directories.delete(path.resolve(leftover));
         }
         for (Slot slot : Slot.values()) {
@@ -121,12 +138,12 @@ public final class DataDirectory implements AutoCloseable {
         }
         FileBlobStore.create(path.resolve(SNAPSHOTS)).close();
         try (SlotStore slots = FileSlotStore.create(path);
-                LevelDbStore store = LevelDbStore.create(path.resolve(LOG))) {
+                OrderedStore store = new LogFolder(path, logStore).create()) {
             DurableLogStore.init(store, slots, configuration);
         }
         Directories.sync(path);
         // Everything else is durable by now. The identity makes it a valid data directory.
-        Directories.replace(path.resolve(IDENTITY), identity.encode());
+        Directories.replace(path.resolve(IDENTITY), identity.encode(logStore));
         Files.delete(path.resolve(INITIALISING));
         Directories.sync(path);
     }
@@ -155,6 +172,12 @@ public final class DataDirectory implements AutoCloseable {
 
     /** The same, with the given options for LevelDB. */
     public static DataDirectory open(Path path, StoreIdentity expected, MarkSync markSync, LevelDbOptions options) {
+        return open(path, expected, markSync, options, SegmentOptions.DEFAULT);
+    }
+
+    /** The same, with options for either kind of log store; the directory says which it has. */
+    public static DataDirectory open(
+            Path path, StoreIdentity expected, MarkSync markSync, LevelDbOptions levelDb, SegmentOptions segments) {
         StoreIdentity identity = identityOf(path);
         if (!identity.equals(expected)) {
             throw new StoreException("the data directory " + path + " belongs to " + identity.describe()
@@ -163,9 +186,10 @@ public final class DataDirectory implements AutoCloseable {
         DirectoryLock lock = DirectoryLock.take(path);
         try {
             Files.deleteIfExists(path.resolve(INITIALISING));
-            DurableLogStore log = openLog(path, markSync, options);
-            FreeSpace space = new FreeSpace(path.resolve(LOG), options);
-            DataDirectory opened = new DataDirectory(space, identity, lock, log, openSnapshots(path, log));
+            // Read under the lock, because a migration may just have ended.
+            LogFolder folder = new LogFolder(path, logStoreOf(path), levelDb, segments);
+            DurableLogStore log = openLog(folder, markSync);
+            DataDirectory opened = new DataDirectory(folder.leftBytes(), identity, lock, log, openSnapshots(path, log));
             opened.findFounders();
             return opened;
         } catch (IOException e) {
@@ -196,6 +220,15 @@ public final class DataDirectory implements AutoCloseable {
      * @throws StoreException if it is not a data directory or was not completely initialized
      */
     public static StoreIdentity identityOf(Path path) {
+        return StoreIdentity.decode(readIdentity(path));
+    }
+
+    /** The kind of store in which a directory keeps its log. Throws what {@link #identityOf} does. */
+    public static LogStoreKind logStoreOf(Path path) {
+        return StoreIdentity.logStoreOf(readIdentity(path));
+    }
+
+    private static byte[] readIdentity(Path path) {
         if (DataReplacement.isUnderWay(path)) {
             throw new StoreException("the data directory " + path
                     + " is being replaced, and that was interrupted: repeat `seaworthy recover` to complete it");
@@ -204,7 +237,7 @@ public final class DataDirectory implements AutoCloseable {
             throw new StoreException(path + " is no data directory: there is no such directory" + ADVICE);
         }
         try {
-            return StoreIdentity.decode(Files.readAllBytes(path.resolve(IDENTITY)));
+            return Files.readAllBytes(path.resolve(IDENTITY));
         } catch (NoSuchFileException e) {
             if (Files.exists(path.resolve(INITIALISING))) {
                 throw new StoreException(
@@ -212,7 +245,8 @@ public final class DataDirectory implements AutoCloseable {
                                 + " was not initialised to its end, and no member has run on it: initialise it again",
                         e);
             }
-            if (Files.exists(path.resolve(LOG)) || Files.exists(path.resolve(Slot.HARD_STATE_A.fileName()))) {
+            if (Stream.of(LogStoreKind.values()).anyMatch(kind -> Files.exists(kind.in(path)))
+                    || Files.exists(path.resolve(Slot.HARD_STATE_A.fileName()))) {
                 throw new AmnesiaException("the file 'identity' is missing from the data directory " + path);
             }
             String what = isEmpty(path) ? "it is empty" : "it has no file 'identity'";
@@ -240,11 +274,11 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static DurableLogStore openLog(Path path, MarkSync markSync, LevelDbOptions options) {
-        SlotStore slots = FileSlotStore.open(path);
-        LevelDbLogFiles files = null;
+    private static DurableLogStore openLog(LogFolder folder, MarkSync markSync) {
+        SlotStore slots = FileSlotStore.open(folder.data());
+        LogFolder.Judged files = null;
         try {
-            files = LevelDbLogFiles.open(path.resolve(LOG), slots, options);
+            files = folder.open(slots);
             return DurableLogStore.open(files.store(), slots, files.verdict(), markSync);
         } catch (RuntimeException | Error e) {
             slots.close();
@@ -324,7 +358,7 @@ public final class DataDirectory implements AutoCloseable {
      */
     public long leftBytes() {
         try {
-            return space.leftBytes();
+            return space.getAsLong();
         } catch (StoreException e) {
             return Long.MAX_VALUE;
         }

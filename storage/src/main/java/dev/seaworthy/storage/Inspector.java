@@ -12,13 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Inspects a data directory that is not in use, without changing it. LevelDB cannot open a store without writing to it,
- * so the inspector opens a copy of the log in a temporary directory, which needs twice as much space as the log does.
- * Stateless.
+ * Inspects a data directory that is not in use, without changing it. Opening a store writes to it, so the inspector
+ * opens a copy of the log in a temporary directory, which needs twice as much space as the log does. Stateless.
  */
 public final class Inspector {
     /** Small buffers, because the copy is never written to, and the disk may be full. */
     private static final LevelDbOptions OPTIONS = new LevelDbOptions(1 << 20, LevelDbOptions.DEFAULT.blockBytes(), 0);
+
+    private static final SegmentOptions SEGMENTS = new SegmentOptions(SegmentOptions.DEFAULT.segmentBytes(), 0, 0);
 
     private Inspector() {}
 
@@ -42,9 +43,11 @@ public final class Inspector {
         DirectoryLock lock = DirectoryLock.takeIfThere(directory);
         Path copy = null;
         try {
-            copy = Scratch.create(FreeSpace.forCopy(copiedBytes(directory), OPTIONS), directory);
-            copy(directory, copy);
-            return new Found(directory, identity, snapshots(directory, contents)).in(copy);
+            LogStoreKind kind = DataDirectory.logStoreOf(directory);
+            copy = Scratch.create(FreeSpace.forCopy(copiedBytes(kind.in(directory)), OPTIONS), directory);
+            copy(directory, copy, kind);
+            return new Found(directory, identity, snapshots(directory, contents))
+                    .in(new LogFolder(copy, kind, OPTIONS, SEGMENTS));
         } catch (IOException e) {
             throw new StoreException("the data directory " + directory + " could not be copied to be looked at", e);
         } finally {
@@ -55,10 +58,10 @@ public final class Inspector {
         }
     }
 
-    private static long copiedBytes(Path directory) throws IOException {
+    private static long copiedBytes(Path log) throws IOException {
         long bytes = 0;
-        if (Files.exists(directory.resolve(DataDirectory.LOG))) {
-            for (Path file : Directories.files(directory.resolve(DataDirectory.LOG), Inspector::isCopied)) {
+        if (Files.exists(log)) {
+            for (Path file : Directories.files(log, Inspector::isCopied)) {
                 bytes += Files.size(file);
             }
         }
@@ -69,16 +72,15 @@ public final class Inspector {
         return !LevelDbSpares.isRedundant(file);
     }
 
-    private static void copy(Path directory, Path copy) throws IOException {
+    private static void copy(Path directory, Path copy, LogStoreKind kind) throws IOException {
         for (Slot slot : Slot.values()) {
             Path file = directory.resolve(slot.fileName());
             if (Files.exists(file)) {
                 Files.copy(file, copy.resolve(slot.fileName()));
             }
         }
-        if (Files.exists(directory.resolve(DataDirectory.LOG))) {
-            Directories.copy(
-                    directory.resolve(DataDirectory.LOG), copy.resolve(DataDirectory.LOG), Inspector::isCopied);
+        if (Files.exists(kind.in(directory))) {
+            Directories.copy(kind.in(directory), kind.in(copy), Inspector::isCopied);
         }
     }
 
@@ -136,9 +138,9 @@ public final class Inspector {
             this.snapshots = snapshots;
         }
 
-        private Inspection in(Path copy) {
+        private Inspection in(LogFolder copy) {
             Verdict verdict;
-            try (SlotStore slots = FileSlotStore.open(copy)) {
+            try (SlotStore slots = FileSlotStore.open(copy.data())) {
                 verdict = judge(copy, slots);
             } catch (AmnesiaException e) {
                 verdict = e.verdict();
@@ -146,15 +148,18 @@ public final class Inspector {
             return new Inspection(identity, verdict, hardState, log, batches, acknowledged, snapshots);
         }
 
-        private Verdict judge(Path copy, SlotStore slots) {
+        private Verdict judge(LogFolder copy, SlotStore slots) {
             hardState = HardStateCopies.read(slots).state();
             Marks marks = Marks.read(slots, MarkSync.LATER);
             acknowledged = marks.newest() == null ? 0 : marks.newest().sequence();
-            if (!Files.exists(copy.resolve(DataDirectory.LOG))) {
-                return new Verdict.Amnesia("the directory 'log' is missing");
+            if (!Files.exists(copy.path())) {
+                return new Verdict.Amnesia("the directory '" + copy.path().getFileName() + "' is missing");
             }
-            NativeLibrary.provide(copy.resolve(DataDirectory.NATIVE), original.resolve(DataDirectory.NATIVE));
-            LevelDbLogFiles files = LevelDbLogFiles.open(copy.resolve(DataDirectory.LOG), slots, OPTIONS);
+            if (copy.kind() == LogStoreKind.LEVELDB) {
+                NativeLibrary.provide(
+                        copy.data().resolve(DataDirectory.NATIVE), original.resolve(DataDirectory.NATIVE));
+            }
+            LogFolder.Judged files = copy.open(slots);
             try (OrderedStore store = files.store()) {
                 LogScan scan = LogScan.of(store, hardState, marks);
                 log = shape(scan);

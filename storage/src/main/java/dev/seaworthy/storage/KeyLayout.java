@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
@@ -80,6 +81,17 @@ public final class KeyLayout {
     public static long indexOf(byte[] entryKey) {
         assert isEntryKey(entryKey) : describe(entryKey);
         return BigEndian.getLong(entryKey, 1);
+    }
+
+    /** The lowest index whose key is not less than this one; {@link Long#MAX_VALUE} if there is none. */
+    static long firstIndexFrom(byte[] key) {
+        if (Arrays.compareUnsigned(key, BEFORE_ENTRIES) < 0) {
+            return 0;
+        }
+        if (Arrays.compareUnsigned(key, entryKey(Long.MAX_VALUE)) >= 0) {
+            return Long.MAX_VALUE;
+        }
+        return indexOf(Arrays.copyOf(key, ENTRY_KEY_BYTES)) + (key.length > ENTRY_KEY_BYTES ? 1 : 0);
     }
 
     /** Describes a key for error messages. */

@@ -42,7 +42,7 @@ public record LevelDbLogFiles(LevelDbStore store, Verdict verdict) {
             // Do not record a loss: there is none if the operator restores the file.
             throw unopenable(what);
         }
-        Verdict verdict = verdictOfCut(what, slots);
+        Verdict verdict = FileLoss.atTheEnd(what, slots);
         try {
             return new LevelDbLogFiles(LevelDbStore.openCutting(directory, options), verdict);
         } catch (DamagedStoreException e) {
@@ -52,22 +52,5 @@ public record LevelDbLogFiles(LevelDbStore store, Verdict verdict) {
 
     private static AmnesiaException unopenable(String what) {
         return new AmnesiaException("the log cannot be opened, " + what);
-    }
-
-    /**
-     * Judges log files that have to be cut at a damaged place. Two cases look the same: a power failure that
-     * interrupted the write of a batch of several pages, which reach the disk in any order, and later damage to a batch
-     * that was acknowledged. Exact marks tell them apart, because {@link LogScan} reports a log that ends before its
-     * mark as damaged. Whether the marks are exact is recorded in the marks themselves and does not depend on how they
-     * are synced from now on.
-     */
-    private static Verdict verdictOfCut(String what, SlotStore slots) {
-        if (Marks.read(slots, MarkSync.LATER).wereExact()) {
-            return new Verdict.Torn(what);
-        }
-        // Record the loss before the cut removes the evidence.
-        HardStateCopies hardState = HardStateCopies.read(slots);
-        hardState.save(hardState.state().afterLoss());
-        return new Verdict.Damaged(1, 0, what);
     }
 }

@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * The member that owns a data directory. It is written once, when the directory is initialized, and compared with the
+ * The member that owns a data directory. It is written when the directory is initialized, and compared with the
  * configuration of every node that opens it. The file is human-readable text.
  *
  * @param clusterId the cluster; a number that the operator chooses, the same for all members
  * @param member the node and its disk; every directory that is ever initialized for the node needs a new disk id
  */
 public record StoreIdentity(long clusterId, Member member) {
-    /** The format of data directories that this release reads and writes. */
+    /** The format of a data directory with its log in LevelDB. Each {@link LogStoreKind} has its own. */
     public static final int FORMAT = 1;
 
     private static final Pattern TEXT = Pattern.compile(
@@ -24,8 +24,8 @@ public record StoreIdentity(long clusterId, Member member) {
             Pattern.compile("cluster (-?[0-9]{1,19})\nnode ([0-9]{1,19})\ndisk ([0-9]{1,19})\n");
 
     /** The content of its file. */
-    byte[] encode() {
-        String text = "seaworthy data directory\nformat " + FORMAT + "\ncluster " + clusterId + "\nnode "
+    byte[] encode(LogStoreKind logStore) {
+        String text = "seaworthy data directory\nformat " + logStore.format() + "\ncluster " + clusterId + "\nnode "
                 + member.nodeId() + "\ndisk " + member.diskId() + "\n";
         return sealed(text);
     }
@@ -39,16 +39,30 @@ public record StoreIdentity(long clusterId, Member member) {
      * @throws AmnesiaException if it is damaged
      * @throws StoreException if a newer release wrote it
      */
-    static StoreIdentity decode(byte[] content) {
+    static LogStoreKind logStoreOf(byte[] content) {
+        int format = Integer.parseInt(verified(content).group(2));
+        for (LogStoreKind kind : LogStoreKind.values()) {
+            if (kind.format() == format) {
+                return kind;
+            }
+        }
+        throw new StoreException("the data directory has format " + format
+                + " while this release knows only 1 and 2: it was written by a newer release, run that one");
+    }
+
+    private static Matcher verified(byte[] content) {
         Matcher text = TEXT.matcher(new String(content, StandardCharsets.ISO_8859_1));
         if (!text.matches() || !text.group(4).equals(checksum(text.group(1)))) {
             throw new AmnesiaException("the file 'identity' is damaged");
         }
-        if (Integer.parseInt(text.group(2)) != FORMAT) {
-            throw new StoreException("the data directory has format " + text.group(2)
-                    + " while this release knows only " + FORMAT + ": it was written by a newer release, run that one");
-        }
-        Matcher body = BODY.matcher(text.group(3));
+        return text;
+    }
+
+    /** Throws what {@link #logStoreOf} does. */
+    static StoreIdentity decode(byte[] content) {
+        // An unknown format may have another body, which must not be taken for damage.
+        logStoreOf(content);
+        Matcher body = BODY.matcher(verified(content).group(3));
         try {
             if (body.matches()) {
                 return new StoreIdentity(

@@ -4,10 +4,11 @@
  * <p>There are two layers. The lower one describes what a disk guarantees: {@link dev.seaworthy.storage.OrderedStore},
  * an ordered map with exactly the guarantees of LevelDB; {@link dev.seaworthy.storage.BlobStore}, named byte strings
  * with exactly those of a directory; and {@link dev.seaworthy.storage.SlotStore}, small records with exactly those of
- * preallocated files. Production implements them with {@link dev.seaworthy.storage.LevelDbStore},
- * {@link dev.seaworthy.storage.FileBlobStore} and {@link dev.seaworthy.storage.FileSlotStore}, a simulation with
- * hostile disks. The upper layer provides what Raft needs from a disk, with the same code in both cases:
- * {@link dev.seaworthy.storage.DurableLogStore} and {@link dev.seaworthy.storage.SnapshotArchive}.
+ * preallocated files. Production implements them with {@link dev.seaworthy.storage.LevelDbStore} or
+ * {@link dev.seaworthy.storage.SegmentStore}, {@link dev.seaworthy.storage.FileBlobStore} and
+ * {@link dev.seaworthy.storage.FileSlotStore}, a simulation with hostile disks. The upper layer provides what Raft
+ * needs from a disk, with the same code in both cases: {@link dev.seaworthy.storage.DurableLogStore} and
+ * {@link dev.seaworthy.storage.SnapshotArchive}.
  *
  * <p>Invariants:
  *

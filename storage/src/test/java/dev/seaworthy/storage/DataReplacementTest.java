@@ -100,7 +100,7 @@ class DataReplacementTest {
         Files.writeString(directory.resolve("log/CURRENT"), identity.toString());
         Files.writeString(directory.resolve("lock"), "");
         Files.writeString(directory.resolve("mark-a"), identity.toString());
-        Files.write(directory.resolve("identity"), identity.encode());
+        Files.write(directory.resolve("identity"), identity.encode(LogStoreKind.LEVELDB));
     }
 
     private static void assertHolds(Path directory, StoreIdentity identity) throws IOException {

@@ -22,6 +22,12 @@ class DurableLogStoreContractTest {
         holdsWhatAListWould(MediumKind.LEVELDB, new Random(seed), batches);
     }
 
+    @Property(tries = 25)
+    void afterAnyBatchesAndRestartsTheStoreHoldsWhatAListWouldOnSegments(
+            @ForAll long seed, @ForAll @IntRange(max = 60) int batches) {
+        holdsWhatAListWould(MediumKind.SEGMENTS, new Random(seed), batches);
+    }
+
     private static void holdsWhatAListWould(MediumKind kind, Random random, int batches) {
         LogModel model = new LogModel();
         MemorySlots slots = new MemorySlots();

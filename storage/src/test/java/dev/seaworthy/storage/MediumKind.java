@@ -20,7 +20,13 @@ enum MediumKind {
     LEVELDB {
         @Override
         StoreMedium fresh() {
-            return new Directory();
+            return new Directory(LogStoreKind.LEVELDB);
+        }
+    },
+    SEGMENTS {
+        @Override
+        StoreMedium fresh() {
+            return new Directory(LogStoreKind.SEGMENTS);
         }
     };
 
@@ -42,23 +48,23 @@ enum MediumKind {
         }
     }
 
-    /** A temporary directory with a LevelDB database. */
+    /** A temporary directory with a real store. Segments are small, so that they come and go. */
     private static final class Directory implements StoreMedium {
         private final Path root;
-        private final Path data;
+        private final LogFolder folder;
 
-        private Directory() {
+        private Directory(LogStoreKind kind) {
             try {
                 root = Files.createTempDirectory("ordered-store");
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            data = root.resolve("data");
+            folder = new LogFolder(root, kind, LevelDbOptions.DEFAULT, new SegmentOptions(4 << 10, 2, 0));
         }
 
         @Override
         public OrderedStore open() {
-            return Files.exists(data) ? LevelDbStore.open(data) : LevelDbStore.create(data);
+            return Files.exists(folder.path()) ? folder.openIntact() : folder.create();
         }
 
         @Override

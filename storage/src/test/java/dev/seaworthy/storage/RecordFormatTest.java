@@ -111,8 +111,8 @@ class RecordFormatTest {
     void anIdentityIsTextForPeopleWithAChecksum() {
         StoreIdentity identity = new StoreIdentity(-5, new Member(2, 12));
         String text = "seaworthy data directory\nformat 1\ncluster -5\nnode 2\ndisk 12\nchecksum fd0537c6\n";
-        assertEquals(text, new String(identity.encode(), StandardCharsets.US_ASCII));
-        assertEquals(identity, StoreIdentity.decode(identity.encode()));
+        assertEquals(text, new String(identity.encode(LogStoreKind.LEVELDB), StandardCharsets.US_ASCII));
+        assertEquals(identity, StoreIdentity.decode(identity.encode(LogStoreKind.LEVELDB)));
     }
 
     @Test

@@ -7,24 +7,27 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A process that has no free file descriptor for a while. */
 class ShortageTest {
     @TempDir
     private Path root;
 
-    @Test
+    @ParameterizedTest
+    @EnumSource(LogStoreKind.class)
     @Timeout(120)
-    void logAndSnapshotsWaitForFileDescriptors() throws Exception {
+    void logAndSnapshotsWaitForFileDescriptors(LogStoreKind kind) throws Exception {
         Assumptions.assumeFalse(
                 System.getProperty("os.name").startsWith("Windows"), "needs a shell that limits descriptors: skipped");
         ProcessBuilder hoarder = ChildJvm.of(
                 Hoarder.class,
                 List.of("-D" + NativeLibrary.PROPERTY + "=" + root.resolve("native")),
-                root.resolve("data").toString());
+                root.resolve("data").toString(),
+                kind.word());
         List<String> limited = new ArrayList<>(List.of("sh", "-c", "ulimit -n 256 && exec \"$@\"", "sh"));
         limited.addAll(hoarder.command());
         Process process = hoarder.command(limited).inheritIO().start();

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class CrashCounts {
     private static final int FINDINGS_MAX = 20;
 
-    private final Set<ByteBuffer> seen = new HashSet<>();
+    private final Set<Map.Entry<ByteBuffer, Integer>> seen = new HashSet<>();
     private final List<String> findings = new ArrayList<>();
     private final Map<String, Integer> verdicts = new TreeMap<>();
     private int points;
@@ -21,9 +21,9 @@ final class CrashCounts {
     private int coincidences;
     private int found;
 
-    /** Whether this image has not been seen before. */
-    boolean isNew(ByteBuffer digest) {
-        return seen.add(digest);
+    /** Whether this image has not been seen before with this step acknowledged, which decides what it must hold. */
+    boolean isNew(ByteBuffer digest, int acknowledged) {
+        return seen.add(Map.entry(digest, acknowledged));
     }
 
     void point() {

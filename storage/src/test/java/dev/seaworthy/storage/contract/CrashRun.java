@@ -3,7 +3,6 @@ package dev.seaworthy.storage.contract;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.Verdict;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +82,8 @@ final class CrashRun {
             return;
         }
         counts.point();
-        List<String> directories = List.of(root + "/data", root + "/data/log", root + "/data/snapshots");
+        List<String> directories =
+                List.of(root + "/data", root + "/data/log", root + "/data/segments", root + "/data/snapshots");
         List<CrashDisk.Choice> choices = Choices.of(disk, directories, random);
         for (int i = 0; i < choices.size(); i++) {
             CrashDisk.Choice choice = choices.get(i);
@@ -93,8 +93,7 @@ final class CrashRun {
             // The first choice tears one sector, which is all that can happen to records that fit in one sector.
             if (random.nextDouble() < (i == 0 ? TORN_WEIGHT : 1) * part) {
                 Map<String, byte[]> left = disk.after(choice);
-                ByteBuffer digest = Images.digest(left);
-                if (counts.isNew(digest)) {
+                if (counts.isNew(Images.digest(left), disk.last(Acks.ACKNOWLEDGED))) {
                     Images.write(left, image);
                     open(call + " " + choice, choice.torn() < FileOnDisk.SECTOR);
                 }
@@ -112,6 +111,9 @@ final class CrashRun {
             }
             counts.opened(found > acknowledged);
             if (random.nextInt(8) == 0) {
+                if (run.migrates()) {
+                    Home.migrate(image.resolve("data"));
+                }
                 try (Home home = Home.open(image.resolve("data"), run)) {
                     home.write(course.step(found + 1));
                 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 import java.io.IOException;
@@ -19,7 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A small data directory, damaged at every position in turn. It opens with exactly what was written to it, or reports
@@ -48,10 +50,11 @@ class DamageOnDiskTest {
         Images.delete(scratch);
     }
 
-    @Test
-    void everyChangedByteIsHarmlessOrSeen() throws IOException {
+    @ParameterizedTest
+    @EnumSource(LogStoreKind.class)
+    void everyChangedByteIsHarmlessOrSeen(LogStoreKind kind) throws IOException {
         int changed = 0;
-        for (Map<String, byte[]> sound : directories()) {
+        for (Map<String, byte[]> sound : directories(kind)) {
             for (String name : filesThatMatter(sound)) {
                 byte[] content = sound.get(name);
                 for (int at = 0; at < content.length; at += STRIDE) {
@@ -65,10 +68,11 @@ class DamageOnDiskTest {
         assertHarmless("changed bytes", changed);
     }
 
-    @Test
-    void everyFileCutShortIsHarmlessOrSeen() throws IOException {
+    @ParameterizedTest
+    @EnumSource(LogStoreKind.class)
+    void everyFileCutShortIsHarmlessOrSeen(LogStoreKind kind) throws IOException {
         int cut = 0;
-        for (Map<String, byte[]> sound : directories()) {
+        for (Map<String, byte[]> sound : directories(kind)) {
             for (String name : filesThatMatter(sound)) {
                 byte[] content = sound.get(name);
                 for (int length = 0; length < content.length; length += STRIDE) {
@@ -80,10 +84,11 @@ class DamageOnDiskTest {
         assertHarmless("files cut short", cut);
     }
 
-    @Test
-    void everyMissingFileIsHarmlessOrSeen() throws IOException {
+    @ParameterizedTest
+    @EnumSource(LogStoreKind.class)
+    void everyMissingFileIsHarmlessOrSeen(LogStoreKind kind) throws IOException {
         int gone = 0;
-        for (Map<String, byte[]> sound : directories()) {
+        for (Map<String, byte[]> sound : directories(kind)) {
             for (String name : filesThatMatter(sound)) {
                 judge(sound, name, null, true, name + " gone");
                 gone++;
@@ -92,10 +97,10 @@ class DamageOnDiskTest {
         assertHarmless("missing files", gone);
     }
 
-    /** One directory with its whole log in LevelDB's log file, and a reopened one with part of it in a table. */
-    private List<Map<String, byte[]>> directories() throws IOException {
+    /** A directory that was opened once, and a reopened one, in which LevelDB has part of the log in a table. */
+    private List<Map<String, byte[]>> directories(LogStoreKind kind) throws IOException {
         Path data = scratch.resolve("sound");
-        Home.create(data);
+        Home.create(data, kind);
         try (Home home = Home.open(data)) {
             for (int step = 1; step < STEPS; step++) {
                 home.write(course.step(step));
@@ -106,7 +111,7 @@ class DamageOnDiskTest {
         }
         Map<String, byte[]> both = Images.read(data);
         Path fresh = scratch.resolve("fresh");
-        Home.create(fresh);
+        Home.create(fresh, kind);
         try (Home home = Home.open(fresh)) {
             for (int step = 1; step <= STEPS; step++) {
                 home.write(course.step(step));

@@ -7,6 +7,9 @@ import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.LevelDbOptions;
+import dev.seaworthy.storage.LogMigration;
+import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.SegmentOptions;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
@@ -18,6 +21,9 @@ import java.nio.file.Path;
 final class Home implements AutoCloseable {
     static final StoreIdentity IDENTITY = new StoreIdentity(77, Workload.member(1));
 
+    /** Small, so that files are begun, recycled and deleted every few steps. */
+    private static final SegmentOptions SEGMENTS = new SegmentOptions(4 << 10, 1, 1 << 20);
+
     private final DataDirectory directory;
     private SnapshotMeta snapshot;
     private long ioSeq;
@@ -28,8 +34,8 @@ final class Home implements AutoCloseable {
         this.snapshot = start == null ? null : start.snapshot();
     }
 
-    static void create(Path directory) {
-        DataDirectory.init(directory, IDENTITY, Workload.CONFIGURATION);
+    static void create(Path directory, LogStoreKind logStore) {
+        DataDirectory.init(directory, IDENTITY, Workload.CONFIGURATION, logStore);
     }
 
     /** Opens a directory as a restart does, with production options for LevelDB and exact marks. */
@@ -45,7 +51,13 @@ final class Home implements AutoCloseable {
      */
     static Home open(Path directory, Run run) {
         LevelDbOptions options = new LevelDbOptions(run.writeBufferBytes(), 4 << 10, 1 << 20);
-        return new Home(DataDirectory.open(directory, IDENTITY, run.markSync(), options));
+        return new Home(DataDirectory.open(directory, IDENTITY, run.markSync(), options, SEGMENTS));
+    }
+
+    /** Moves the log to the other kind of store. */
+    static void migrate(Path directory) {
+        boolean inLevelDb = DataDirectory.logStoreOf(directory) == LogStoreKind.LEVELDB;
+        LogMigration.migrate(directory, inLevelDb ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB);
     }
 
     /** The verdict of opening the directory. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,7 +15,8 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A writing process is killed at any time, even while it opens the directory. The next process finds everything that
@@ -44,13 +46,14 @@ class KillTest {
         Images.delete(scratch);
     }
 
-    @Test
-    void whatWasAcknowledgedOutlivesAnyNumberOfKills() throws Exception {
+    @ParameterizedTest
+    @EnumSource(LogStoreKind.class)
+    void whatWasAcknowledgedOutlivesAnyNumberOfKills(LogStoreKind kind) throws Exception {
         for (int generation = 0; generation < GENERATIONS; generation++) {
             int number = generation / GENERATIONS_PER_DIRECTORY;
             Path root = Files.createDirectories(scratch.resolve("d" + number));
             boolean last = generation == GENERATIONS - 1 || (generation + 1) % GENERATIONS_PER_DIRECTORY == 0;
-            Run run = new Run(number, PAYLOAD_BYTES_MAX, last ? 5 : 100_000, 1);
+            Run run = new Run(number, PAYLOAD_BYTES_MAX, last ? 5 : 100_000, 1).on(kind);
             // A killed process loses no mark, no matter how late it would have been synced.
             Process writer = Child.start(root, number % 2 == 0 ? run : run.withMarksLater(), Map.of());
             if (last) {

@@ -3,6 +3,7 @@ package dev.seaworthy.storage.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,10 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Records the file calls of a run, builds the disks that a power failure at any point could have left, and opens them
- * with the real LevelDB: everything acknowledged is there, and nothing that was never written.
+ * with the real stores: everything acknowledged is there, and nothing that was never written.
  */
 class PowerFailureTest {
     private static final boolean TORTURE = Boolean.getBoolean("seaworthy.storage.torture");
@@ -32,11 +35,12 @@ class PowerFailureTest {
         Images.delete(scratch);
     }
 
-    @Test
-    void everyDiskThatAPowerFailureLeavesHoldsWhatWasAcknowledged() throws Exception {
+    @ParameterizedTest
+    @EnumSource(LogStoreKind.class)
+    void everyDiskThatAPowerFailureLeavesHoldsWhatWasAcknowledged(LogStoreKind kind) throws Exception {
         CrashCounts counts = new CrashCounts();
         for (int seed = 1; seed <= (TORTURE ? 12 : 2); seed++) {
-            Run run = new Run(seed, 6_000, 25, 3);
+            Run run = new Run(seed, 6_000, 25, 3).on(kind);
             Path root = scratch.resolve("run" + seed);
             crashRun(root, run, counts).check(Recording.of(recorder, root, run, 0), TORTURE ? 1 : 0.04);
             Images.delete(root);
@@ -44,17 +48,19 @@ class PowerFailureTest {
         assertSound("power failures", counts, 300);
     }
 
-    @Test
-    void withMarksSyncedLaterOnlyATornSectorIsCalledDamaged() throws Exception {
+    @ParameterizedTest
+    @EnumSource(LogStoreKind.class)
+    void withMarksSyncedLaterOnlyATornSectorIsCalledDamaged(LogStoreKind kind) throws Exception {
         CrashCounts counts = new CrashCounts();
         for (int seed = 21; seed <= (TORTURE ? 26 : 22); seed++) {
-            Run run = new Run(seed, 6_000, 25, 3).withMarksLater();
+            Run run = new Run(seed, 6_000, 25, 3).on(kind).withMarksLater();
             Path root = scratch.resolve("later" + seed);
             crashRun(root, run, counts).check(Recording.of(recorder, root, run, 0), TORTURE ? 1 : 0.04);
             Images.delete(root);
         }
         assertSound("power failures, marks later", counts, 300);
-        assertTrue(counts.coincidences() * 1000L <= counts.openings(), () -> "too many coincidences: " + counts);
+        int tolerated = kind == LogStoreKind.LEVELDB ? counts.openings() / 1000 : 0;
+        assertTrue(counts.coincidences() <= tolerated, () -> "too many coincidences: " + counts);
     }
 
     @Test
@@ -70,11 +76,12 @@ class PowerFailureTest {
         assertSound("power failures while files come and go", counts, 100);
     }
 
-    @Test
-    void afterASyncThatFailedNothingIsAcknowledgedThatADiskMayHaveLost() throws Exception {
+    @ParameterizedTest
+    @EnumSource(LogStoreKind.class)
+    void afterASyncThatFailedNothingIsAcknowledgedThatADiskMayHaveLost(LogStoreKind kind) throws Exception {
         CrashCounts counts = new CrashCounts();
         for (int i = 0; i < (TORTURE ? 60 : 4); i++) {
-            Run run = new Run(7, 3_000, 30, 1);
+            Run run = new Run(7, 3_000, 30, 1).on(kind);
             Path root = scratch.resolve("failing" + i);
             List<Recording.Call> calls = Recording.of(recorder, root, run, 45 + i * 7 % 53);
             crashRun(root, run, counts).checkFromFailure(calls, TORTURE ? 1 : 0.3);
@@ -96,6 +103,34 @@ class PowerFailureTest {
             Images.delete(root);
         }
         assertSound("power failures after a failed sync of the MANIFEST", counts, 20);
+    }
+
+    @Test
+    void afterASyncOfASegmentThatFailedTheWriterStopsAndNothingIsLost() throws Exception {
+        CrashCounts counts = new CrashCounts();
+        for (int sync = 5; sync <= (TORTURE ? 30 : 6); sync++) {
+            Run run = new Run(7, 3_000, 20, 2).on(LogStoreKind.SEGMENTS);
+            Path root = scratch.resolve("segment" + sync);
+            List<Recording.Call> calls = Recording.of(recorder, root, run, sync, "00000000");
+            assertTrue(Files.exists(root.resolve("failed")), "the writer did not notice that sync " + sync + " failed");
+            crashRun(root, run, counts).checkFromFailure(calls, 1);
+            Images.delete(root);
+        }
+        assertSound("power failures after a failed sync of a segment", counts, 4);
+    }
+
+    @Test
+    void aMigrationInEitherDirectionLosesNothingAndCanBeRepeated() throws Exception {
+        CrashCounts counts = new CrashCounts();
+        for (int seed = 1; seed <= (TORTURE ? 3 : 1); seed++) {
+            Run run = new Run(seed, 3_000, TORTURE ? 15 : 4, 2).migrating();
+            Path root = scratch.resolve("migrating" + seed);
+            crashRun(root, run, counts)
+                    .withWholeSectors()
+                    .check(Recording.of(recorder, root, run, 0), TORTURE ? 1 : 0.15);
+            Images.delete(root);
+        }
+        assertSound("power failures during migrations", counts, 50);
     }
 
     private CrashRun crashRun(Path root, Run run, CrashCounts counts) {

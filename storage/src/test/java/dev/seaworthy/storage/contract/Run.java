@@ -1,6 +1,7 @@
 package dev.seaworthy.storage.contract;
 
 import dev.seaworthy.storage.LevelDbOptions;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
 import java.util.List;
 
@@ -13,20 +14,46 @@ import java.util.List;
  * @param openings number of times it opens the directory
  * @param writeBufferBytes number of bytes written until LevelDB begins another log file
  * @param markSync when marks are synced
+ * @param logStore where the log is at first
+ * @param migrates whether the log is moved to the other kind of store after each closing
  */
-record Run(long seed, int payloadBytesMax, int steps, int openings, int writeBufferBytes, MarkSync markSync) {
+record Run(
+        long seed,
+        int payloadBytesMax,
+        int steps,
+        int openings,
+        int writeBufferBytes,
+        MarkSync markSync,
+        LogStoreKind logStore,
+        boolean migrates) {
     Run(long seed, int payloadBytesMax, int steps, int openings) {
         this(seed, payloadBytesMax, steps, openings, LevelDbOptions.DEFAULT.writeBufferBytes());
     }
 
     /** With exact marks. */
     Run(long seed, int payloadBytesMax, int steps, int openings, int writeBufferBytes) {
-        this(seed, payloadBytesMax, steps, openings, writeBufferBytes, MarkSync.BEFORE_ACKNOWLEDGING);
+        this(
+                seed,
+                payloadBytesMax,
+                steps,
+                openings,
+                writeBufferBytes,
+                MarkSync.BEFORE_ACKNOWLEDGING,
+                LogStoreKind.LEVELDB,
+                false);
     }
 
     /** The same, with marks that are only synced when idle, which a writer never is. */
     Run withMarksLater() {
-        return new Run(seed, payloadBytesMax, steps, openings, writeBufferBytes, MarkSync.LATER);
+        return new Run(seed, payloadBytesMax, steps, openings, writeBufferBytes, MarkSync.LATER, logStore, migrates);
+    }
+
+    Run on(LogStoreKind kind) {
+        return new Run(seed, payloadBytesMax, steps, openings, writeBufferBytes, markSync, kind, migrates);
+    }
+
+    Run migrating() {
+        return new Run(seed, payloadBytesMax, steps, openings, writeBufferBytes, markSync, logStore, true);
     }
 
     Course course() {
@@ -40,7 +67,9 @@ record Run(long seed, int payloadBytesMax, int steps, int openings, int writeBuf
                 Integer.toString(steps),
                 Integer.toString(openings),
                 Integer.toString(writeBufferBytes),
-                markSync.name());
+                markSync.name(),
+                logStore.name(),
+                Boolean.toString(migrates));
     }
 
     /** Parses the arguments of a process, the first of which is its directory. */
@@ -51,6 +80,8 @@ record Run(long seed, int payloadBytesMax, int steps, int openings, int writeBuf
                 Integer.parseInt(arguments[3]),
                 Integer.parseInt(arguments[4]),
                 Integer.parseInt(arguments[5]),
-                MarkSync.valueOf(arguments[6]));
+                MarkSync.valueOf(arguments[6]),
+                LogStoreKind.valueOf(arguments[7]),
+                Boolean.parseBoolean(arguments[8]));
     }
 }

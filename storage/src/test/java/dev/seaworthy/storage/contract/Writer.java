@@ -35,7 +35,7 @@ final class Writer {
             if (Acks.last(root, Acks.ACKNOWLEDGED) < 0) {
                 say('o');
                 if (!Files.exists(data.resolve("identity"))) {
-                    Home.create(data);
+                    Home.create(data, run.logStore());
                 }
                 acks.note(Acks.ACKNOWLEDGED, 0);
             }
@@ -46,6 +46,9 @@ final class Writer {
                     acks.note(Acks.ACKNOWLEDGED, step);
                     say('a');
                     write(home, course, acks, step, run.steps());
+                }
+                if (run.migrates()) {
+                    Home.migrate(data);
                 }
             }
         }

@@ -9,7 +9,9 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.LevelDbOptions;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
+import dev.seaworthy.storage.SegmentOptions;
 import dev.seaworthy.storage.StoreIdentity;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -32,15 +34,16 @@ public final class Hoarder {
 
     private Hoarder() {}
 
-    /** The only argument is the directory for the data. */
+    /** The arguments are the directory for the data and the kind of log store. */
     public static void main(String[] arguments) throws Exception {
         for (Class<?> some : List.of(Member.class, DataDirectory.class)) {
             loadAllBeside(some);
         }
         Path path = Path.of(arguments[0]);
         StoreIdentity identity = new StoreIdentity(1, MEMBER);
-        DataDirectory.init(path, identity, CONFIGURATION);
-        DataDirectory data = DataDirectory.open(path, identity, MarkSync.LATER, SMALL);
+        DataDirectory.init(path, identity, CONFIGURATION, LogStoreKind.of(arguments[1]));
+        DataDirectory data =
+                DataDirectory.open(path, identity, MarkSync.LATER, SMALL, new SegmentOptions(4 << 10, 1, 0));
         Heard heard = new Heard();
         ReplicaStorage storage = new ReplicaStorage(
                 data.log(), data.snapshots(), heard, () -> Long.MAX_VALUE, ReplicaStorageTest.LIMITS);

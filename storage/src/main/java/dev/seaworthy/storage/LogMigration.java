@@ -1,0 +1,156 @@
+package dev.seaworthy.storage;
+
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.HardState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Moves the log of a data directory to another {@linkplain LogStoreKind kind of store}. The records are copied as they
+ * are, so marks, hard state and snapshots stay valid.
+ *
+ * <p>The format in the file {@code identity} says which store counts. That file is replaced in one atomic step, after
+ * the copy is durable and has been read back, and before the original is deleted. After a crash at any moment, a node
+ * therefore starts with its whole log, and repeating the migration removes what was left over. Stateless.
+ */
+public final class LogMigration {
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private LogMigration() {}
+
+    /**
+     * Migrates a data directory that is not in use. Takes as much memory as a start of its node, and disk space for a
+     * second copy of the log. The files keep their owner.
+     *
+     * @return the kind of store that the log was in before, which may be {@code target}
+     * @throws DirectoryInUseException if a node uses the directory
+     * @throws AmnesiaException if the record of what the member promised is lost
+     * @throws StoreException if it is no data directory, its log is damaged, or the disk fails or is full
+     */
+    public static LogStoreKind migrate(Path data, LogStoreKind target) {
+        StoreIdentity identity = DataDirectory.identityOf(data);
+        DirectoryLock lock = DirectoryLock.take(data);
+        try {
+            FileOwner owner = FileOwner.of(data.resolve(DataDirectory.IDENTITY));
+            try {
+                return migrate(
+                        new LogFolder(data, DataDirectory.logStoreOf(data)),
+                        new LogFolder(data, target),
+                        identity,
+                        owner);
+            } finally {
+                // Even opening a store creates files.
+                give(data, owner);
+            }
+        } catch (IOException e) {
+            throw new StoreException("the log in " + data + " is intact, but its migration has to be repeated", e);
+        } finally {
+            lock.close();
+        }
+    }
+
+    private static LogStoreKind migrate(LogFolder from, LogFolder to, StoreIdentity identity, FileOwner owner)
+            throws IOException {
+        Path data = from.data();
+        // Opening the slots syncs the directory, and with it an identity that a killed migration has put there.
+        try (SlotStore slots = FileSlotStore.open(data)) {
+            LogFolder.Judged source = from.open(slots);
+            try (OrderedStore store = source.store()) {
+                requireSound(data, source, slots);
+                if (from.kind() != to.kind()) {
+                    copy(store, to);
+                    give(data, owner);
+                    Directories.replace(data.resolve(DataDirectory.IDENTITY), identity.encode(to.kind()));
+                }
+            }
+        }
+        for (LogStoreKind other : EnumSet.complementOf(EnumSet.of(to.kind()))) {
+            Directories.delete(other.in(data));
+        }
+        Directories.sync(data);
+        return from.kind();
+    }
+
+    private static void requireSound(Path data, LogFolder.Judged source, SlotStore slots) {
+        HardState hardState = HardStateCopies.read(slots).state();
+        LogScan scan = LogScan.of(source.store(), hardState, Marks.read(slots, MarkSync.LATER));
+        if (DurableLogStore.worse(scan.damage(), source.verdict()) instanceof Verdict.Damaged damaged) {
+            throw new StoreException("the log in " + data + " is not migrated because it is damaged (" + damaged.why()
+                    + "): start the node and let it recover first");
+        }
+    }
+
+    private static void copy(OrderedStore source, LogFolder to) throws IOException {
+        Directories.delete(to.path());
+        try {
+            try (OrderedStore target = to.create()) {
+                Copier copier = new Copier(target);
+                source.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, copier);
+                copier.flush();
+            }
+            try (OrderedStore target = to.openIntact()) {
+                if (!digestOf(target).equals(digestOf(source))) {
+                    throw new StoreException("the log is not migrated because its copy in " + to.path()
+                            + " differs from what was written: look at the disk");
+                }
+            }
+            Directories.sync(to.path());
+        } catch (StoreException e) {
+            Directories.delete(to.path());
+            throw e;
+        }
+    }
+
+    private static String digestOf(OrderedStore store) {
+        Digest digest = new Digest();
+        store.scan(
+                KeyLayout.BEFORE_ALL,
+                KeyLayout.AFTER_ALL,
+                (key, value) -> digest.add(key).add(value));
+        return digest.hex();
+    }
+
+    /** Not the whole directory: on a file system of its own, it has a {@code lost+found} that belongs to root. */
+    private static void give(Path data, FileOwner owner) throws IOException {
+        List<Path> made =
+                new ArrayList<>(List.of(data.resolve(DataDirectory.NATIVE), data.resolve(DirectoryLock.FILE)));
+        Stream.of(LogStoreKind.values()).forEach(kind -> made.add(kind.in(data)));
+        Stream.of(Slot.values()).forEach(slot -> made.add(data.resolve(slot.fileName())));
+        for (Path path : made) {
+            if (Files.exists(path)) {
+                owner.give(path);
+            }
+        }
+    }
+
+    /** Writes the pairs of a scan in synced batches. */
+    private static final class Copier implements OrderedStore.Visitor {
+        private final OrderedStore target;
+        private WriteBatch batch = new WriteBatch();
+        private long bytes;
+
+        private Copier(OrderedStore target) {
+            this.target = target;
+        }
+
+        @Override
+        public void pair(byte[] key, byte[] value) {
+            batch.put(key, value);
+            bytes += value.length;
+            if (bytes >= BATCH_BYTES) {
+                flush();
+            }
+        }
+
+        private void flush() {
+            target.write(batch, true);
+            batch = new WriteBatch();
+            bytes = 0;
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.seaworthy.storage;
+
+import java.nio.file.Path;
+import java.util.Locale;
+
+/**
+ * What a data directory keeps its log in. It is chosen when the directory is made, and {@link LogMigration} changes it.
+ * The members of a cluster need not agree on it.
+ */
+public enum LogStoreKind {
+    /** A {@link LevelDbStore}: the default, which every release can open. */
+    LEVELDB(StoreIdentity.FORMAT, DataDirectory.LOG),
+
+    /** A {@link SegmentStore}: writes less and needs no native code. Releases that do not know it refuse it. */
+    SEGMENTS(2, "segments");
+
+    private final int format;
+    private final String folder;
+
+    LogStoreKind(int format, String folder) {
+        this.format = format;
+        this.folder = folder;
+    }
+
+    /**
+     * The kind with this {@link #word}.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    public static LogStoreKind of(String word) {
+        for (LogStoreKind kind : values()) {
+            if (kind.word().equals(word)) {
+                return kind;
+            }
+        }
+        throw new IllegalArgumentException("expected leveldb or segments, not '" + word + "'");
+    }
+
+    /** Its name in options and reports. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The format of a data directory with such a log, as its identity states it. */
+    int format() {
+        return format;
+    }
+
+    /** Where such a log is in a data directory. */
+    Path in(Path data) {
+        return data.resolve(folder);
+    }
+}
