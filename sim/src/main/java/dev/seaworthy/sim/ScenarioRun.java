@@ -56,7 +56,7 @@ public final class ScenarioRun {
      * @param listener receives the events of the run; null for none, which is faster
      */
     public ScenarioRun(Scenario scenario, Subject subject, RunSink listener) {
-        this(scenario, subject, listener, null, Platters.NONE);
+        this(scenario, subject, listener, null, Platters.ofSeed(scenario.seed()));
     }
 
     private ScenarioRun(Scenario scenario, Subject subject, RunSink listener, StepSink sink, Platters platters) {
@@ -93,7 +93,7 @@ public final class ScenarioRun {
      * @param steps receives every step, after the events that it caused; null for none
      */
     public static RunResult run(Scenario scenario, RunSink listener, StepSink steps) {
-        return new ScenarioRun(scenario, new Store(), listener, steps, Platters.NONE).run();
+        return new ScenarioRun(scenario, new Store(), listener, steps, Platters.ofSeed(scenario.seed())).run();
     }
 
     /**

@@ -5,10 +5,10 @@ import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.Verdict;
 
 /**
- * A real store that goes through everything a {@link SimDisk} goes through: a port, implemented outside the simulated
- * world. The simulated disk still decides the fate of every batch; the platter reproduces it in one of the ways in
- * which a real disk might, and must hold exactly what the disk holds whenever it is opened. Nothing else about the
- * platter may be visible to the simulated world.
+ * A real store that goes through everything a {@link SimDisk} goes through: a port, which may be implemented outside
+ * the simulated world. The simulated disk still decides the fate of every batch; the platter reproduces it in one of
+ * the ways in which a real disk might, and must hold exactly what the disk holds whenever it is opened. Nothing else
+ * about the platter may be visible to the simulated world.
  *
  * <p>A failure of the real store is a {@link PlatterException}, never a failure of the simulated disk.
  *

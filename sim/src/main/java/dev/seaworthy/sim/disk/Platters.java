@@ -6,6 +6,14 @@ public interface Platters {
     /** No platters: disks keep their data only in memory. */
     Platters NONE = (node, disk) -> null;
 
+    /** Every disk is also a segment store, on simulated files. */
+    Platters SEGMENTS = (node, disk) -> new SegmentPlatter();
+
+    /** Segments for every eighth seed, and none for the others, which run faster. The run is the same either way. */
+    static Platters ofSeed(long seed) {
+        return seed % 8 == 0 ? SEGMENTS : NONE;
+    }
+
     /**
      * An empty platter for a new disk; null for none.
      *
