@@ -61,7 +61,7 @@ final class HistoryCodec {
 
     private static SortedTree<byte[], Stored> readLive(SnapshotInput in, long revision, boolean leases)
             throws IOException {
-        SortedTree<byte[], Stored> live = SortedTree.empty(Arrays::compareUnsigned);
+        List<Stored> live = new ArrayList<>();
         int count = in.size("the number of keys", 0, Integer.MAX_VALUE);
         byte[] lastKey = new byte[0];
         for (int i = 0; i < count; i++) {
@@ -70,14 +70,14 @@ final class HistoryCodec {
                 throw disorder(pair.key(), lastKey);
             }
             lastKey = pair.key();
-            live = live.with(lastKey, Stored.of(pair));
+            live.add(Stored.of(pair));
         }
-        return live;
+        return SortedTree.ofAscending(Arrays::compareUnsigned, live, Stored::key);
     }
 
     private static SortedTree<Past, Past> readPast(SnapshotInput in, long revision, long compacted, boolean leases)
             throws IOException {
-        SortedTree<Past, Past> past = SortedTree.empty(Past.ORDER);
+        List<Past> past = new ArrayList<>();
         int count = in.size("the number of past pairs", 0, Integer.MAX_VALUE);
         Past last = new Past(new byte[0], 0, null);
         for (int i = 0; i < count; i++) {
@@ -88,9 +88,9 @@ final class HistoryCodec {
                 throw disorder(pair.key(), last.key());
             }
             last = next;
-            past = past.with(next, next);
+            past.add(next);
         }
-        return past;
+        return SortedTree.ofAscending(Past.ORDER, past, same -> same);
     }
 
     private static KeyValue readPair(SnapshotInput in, long revision, boolean leases) throws IOException {
@@ -131,9 +131,13 @@ final class HistoryCodec {
                 addMaking(changes, before, present, compacted);
             }
         }
+        pastWalk = past.iterator();
+        next = nextOf(pastWalk);
         for (var entry : live) {
-            Iterator<SortedTree.Entry<Past, Past>> ofKey = past.from(new Past(entry.key(), 0, null));
-            if (!ofKey.hasNext() || !Arrays.equals(ofKey.next().key().key(), entry.key())) {
+            while (next != null && Arrays.compareUnsigned(next.key(), entry.key()) < 0) {
+                next = nextOf(pastWalk);
+            }
+            if (next == null || !Arrays.equals(next.key(), entry.key())) {
                 addMaking(changes, null, entry.value(), compacted);
             }
         }

@@ -3,7 +3,9 @@ package dev.seaworthy.engine.session;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.function.Function;
 
 /**
  * An immutable sorted map. Adding or removing a key returns a new tree, which shares all nodes with the old one except
@@ -43,6 +45,27 @@ public final class SortedTree<K, V> implements Iterable<SortedTree.Entry<K, V>> 
     /** Returns an empty tree; all trees derived from it are sorted by {@code order}. */
     public static <K, V> SortedTree<K, V> empty(Comparator<? super K> order) {
         return new SortedTree<>(order, null, 0);
+    }
+
+    /**
+     * Returns a tree of these values, in linear time.
+     *
+     * @param values in strictly ascending order of their keys, in a list with fast random access
+     * @param keyOf gives the key of a value
+     */
+    public static <K, V> SortedTree<K, V> ofAscending(
+            Comparator<? super K> order, List<V> values, Function<V, K> keyOf) {
+        return new SortedTree<>(order, built(values, 0, values.size(), keyOf), values.size());
+    }
+
+    private static <K, V> Node<K, V> built(List<V> values, int from, int to, Function<V, K> keyOf) {
+        if (from == to) {
+            return null;
+        }
+        int middle = (from + to) >>> 1;
+        V value = values.get(middle);
+        return node(
+                keyOf.apply(value), value, built(values, from, middle, keyOf), built(values, middle + 1, to, keyOf));
     }
 
     /** Returns the value of the key, or null if the key is absent. */

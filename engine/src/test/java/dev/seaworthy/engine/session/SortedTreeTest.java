@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SortedTreeTest {
@@ -28,6 +30,18 @@ class SortedTreeTest {
         }
         assertEquals(10, up.size());
         assertTrue(up.height() <= 4, "height " + up.height());
+    }
+
+    @Test
+    void aTreeThatIsBuiltAtOnceIsCompleteAndAsLowAsPossible() {
+        for (int size = 0; size < 70; size++) {
+            List<String> values =
+                    IntStream.range(0, size).mapToObj(Integer::toString).toList();
+            SortedTree<Integer, String> tree = SortedTree.ofAscending(Integer::compare, values, Integer::valueOf);
+            assertEquals(
+                    values, IntStream.range(0, tree.size()).mapToObj(tree::get).toList());
+            assertEquals(Integer.SIZE - Integer.numberOfLeadingZeros(size), tree.height());
+        }
     }
 
     @Test
