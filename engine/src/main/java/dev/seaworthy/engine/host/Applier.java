@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class Applier {
     private final Ports ports;
-    private final int snapshotEntries;
+    private final SnapshotSchedule schedule;
     private final boolean takesSnapshots;
     private long appliedIndex;
     /** Index of the last entry of the newest snapshot, whether saved, being saved or restored. */
@@ -46,12 +46,13 @@ final class Applier {
      */
     Applier(ReplicaOptions options, Ports ports, Restored restored) {
         this.ports = ports;
-        snapshotEntries = options.snapshotEntries();
+        schedule = new SnapshotSchedule(options);
         takesSnapshots = Capabilities.have(options.core().capabilities(), Capabilities.SNAPSHOT);
         StateMachine stateMachine = ports.stateMachine();
         SnapshotMeta snapshot =
                 restored.start() == null ? null : restored.start().snapshot();
         snapshotIndex = snapshot == null ? 0 : snapshot.last().index();
+        schedule.measured(snapshot == null ? 0 : snapshot.bytes());
         if (stateMachine.lastApplied() > restored.lastIndex()) {
             throw new IllegalArgumentException("the state machine has applied entry " + stateMachine.lastApplied()
                     + ", but the log ends at " + restored.lastIndex());
@@ -90,6 +91,8 @@ final class Applier {
         appliedTerm = snapshot.last().term();
         appliedTimeNanos = snapshot.timeNanos();
         snapshotIndex = appliedIndex;
+        schedule.covered();
+        schedule.measured(snapshot.bytes());
         ports.observer().onRestored(snapshot);
         return null;
     }
@@ -114,6 +117,7 @@ final class Applier {
             }
         }
         appliedIndex++;
+        schedule.applied(entry);
         appliedTerm = entry.term();
         appliedTimeNanos = entry.timeNanos();
         ports.observer().onApplied(entry, result);
@@ -140,6 +144,7 @@ final class Applier {
                 return "the state machine's state after entry " + last + " could not be captured: " + e;
             }
             saving = last;
+            schedule.covered();
             snapshotIndex = appliedIndex;
             ports.observer().onSnapshotCaptured(last);
             ports.snapshots()
@@ -154,7 +159,7 @@ final class Applier {
     }
 
     private boolean isSnapshotDue() {
-        return appliedIndex - snapshotIndex >= snapshotEntries || wantedIndex > snapshotIndex;
+        return schedule.isDue(appliedIndex - snapshotIndex) || wantedIndex > snapshotIndex;
     }
 
     /** Makes a snapshot of the present state due, if one can be taken. Returns the index that a snapshot will cover. */
@@ -166,6 +171,7 @@ final class Applier {
     /** Records that the snapshot was saved. Must be called before the core is told. */
     void snapshotSaved(SnapshotMeta saved) {
         saving = null;
+        schedule.measured(saved.bytes());
         for (SnapshotMeta snapshot : unneeded) {
             if (!snapshot.equals(saved)) {
                 ports.snapshots().drop(snapshot);

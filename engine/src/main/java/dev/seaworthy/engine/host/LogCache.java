@@ -89,7 +89,7 @@ final class LogCache {
         }
     }
 
-    /** Removes every entry up to {@code index} (inclusive), because the log has been compacted that far. */
+    /** Removes every entry up to {@code index} (inclusive), however small they are. */
     void compactTo(long index) {
         while (count > 0 && firstIndex <= index) {
             removeFirst();

@@ -43,6 +43,7 @@ public final class Replica {
     private final Ports ports;
     private final RaftCore core;
     private final LogCache log;
+    private final Eviction eviction;
     private final Outbox outbox;
     private final CatchUp catchUp;
     private final Applier applier;
@@ -65,6 +66,7 @@ public final class Replica {
     public Replica(ReplicaOptions options, Ports ports, Restored restored) {
         this.options = options;
         this.ports = ports;
+        eviction = new Eviction(options.logCacheBytesMax());
         outbox = new Outbox(ports.transport(), ports.observer(), options.core().capabilities());
         catchUp = new CatchUp(ports, outbox);
         SnapshotMeta snapshot =
@@ -315,7 +317,7 @@ public final class Replica {
         }
         waiting.reads().serve(applier.appliedIndex(), ports.stateMachine(), pace);
         waiting.applied(applier.appliedIndex());
-        log.evict(Math.min(applier.appliedIndex(), core.durableIndex()), options.logCacheBytesMax());
+        eviction.evict(log, core, applier.appliedIndex());
     }
 
     private void applyCommitted(Pace pace) {

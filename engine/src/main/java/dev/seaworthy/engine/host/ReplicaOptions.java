@@ -11,8 +11,11 @@ import dev.seaworthy.engine.wire.FrameCodec;
  * @param snapshotEntries number of entries applied between two snapshots; at least 1
  * @param logCacheBytesMax payload bytes of the log above which entries that are durable and applied are evicted from
  *     memory; evicted entries are read from the store when a follower needs them
+ * @param snapshotLogBytesMax 0 if {@code snapshotEntries} alone decides. Otherwise snapshots are spaced by their cost:
+ *     the next one waits until the entries since the last one take twice its size, or this many bytes if that is less.
+ *     And 256 MiB of entries count as {@code snapshotEntries}, however few they are
  */
-public record ReplicaOptions(CoreOptions core, int snapshotEntries, long logCacheBytesMax) {
+public record ReplicaOptions(CoreOptions core, int snapshotEntries, long logCacheBytesMax, long snapshotLogBytesMax) {
     /** Upper bounds on what a frame adds to the payload of each entry, and to all entries together. */
     private static final int ENTRY_OVERHEAD_BYTES = 40;
 
@@ -35,8 +38,16 @@ public record ReplicaOptions(CoreOptions core, int snapshotEntries, long logCach
         if (snapshotEntries < 1) {
             throw new IllegalArgumentException("snapshotEntries is at least 1, not " + snapshotEntries);
         }
+        if (snapshotLogBytesMax < 0) {
+            throw new IllegalArgumentException("snapshotLogBytesMax is not negative, got " + snapshotLogBytesMax);
+        }
         if (logCacheBytesMax < 0) {
             throw new IllegalArgumentException("logCacheBytesMax is not negative, got " + logCacheBytesMax);
         }
+    }
+
+    /** Creates options with a snapshot every {@code snapshotEntries}, whatever it costs. */
+    public ReplicaOptions(CoreOptions core, int snapshotEntries, long logCacheBytesMax) {
+        this(core, snapshotEntries, logCacheBytesMax, 0);
     }
 }

@@ -20,7 +20,7 @@
  * follower needs are read from disk without blocking the loop, and sent once they have been read.
  *
  * <p>Snapshots of the state machine replace the beginning of the log. The host captures one every
- * {@link dev.seaworthy.engine.host.ReplicaOptions#snapshotEntries} applied entries. The
+ * {@link dev.seaworthy.engine.host.ReplicaOptions#snapshotEntries} applied entries, or as their cost allows. The
  * {@link dev.seaworthy.engine.host.SnapshotStore} writes it while commands continue to be applied, and it takes effect
  * once it is durable. A snapshot installed by the leader replaces the state machine's state before any other entry is
  * applied.

@@ -32,6 +32,25 @@ class CatchUpTest {
     }
 
     @Test
+    void oldEntriesStayInTheCacheOnlyWhileAFollowerLacksThem() {
+        ReplicaHarness node = ReplicaHarness.elected(ReplicaHarness.restarted(new MemoryDisk(), 3, Integer.MAX_VALUE));
+        int recent = Eviction.RECENT_ENTRIES;
+        for (int index = 2; index <= 3 * recent; index++) {
+            node.propose("");
+            node.run();
+            node.acknowledge(2, index, 0);
+            if (index > 2 * recent) {
+                node.acknowledge(3, index, 0);
+            } else {
+                assertEquals(1, node.replica.firstCachedIndex());
+            }
+            node.sync();
+        }
+        long cached = 3L * recent + 1 - node.replica.firstCachedIndex();
+        assertTrue(cached >= recent && cached < 2L * recent, cached + " entries");
+    }
+
+    @Test
     void theReplicaGoesOnWhileTheDiskReads() {
         ReplicaHarness node = laggingFollower(1000);
         node.propose("d");

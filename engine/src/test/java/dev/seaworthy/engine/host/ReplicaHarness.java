@@ -41,10 +41,12 @@ final class ReplicaHarness implements Transport, ReplicaObserver {
     final Replica replica;
     long now = 1000;
 
-    private ReplicaHarness(MemoryDisk disk, int nodes, int snapshotEntries, long logCacheBytesMax) {
+    private ReplicaHarness(
+            MemoryDisk disk, int nodes, int snapshotEntries, long logCacheBytesMax, long snapshotLogBytesMax) {
         this.disk = disk;
         replica = new Replica(
-                new ReplicaOptions(CoreOptions.of(member(1), LIMITS, 1), snapshotEntries, logCacheBytesMax),
+                new ReplicaOptions(
+                        CoreOptions.of(member(1), LIMITS, 1), snapshotEntries, logCacheBytesMax, snapshotLogBytesMax),
                 new Ports(disk, disk.snapshots, this, ledger, this),
                 disk.restored(configuration(nodes)));
         replica.start(now);
@@ -55,12 +57,17 @@ final class ReplicaHarness implements Transport, ReplicaObserver {
     }
 
     static ReplicaHarness restarted(MemoryDisk disk, int nodes, int snapshotEntries) {
-        return new ReplicaHarness(disk, nodes, snapshotEntries, 1 << 20);
+        return new ReplicaHarness(disk, nodes, snapshotEntries, 1 << 20, 0);
     }
 
     /** Keeps no more of the log in memory than necessary. */
     static ReplicaHarness withoutCache(MemoryDisk disk, int nodes, int snapshotEntries) {
-        return new ReplicaHarness(disk, nodes, snapshotEntries, 0);
+        return new ReplicaHarness(disk, nodes, snapshotEntries, 0, 0);
+    }
+
+    /** One of three nodes, whose snapshots are spaced by their cost. */
+    static ReplicaHarness byCost(MemoryDisk disk, int snapshotEntries, long snapshotLogBytesMax) {
+        return new ReplicaHarness(disk, 3, snapshotEntries, 1 << 20, snapshotLogBytesMax);
     }
 
     static Member member(long nodeId) {

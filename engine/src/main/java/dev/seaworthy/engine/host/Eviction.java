@@ -1,0 +1,36 @@
+package dev.seaworthy.engine.host;
+
+import dev.seaworthy.engine.core.PeerStatus;
+import dev.seaworthy.engine.core.RaftCore;
+
+/**
+ * Decides which entries leave the {@link LogCache}. Those that are applied and durable stay only for followers that
+ * lack them: the garbage collector copies whatever stays, several times, and the replica stands still meanwhile. Not
+ * thread safe.
+ */
+final class Eviction {
+    /** How many of them stay regardless, for the slightly lagging followers of a future leader. */
+    static final int RECENT_ENTRIES = 1024;
+
+    private final long bytesMax;
+
+    /** The followers are looked at only now and then, because that costs more than an entry does. */
+    private long nextLookIndex;
+
+    Eviction(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    void evict(LogCache log, RaftCore core, long appliedIndex) {
+        long settled = Math.min(appliedIndex, core.durableIndex());
+        log.evict(settled, bytesMax);
+        long unneeded = settled - RECENT_ENTRIES;
+        if (unneeded > nextLookIndex) {
+            nextLookIndex = unneeded + RECENT_ENTRIES / 4;
+            for (PeerStatus peer : core.status().peers()) {
+                unneeded = Math.min(unneeded, peer.matchIndex());
+            }
+            log.compactTo(unneeded);
+        }
+    }
+}
