@@ -25,7 +25,7 @@ final class LoggedStateMachine implements StateMachine {
     LoggedStateMachine(RaftNodeBuilder wanted) {
         nodeId = wanted.member.nodeId();
         inner = wanted.stateMachine;
-        patienceNanos = wanted.limits.heartbeatNanos();
+        patienceNanos = wanted.limits().heartbeatNanos();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.thread.ReplicaInbox;
@@ -46,8 +47,8 @@ final class NodeDisk implements AutoCloseable {
                 : verdict.word();
     }
 
-    static void format(Path path, long clusterId, Member self, Configuration initial) {
-        DataDirectory.init(path, new StoreIdentity(clusterId, self), initial);
+    static void format(Path path, long clusterId, Member self, Configuration initial, LogStoreKind logStore) {
+        DataDirectory.init(path, new StoreIdentity(clusterId, self), initial, logStore);
     }
 
     /**

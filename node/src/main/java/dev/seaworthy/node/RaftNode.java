@@ -18,6 +18,7 @@ import dev.seaworthy.engine.host.TransferOutcome;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Identity;
 import dev.seaworthy.node.transport.NettyTransport;
+import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -106,10 +107,16 @@ public final class RaftNode implements AutoCloseable {
      *     or if the directory is not empty or cannot be written
      */
     public static void format(Path directory, long clusterId, Member self, Configuration initial) {
+        format(directory, clusterId, self, initial, LogStoreKind.LEVELDB);
+    }
+
+    /** The same, with the log in this kind of store instead of LevelDB. A node uses the store that it finds. */
+    public static void format(
+            Path directory, long clusterId, Member self, Configuration initial, LogStoreKind logStore) {
         Objects.requireNonNull(directory, "directory");
         Objects.requireNonNull(self, "self");
         Objects.requireNonNull(initial, "initial");
-        NodeDisk.format(directory, clusterId, self, initial);
+        NodeDisk.format(directory, clusterId, self, initial, logStore);
     }
 
     static RaftNode start(RaftNodeBuilder wanted) throws IOException {
@@ -141,7 +148,7 @@ public final class RaftNode implements AutoCloseable {
                     founding);
             transport.addresses(wanted.addresses);
             RaftNode node = new RaftNode(wanted, disk, new NodeLinks(wanted, transport, founding), inbox, use);
-            node.loop.start();
+            node.loop.start(wanted.leaseClock == null);
             return node;
         } catch (IOException | RuntimeException | Error e) {
             if (transport != null) {
@@ -172,13 +179,13 @@ public final class RaftNode implements AutoCloseable {
         stateMachine = wanted.stateMachine;
         CoreOptions core = new CoreOptions(
                 self,
-                wanted.limits,
+                wanted.limits(),
                 new SecureRandom().nextLong(),
                 wanted.electionPriority,
                 wanted.leaseClock,
                 wanted.capabilities());
         replica = new Replica(
-                new ReplicaOptions(core, wanted.snapshotEntries, wanted.logCacheBytesMax),
+                new ReplicaOptions(core, wanted.snapshotEntries, wanted.logCacheBytesMax, wanted.snapshotLogBytesMax),
                 new Ports(disk.log(), disk.snapshots(), transport, new LoggedStateMachine(wanted), observer),
                 disk.takeRestored());
         links.configured(replica.core().configuration());

@@ -24,6 +24,15 @@ import java.util.concurrent.Executor;
  * default.
  */
 public final class RaftNodeBuilder {
+    /**
+     * The default limits of a node: {@link Limits#DEFAULT} with election timeouts of 500 ms to 1 s. The paper's 150 ms
+     * allow for the network only. A JVM under load is silent for longer when it collects garbage, for which G1 by
+     * default allows itself 200 ms, or waits for a processor. 500 ms outlast two such pauses and a heartbeat interval,
+     * and still replace a lost leader within about a second.
+     */
+    public static final Limits DEFAULT_LIMITS =
+            Limits.DEFAULT.withTimeoutsNanos(Limits.DEFAULT.heartbeatNanos(), 500_000_000L, 1_000_000_000L);
+
     Path directory;
     StateMachine stateMachine;
     HostPort listen = HostPort.anyLoopback();
@@ -32,11 +41,12 @@ public final class RaftNodeBuilder {
     TransportSecurity security = TransportSecurity.LOOPBACK;
     TransportOptions transport = TransportOptions.DEFAULT;
     StorageLimits storage = StorageLimits.DEFAULT;
-    Limits limits = Limits.DEFAULT;
+    private Limits limits;
     ClockBound leaseClock;
     int electionPriority;
     private int ofStateMachine;
     int snapshotEntries = 100_000;
+    long snapshotLogBytesMax = Runtime.getRuntime().maxMemory() / 16;
     long logCacheBytesMax = 64L << 20;
     int requestsMax = 16_384;
     long requestBytesMax = 64L << 20;
@@ -135,10 +145,19 @@ public final class RaftNodeBuilder {
         return this;
     }
 
-    /** Limits and timeouts of the protocol. */
+    /**
+     * Limits and timeouts of the protocol. The default is {@link #DEFAULT_LIMITS}, but {@link Limits#DEFAULT} with
+     * {@linkplain #leaseClock leases}.
+     */
     public RaftNodeBuilder limits(Limits bounds) {
         limits = Objects.requireNonNull(bounds, "bounds");
         return this;
+    }
+
+    Limits limits() {
+        // A lease is as long as the leader's election timeout, and safe only if no follower's is shorter. Followers
+        // with an older release have that of Limits.DEFAULT.
+        return limits != null ? limits : leaseClock == null ? DEFAULT_LIMITS : Limits.DEFAULT;
     }
 
     /**
@@ -155,13 +174,19 @@ public final class RaftNodeBuilder {
         return this;
     }
 
-    /** How many entries are applied between two snapshots; 100,000 by default. */
+    /**
+     * Takes a snapshot whenever this many entries have been applied, whatever it costs. By default, snapshots are
+     * {@linkplain ReplicaOptions#snapshotLogBytesMax spaced by their cost}: 100,000 entries apart for a small state,
+     * and further for a large one, up to a sixteenth of the maximum heap, because a node that starts reads its log into
+     * memory.
+     */
     public RaftNodeBuilder snapshotEntries(int entries) {
         snapshotEntries = entries;
+        snapshotLogBytesMax = 0;
         return this;
     }
 
-    /** How many bytes of the log stay in memory beyond what must be there; 64 MiB by default. */
+    /** How many bytes of the log may stay in memory for followers that lag; 64 MiB by default. */
     public RaftNodeBuilder logCacheBytesMax(long bytes) {
         logCacheBytesMax = bytes;
         return this;

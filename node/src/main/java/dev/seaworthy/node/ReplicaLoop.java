@@ -1,6 +1,8 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.host.Replica;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.PrintWriter;
@@ -51,7 +53,7 @@ final class ReplicaLoop {
     private final Thread ending;
     private final CountDownLatch begins = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final long bootNanos = System.nanoTime();
+
     private volatile boolean stopping;
     /** What ended the loop; null if nothing was thrown. */
     private volatile Throwable thrown;
@@ -60,6 +62,7 @@ final class ReplicaLoop {
 
     // Used only by the loop's thread.
     private List<Consumer<Replica>> inputs = new ArrayList<>();
+    private long bootNanos = System.nanoTime();
     private int handled;
     private Future<?> timer;
     private long timerNanos;
@@ -95,15 +98,27 @@ final class ReplicaLoop {
             Callbacks callbacks,
             ShortTurns turns) {}
 
-    void start() {
+    /** @param mayHurry whether the replica's clock may jump ahead, which it must not if leases rely on it */
+    void start(boolean mayHurry) {
         ending.start();
         try {
-            thread.execute(() -> guarded(() -> replica.start(now())));
+            thread.execute(() -> guarded(() -> startReplica(mayHurry)));
             inbox.onArrival(this::wake);
         } catch (RuntimeException | Error e) {
             neverStarted = true;
             begins.countDown();
             throw e;
+        }
+    }
+
+    private void startReplica(boolean mayHurry) {
+        replica.start(now());
+        RaftCore core = replica.core();
+        Configuration members = core.configuration();
+        boolean alone = members.outgoing().isEmpty() && members.voters().equals(List.of(core.self()));
+        if (alone && mayHurry && core.nextDeadlineNanos() != Long.MAX_VALUE) {
+            // The only voter has no leader to wait for, so its clock skips the first election timeout.
+            bootNanos -= Math.max(0, core.nextDeadlineNanos() - now());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,8 +40,7 @@ final class Cluster implements AutoCloseable {
      * @param trailingEntries how many entries stay in the log before a snapshot's last one
      */
     static Limits limits(int trailingEntries) {
-        return Limits.DEFAULT
-                .withTimeoutsNanos(Limits.DEFAULT.heartbeatNanos(), 500_000_000L, 1_000_000_000L)
+        return RaftNodeBuilder.DEFAULT_LIMITS
                 .withTrailingEntries(trailingEntries)
                 .withDiskStallNanos(10_000_000_000L);
     }
@@ -103,7 +103,8 @@ final class Cluster implements AutoCloseable {
     }
 
     void format(Member member, Configuration initial) {
-        RaftNode.format(directory(member.nodeId()), clusterId, member, initial);
+        LogStoreKind logStore = member.nodeId() % 2 == 0 ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB;
+        RaftNode.format(directory(member.nodeId()), clusterId, member, initial, logStore);
     }
 
     Path directory(long nodeId) {

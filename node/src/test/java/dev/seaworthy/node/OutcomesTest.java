@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.core.ClockBound;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -281,5 +283,21 @@ class OutcomesTest {
         builder.start().close();
         assertThrows(NullPointerException.class, builder::start);
         builder.stateMachine(new CounterMachine()).start().close();
+    }
+
+    @Test
+    void theOnlyVoterLeadsWithoutWaitingForAnElectionTimeout() throws Exception {
+        long day = TimeUnit.DAYS.toNanos(1);
+        cluster.with(it -> it.limits(Limits.DEFAULT.withTimeoutsNanos(50_000_000, day, 2 * day)))
+                .startAll(1);
+        assertEquals(1, cluster.leader());
+    }
+
+    @Test
+    void aLeaseByDefaultIsNoLongerThanThePromiseOfAnOlderRelease() {
+        assertEquals(RaftNodeBuilder.DEFAULT_LIMITS, RaftNode.builder().limits());
+        assertEquals(
+                150_000_000,
+                RaftNode.builder().leaseClock(new ClockBound(1000)).limits().electionTimeoutMinNanos());
     }
 }

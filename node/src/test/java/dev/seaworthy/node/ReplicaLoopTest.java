@@ -34,7 +34,7 @@ class ReplicaLoopTest {
     void aBurstOfInputsLetsOthersHaveTheThreadInBetween() throws Exception {
         int burst = 10_000;
         Path data = home.resolve("data");
-        NodeDisk.format(data, 42, SELF, Configuration.ofVoters(List.of(SELF)));
+        RaftNode.format(data, 42, SELF, Configuration.ofVoters(List.of(SELF)));
         Inbox inbox = new Inbox(1 << 20, Runnable::run);
         DefaultEventExecutor thread = new DefaultEventExecutor();
         try (NodeDisk disk = new NodeDisk(RaftNode.builder().directory(data).identity(42, SELF), inbox::add)) {
@@ -46,7 +46,7 @@ class ReplicaLoopTest {
             CompletableFuture<Integer> whenOthersHaveIt = new CompletableFuture<>();
             thread.execute(() -> {
                 // This task still occupies the thread, so nothing started here has run yet.
-                loop.start();
+                loop.start(false);
                 thread.execute(() -> whenOthersHaveIt.complete(handled.get()));
             });
             int by = whenOthersHaveIt.get();
@@ -62,13 +62,13 @@ class ReplicaLoopTest {
     @Test
     void whatThrewHalfwayIsNotCalledAgainAlsoWhereNothingCanBeSaidOfIt() throws Exception {
         Path data = home.resolve("data");
-        NodeDisk.format(data, 42, SELF, Configuration.ofVoters(List.of(SELF)));
+        RaftNode.format(data, 42, SELF, Configuration.ofVoters(List.of(SELF)));
         Inbox inbox = new Inbox(1 << 20, Runnable::run);
         DefaultEventExecutor thread = new DefaultEventExecutor();
         try (NodeDisk disk = new NodeDisk(RaftNode.builder().directory(data).identity(42, SELF), inbox::add)) {
             ReplicaLoop loop = loop(disk, inbox, thread);
             AtomicInteger calledAgain = new AtomicInteger();
-            loop.start();
+            loop.start(false);
             inbox.add(replica -> {
                 throw new NoMemoryLeft();
             });

@@ -224,13 +224,15 @@ public final class KvServer implements AutoCloseable {
                 .advertised(options.peers().get(identity.member().nodeId()))
                 .addresses(addresses.others())
                 .limits(tuning.limits())
-                .snapshotEntries(tuning.snapshotEntries())
                 .logCacheBytesMax(LOG_CACHE_BYTES_MAX)
                 .listener(leadership)
                 // Callbacks run on a thread that writes responses: this saves thread switches and batches the writes.
                 .callbacks(threads.clients().next())
                 // Notifies the replica after everything that has arrived from clients has been read.
                 .announcer(work -> threads.near().execute(work));
+        if (!tuning.snapshotsByCost()) {
+            builder.snapshotEntries(tuning.snapshotEntries());
+        }
         if (options.tls().isPresent()) {
             builder.tls(options.tls().get());
         } else if (options.plaintextAnywhere()) {

@@ -14,12 +14,15 @@ import java.util.Map;
  * @param snapshotEntries how many entries are applied between two snapshots; at least 1
  * @param electionTimeout the shortest silence after which a follower suspects its leader. The longest is twice that,
  *     and the heartbeat interval a third. At least 10 ms; should be the same on all members
+ * @param snapshotsByCost whether snapshots are spaced by their cost, as a node does by default, instead of by
+ *     {@code snapshotEntries}
  */
 public record ServiceTuning(
         Map<Long, HostPort> peerRoutes,
         Map<Long, HostPort> clientRoutes,
         int snapshotEntries,
-        Duration electionTimeout) {
+        Duration electionTimeout,
+        boolean snapshotsByCost) {
     /** The default number of entries between two snapshots. */
     public static final int SNAPSHOT_ENTRIES = 100_000;
 
@@ -37,9 +40,9 @@ public record ServiceTuning(
 
     private static final Duration ELECTION_TIMEOUT_LEAST = Duration.ofMillis(10);
 
-    /** No routes, a snapshot every {@value #SNAPSHOT_ENTRIES} entries, elections after 500 ms to 1 s of silence. */
+    /** No routes, snapshots spaced by their cost, elections after 500 ms to 1 s of silence. */
     public static final ServiceTuning DEFAULT =
-            new ServiceTuning(Map.of(), Map.of(), SNAPSHOT_ENTRIES, ELECTION_TIMEOUT);
+            new ServiceTuning(Map.of(), Map.of(), SNAPSHOT_ENTRIES, ELECTION_TIMEOUT, true);
 
     public ServiceTuning {
         peerRoutes = Map.copyOf(peerRoutes);
@@ -51,6 +54,15 @@ public record ServiceTuning(
             throw new IllegalArgumentException(
                     "an election timeout has at least 10 ms, not " + electionTimeout.toMillis());
         }
+    }
+
+    /** Creates options with a snapshot every {@code snapshotEntries}, whatever it costs. */
+    public ServiceTuning(
+            Map<Long, HostPort> peerRoutes,
+            Map<Long, HostPort> clientRoutes,
+            int snapshotEntries,
+            Duration electionTimeout) {
+        this(peerRoutes, clientRoutes, snapshotEntries, electionTimeout, false);
     }
 
     /** The replica's limits. The log keeps at most as many entries behind a snapshot as lie between two snapshots. */

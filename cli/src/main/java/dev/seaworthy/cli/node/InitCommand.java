@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.MemberListResponse;
 import dev.seaworthy.etcd.MemberUpdateRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
+import dev.seaworthy.storage.StoreIdentity;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -85,6 +86,9 @@ public final class InitCommand implements Callable<Integer> {
     private HostPort client;
 
     @Mixin
+    private LogStoreOption logStore;
+
+    @Mixin
     private ClientOptions options;
 
     @Override
@@ -106,7 +110,7 @@ public final class InitCommand implements Callable<Integer> {
                     "a new cluster needs --peers and --clients; a node that joins a running cluster " + "needs --join");
         }
         long cluster = clusterId != null ? clusterId : NewCluster.positive(new SecureRandom());
-        NewCluster.make(folder, cluster, peers, clients);
+        NewCluster.make(folder, cluster, peers, clients, logStore);
         peers.byNode().keySet().forEach(this::tellHowToStart);
         return ExitCode.CLEAN;
     }
@@ -150,10 +154,10 @@ public final class InitCommand implements Callable<Integer> {
         }
         NewCluster.join(
                 folder,
-                list.getHeader().getClusterId(),
-                new Member(id, disk),
+                new StoreIdentity(list.getHeader().getClusterId(), new Member(id, disk)),
                 new AddressMap(peerAddresses),
-                new AddressMap(clientAddresses));
+                new AddressMap(clientAddresses),
+                logStore);
         tellHowToStart(id);
         return ExitCode.CLEAN;
     }

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,10 +56,12 @@ public final class NewCluster {
      *
      * @throws BadInputException where it is there already, or cannot be written
      */
-    static void join(Path folder, long clusterId, Member self, AddressMap peers, AddressMap clients) {
+    static void join(Path folder, StoreIdentity identity, AddressMap peers, AddressMap clients, Formatting formatting) {
+        Member self = identity.member();
+        long clusterId = identity.clusterId();
         checkAbsent(folder, self.nodeId());
         allOrNone("a node", folder, List.of(self), (home, joining) -> {
-            RaftNode.format(home.resolve("data"), clusterId, joining, Configuration.NONE);
+            formatting.format(home.resolve("data"), clusterId, joining, Configuration.NONE);
             NodeFile.write(home.resolve(NodeFile.NAME), joining.nodeId(), clusterId, peers, clients);
         });
     }

@@ -171,8 +171,9 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--snapshot-entries",
             paramLabel = "N",
-            description = "The number of entries applied between two snapshots; default: 100,000.")
-    private long snapshotEntries = ServiceTuning.SNAPSHOT_ENTRIES;
+            description = "The number of entries applied between two snapshots; default: by cost, 100,000 for a "
+                    + "small state.")
+    private Long snapshotEntries;
 
     @Option(
             names = "--election-timeout-millis",
@@ -281,8 +282,11 @@ public final class NodeCommand implements Callable<Integer> {
             return new ServiceTuning(
                     peerRoutes.byNode(),
                     clientRoutes.byNode(),
-                    (int) Math.min(snapshotEntries, Integer.MAX_VALUE),
-                    Duration.ofMillis(electionTimeoutMillis));
+                    snapshotEntries == null
+                            ? ServiceTuning.SNAPSHOT_ENTRIES
+                            : (int) Math.min(snapshotEntries, Integer.MAX_VALUE),
+                    Duration.ofMillis(electionTimeoutMillis),
+                    snapshotEntries == null);
         } catch (IllegalArgumentException senseless) {
             throw new BadInputException("cannot start: " + senseless.getMessage(), senseless);
         }

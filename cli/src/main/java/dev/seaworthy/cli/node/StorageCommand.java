@@ -4,12 +4,15 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
+import dev.seaworthy.storage.LogMigration;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -17,10 +20,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code seaworthy storage}: looks into a node's data directory and changes nothing in it. */
+/** {@code seaworthy storage}: looks into a node's data directory, or moves its log to another store. */
 @Command(
         name = "storage",
-        description = "Examine the data directory of a node that is not running, without changing it.",
+        description = "Examine the data directory of a node that is not running, or migrate its log.",
         footerHeading = "%nExit codes: ",
         footer = "0 clean or torn, 1 damaged or amnesia, 2 bad usage, not a data directory, or in use.")
 public final class StorageCommand implements Runnable {
@@ -29,7 +32,7 @@ public final class StorageCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "expected inspect or verify");
+        throw new ParameterException(spec.commandLine(), "expected inspect, verify or migrate");
     }
 
     @Command(
@@ -40,7 +43,7 @@ public final class StorageCommand implements Runnable {
     int inspect(
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
-        return tell(() -> Inspector.inspect(directory), json);
+        return tell(directory, Inspector::inspect, json);
     }
 
     @Command(
@@ -50,17 +53,51 @@ public final class StorageCommand implements Runnable {
     int verify(
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
-        return tell(() -> Inspector.verify(directory), json);
+        return tell(directory, Inspector::verify, json);
     }
 
-    private int tell(Supplier<Inspection> look, boolean json) {
+    @Command(
+            name = "migrate",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Move the log to another kind of store.",
+                "Needs space for a second copy of the log. If it is interrupted, the node can start all "
+                        + "the same; repeat the command to complete it."
+            },
+            footerHeading = "%nExit codes: ",
+            footer = "0 the log is in that store, 2 bad usage, or the data is in use, is damaged or cannot be "
+                    + "written.")
+    int migrate(
+            @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
+            @Option(
+                            names = "--to",
+                            paramLabel = "KIND",
+                            required = true,
+                            converter = LogStoreOption.Converter.class,
+                            description = "leveldb or segments.")
+                    LogStoreKind target) {
+        try {
+            LogStoreKind before = LogMigration.migrate(directory, target);
+            String outcome = before == target
+                    ? " is in " + target.word() + " already"
+                    : " was moved from " + before.word() + " to " + target.word();
+            spec.commandLine().getOut().println("The log of " + directory + outcome + ".");
+            return ExitCode.CLEAN;
+        } catch (StoreException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+    }
+
+    private int tell(Path directory, Function<Path, Inspection> look, boolean json) {
         PrintWriter out = spec.commandLine().getOut();
         try {
-            Inspection found = look.get();
+            Inspection found = look.apply(directory);
+            String logStore = DataDirectory.logStoreOf(directory).word();
             if (json) {
-                Json.print(out, StorageReport.toJson(found));
+                Json.print(out, StorageReport.toJson(found).put("logStore", logStore));
             } else {
                 StorageReport.print(out, found);
+                out.println("  log store " + logStore);
             }
             return found.isDamaged() ? ExitCode.FOUND : ExitCode.CLEAN;
         } catch (AmnesiaException e) {

@@ -7,6 +7,7 @@ import dev.seaworthy.cli.node.LoopbackPorts;
 import dev.seaworthy.cli.node.NewCluster;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +105,9 @@ final class TortureCluster implements Victims, AutoCloseable {
                         if (tiny) {
                             mount(directory);
                         }
-                        RaftNode.format(directory, clusterId, self, initial);
+                        // Both kinds meet every fault, in one cluster.
+                        LogStoreKind logStore = self.nodeId() % 2 == 0 ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB;
+                        RaftNode.format(directory, clusterId, self, initial, logStore);
                     });
             made = true;
         } finally {

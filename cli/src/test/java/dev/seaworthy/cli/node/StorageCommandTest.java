@@ -2,6 +2,7 @@ package dev.seaworthy.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code storage} says of directories in every state, and that it changes none of them. */
+/** What {@code storage} says of directories in every state, and that only a migration changes them. */
 class StorageCommandTest {
     private static final StoreIdentity IDENTITY = new StoreIdentity(77, new Member(1, 11));
     private static final Configuration CONFIGURATION =
@@ -169,6 +170,61 @@ class StorageCommandTest {
             assertTrue(err.contains("is in use by"), err);
         }
         Shell.run("storage", "inspect", data.toString()).expect(0);
+    }
+
+    @Test
+    void aLogMovesToSegmentsAndBackUnchanged() throws IOException {
+        String before = run(0, "verify").out();
+        String identity = Files.readString(data.resolve("identity"));
+
+        assertTrue(migrate("segments", 0).out().contains("was moved from leveldb to segments"));
+        assertEquals(
+                before.replace("log store leveldb", "log store segments"),
+                run(0, "verify").out());
+        assertEquals(
+                "segments", run(0, "inspect", "--json").json().get("logStore").asText());
+        assertTrue(Files.readString(data.resolve("identity")).contains("format 2"), "older releases refuse it by this");
+        assertFalse(Files.exists(data.resolve("log")));
+
+        migrate("leveldb", 0);
+        assertEquals(before, run(0, "verify").out());
+        assertEquals(identity, Files.readString(data.resolve("identity")));
+        assertFalse(Files.exists(data.resolve("segments")));
+    }
+
+    @Test
+    void whatAnInterruptedMigrationLeftIsRemovedByTheNext() throws IOException {
+        Files.write(Files.createDirectory(data.resolve("segments")).resolve("0000000000000007.segment"), new byte[9]);
+        migrate("segments", 0);
+        Files.write(Files.createDirectory(data.resolve("log")).resolve("CURRENT"), new byte[9]);
+        assertTrue(migrate("segments", 0).out().contains("is in segments already"));
+        assertFalse(Files.exists(data.resolve("log")));
+        run(0, "verify");
+    }
+
+    @Test
+    void aLogThatIsInUseOrDamagedIsNotMigrated() throws IOException {
+        assertTrue(migrate("tape", 2).err().contains("expected leveldb or segments, not 'tape'"));
+        try (DataDirectory directory = DataDirectory.open(data, IDENTITY)) {
+            assertTrue(migrate("segments", 2).err().contains(directory.path() + " is in use by"));
+        }
+        Files.write(newestLog(), new byte[0]);
+        assertTrue(migrate("segments", 2).err().contains("is not migrated because it is damaged"));
+        assertEquals(
+                "leveldb", run(1, "inspect", "--json").json().get("logStore").asText());
+    }
+
+    @Test
+    void initMakesSegmentsOnRequest() throws IOException {
+        Shell.run("init", "--dir=" + root, "--peers=1=127.0.0.1:1", "--clients=1=127.0.0.1:2", "--log-store=segments")
+                .expect(0);
+        data = root.resolve("node-1/data");
+        assertEquals(
+                "segments", run(0, "inspect", "--json").json().get("logStore").asText());
+    }
+
+    private Shell.Outcome migrate(String target, int code) {
+        return Shell.run("storage", "migrate", data.toString(), "--to", target).expect(code);
     }
 
     /** Runs it over the directory, and sees that every name and every byte in it is the same afterwards. */
