@@ -5,5 +5,6 @@ package dev.seaworthy.bench.node;
  *
  * @param clients the number of outstanding requests; each answer is followed by the next request
  * @param valueBytes the size of the values
+ * @param keys the number of keys
  */
-record Cell(Workload workload, int valueBytes, int clients) {}
+record Cell(Workload workload, int valueBytes, int clients, int keys) {}

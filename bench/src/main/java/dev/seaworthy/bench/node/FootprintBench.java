@@ -2,6 +2,7 @@ package dev.seaworthy.bench.node;
 
 import dev.seaworthy.bench.machine.Folders;
 import dev.seaworthy.bench.machine.Reading;
+import dev.seaworthy.cli.node.LogStoreOption;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code footprint}: the memory use and restart time of nodes. */
@@ -24,7 +26,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = "Resident memory of three nodes, idle and with many keys; the time from the start of a killed"
                 + " node's process to its first linearizable read: with those keys, with a long log, with a large"
-                + " state.")
+                + " state. A size of 0 leaves that part out.")
 public final class FootprintBench implements Callable<Integer> {
     private static final int NODES = 3;
     private static final int CONNECTIONS = 4;
@@ -53,15 +55,24 @@ public final class FootprintBench implements Callable<Integer> {
             defaultValue = "-XX:+UseSerialGC -Xmx4g")
     private List<String> jvm;
 
+    @Mixin
+    private LogStoreOption logStore;
+
     @Override
     public Integer call() throws Exception {
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "footprint-bench");
         try {
-            memory(root.resolve("three"));
-            Folders.delete(root.resolve("three"));
-            longLog(root.resolve("log"));
-            Folders.delete(root.resolve("log"));
-            largeState(root.resolve("large"));
+            if (keys > 0) {
+                memory(root.resolve("three"));
+                Folders.delete(root.resolve("three"));
+            }
+            if (entries > 0) {
+                longLog(root.resolve("log"));
+                Folders.delete(root.resolve("log"));
+            }
+            if (stateMebibytes > 0) {
+                largeState(root.resolve("large"));
+            }
             return 0;
         } finally {
             Folders.delete(root);
@@ -69,7 +80,7 @@ public final class FootprintBench implements Callable<Integer> {
     }
 
     private void memory(Path folder) throws Exception {
-        SeaworthyServers made = SeaworthyServers.make(folder, NODES, jvm);
+        SeaworthyServers made = SeaworthyServers.make(folder, NODES, jvm, logStore.kind());
         try (Servers servers = made.start()) {
             servers.awaitLeader();
             settle();
@@ -101,7 +112,11 @@ public final class FootprintBench implements Callable<Integer> {
         command.add(ProcessHandle.current().info().command().orElse("java"));
         command.addAll(jvm);
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path")));
-        command.addAll(List.of(LoneNode.class.getName(), data.toString(), Integer.toString(entries)));
+        command.addAll(List.of(
+                LoneNode.class.getName(),
+                data.toString(),
+                Integer.toString(entries),
+                logStore.kind().word()));
         Process process =
                 new ProcessBuilder(command).redirectError(errors.toFile()).start();
         String told = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -112,7 +127,7 @@ public final class FootprintBench implements Callable<Integer> {
     }
 
     private void largeState(Path folder) throws Exception {
-        SeaworthyServers made = SeaworthyServers.make(folder, 1, jvm);
+        SeaworthyServers made = SeaworthyServers.make(folder, 1, jvm, logStore.kind());
         try (Servers servers = made.start()) {
             fill(servers, stateMebibytes << 10, LARGE_VALUE_BYTES);
             settle();

@@ -2,6 +2,7 @@ package dev.seaworthy.bench.node;
 
 import dev.seaworthy.bench.machine.Folders;
 import dev.seaworthy.bench.machine.Reading;
+import dev.seaworthy.cli.node.LogStoreOption;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.RangeRequest;
@@ -25,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code lists}: puts beside clients that read many keys at once. */
@@ -73,11 +75,14 @@ public final class ListsBench implements Callable<Integer> {
     private final LongAdder failed = new LongAdder();
     private volatile boolean stopped;
 
+    @Mixin
+    private LogStoreOption logStore;
+
     @Override
     public Integer call() throws Exception {
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "lists-bench");
-        try (Servers servers =
-                SeaworthyServers.make(root.resolve("nodes"), NODES, jvm).start()) {
+        try (Servers servers = SeaworthyServers.make(root.resolve("nodes"), NODES, jvm, logStore.kind())
+                .start()) {
             Load.fill(servers.channels().get(servers.awaitLeader()), valueBytes);
             System.out.println(
                     "clients     lists/s   refused/s    failed |     puts/s      p99 |  elections | resident");
@@ -104,7 +109,7 @@ public final class ListsBench implements Callable<Integer> {
                 list(channels.get(i / CLIENTS_PER_CONNECTION));
             }
             List.of(answered, refused, failed).forEach(LongAdder::reset);
-            Load load = new Load(new Cell(Workload.PUT, valueBytes, PUTTING), List.of(puts));
+            Load load = new Load(new Cell(Workload.PUT, valueBytes, PUTTING, Load.KEYS), List.of(puts));
             Turn turn = load.run(servers, RAMP_NANOS, TimeUnit.SECONDS.toNanos(seconds), servers.pids());
             double all = turn.seconds() + RAMP_NANOS / 1e9;
             System.out.printf(

@@ -13,9 +13,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -29,22 +27,16 @@ import org.HdrHistogram.ConcurrentHistogram;
  * connection sends the next request. Used by one thread; the connections' threads do the work.
  */
 final class Load {
-    /** The number of keys. */
+    /** The number of keys, unless an option says otherwise. */
     static final int KEYS = 10_000;
 
     private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long FAILURES_MAX = 1_000;
     private static final int DIGITS = 3;
+    private static final int KEY_DIGITS = 8;
     private static final CallOptions WHEN_CONNECTED = CallOptions.DEFAULT.withWaitForReady();
     private static final int PATIENCE_SECONDS = 15;
     private static final int FILLING_CLIENTS = 256;
-    private static final ByteString[] NAMES = new ByteString[KEYS];
-
-    static {
-        for (int i = 0; i < KEYS; i++) {
-            NAMES[i] = nameOf(i);
-        }
-    }
 
     private final Cell cell;
     private final List<? extends Channel> channels;
@@ -70,7 +62,7 @@ final class Load {
     /** Writes this many keys once, repeating failed requests. */
     static void fill(List<? extends Channel> channels, int keys, int valueBytes) throws IOException {
         AtomicInteger next = new AtomicInteger();
-        Load load = new Load(new Cell(Workload.PUT, valueBytes, Math.min(keys, FILLING_CLIENTS)), channels);
+        Load load = new Load(new Cell(Workload.PUT, valueBytes, Math.min(keys, FILLING_CLIENTS), keys), channels);
         for (int i = 0; i < load.cell.clients(); i++) {
             load.new Client(i) {
                 @Override
@@ -92,7 +84,8 @@ final class Load {
 
     /** The name of a key; in order of numbers. */
     static ByteString nameOf(int key) {
-        return ByteString.copyFrom(String.format(Locale.ROOT, "key-%08d", key), StandardCharsets.US_ASCII);
+        String digits = Integer.toString(key);
+        return ByteString.copyFromUtf8("key-" + "0".repeat(Math.max(0, KEY_DIGITS - digits.length())) + digits);
     }
 
     /**
@@ -181,7 +174,7 @@ final class Load {
 
         /** Selects the next key. */
         ByteString nextKey() {
-            return NAMES[random.nextInt(KEYS)];
+            return nameOf(random.nextInt(cell.keys()));
         }
 
         final void go() {

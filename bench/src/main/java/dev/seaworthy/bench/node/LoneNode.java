@@ -9,6 +9,7 @@ import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.members.MemberCodec;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.RaftNode;
+import dev.seaworthy.storage.LogStoreKind;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,12 +35,13 @@ final class LoneNode {
     /**
      * Opens a directory. If it does not exist, creates and fills it instead.
      *
-     * @param arguments the directory; the number of entries for its log
+     * @param arguments the directory; the number of entries for its log; the kind of log store
      */
     public static void main(String[] arguments) throws Exception {
         Path directory = Path.of(arguments[0]);
         if (!Files.exists(directory)) {
-            RaftNode.format(directory, CLUSTER, SELF, Configuration.ofVoters(List.of(SELF)));
+            RaftNode.format(
+                    directory, CLUSTER, SELF, Configuration.ofVoters(List.of(SELF)), LogStoreKind.of(arguments[2]));
             try (RaftNode node = start(directory)) {
                 fill(node, Integer.parseInt(arguments[1]));
             }

@@ -1,6 +1,7 @@
 package dev.seaworthy.bench.node;
 
 import dev.seaworthy.bench.machine.Folders;
+import dev.seaworthy.cli.node.LogStoreOption;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,10 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code node}: three local servers under a load of gRPC requests, compared with three etcd servers. */
@@ -73,6 +77,9 @@ public final class NodeBench implements Callable<Integer> {
             description = "Whom clients talk to: leader, followers, all; default: leader.")
     private Through through = Through.LEADER;
 
+    @Option(names = "--keys", paramLabel = "N", description = "How many keys the load uses; default: 10,000.")
+    private int keys = Load.KEYS;
+
     @Option(names = "--alone", description = "Without etcd.")
     private boolean alone;
 
@@ -87,13 +94,16 @@ public final class NodeBench implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "Write the figures there, too.")
     private Path json;
 
+    @Mixin
+    private LogStoreOption logStore;
+
     @Override
     public Integer call() throws Exception {
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "node-bench");
         List<Servers> systems = new ArrayList<>();
         try {
-            systems.add(
-                    SeaworthyServers.make(root.resolve("seaworthy"), NODES, jvm).start());
+            systems.add(SeaworthyServers.make(root.resolve("seaworthy"), NODES, jvm, logStore.kind())
+                    .start());
             Optional<Path> etcd = alone ? Optional.empty() : EtcdServers.program();
             if (etcd.isPresent()) {
                 systems.add(EtcdServers.start(etcd.get(), root.resolve("etcd"), NODES));
@@ -111,7 +121,9 @@ public final class NodeBench implements Callable<Integer> {
     }
 
     private void measure(List<Servers> systems) throws IOException {
+        Map<String, Long> terms = new TreeMap<>();
         for (Servers servers : systems) {
+            terms.put(servers.name(), servers.term());
             warmUp(servers, systems);
         }
         LoadTable table = new LoadTable();
@@ -123,12 +135,16 @@ public final class NodeBench implements Callable<Integer> {
             }
             for (Workload workload : workloads) {
                 for (int outstanding : clients) {
-                    Cell cell = new Cell(workload, value, outstanding);
+                    Cell cell = new Cell(workload, value, outstanding, keys);
                     List<Figures> figures = figures(cell, systems);
                     table.print(cell, figures);
                     file.add(cell, figures);
                 }
             }
+        }
+        for (Servers servers : systems) {
+            System.out.println(
+                    servers.name() + ": " + (servers.term() - terms.get(servers.name())) + " elections under load");
         }
         table.verdict();
         if (json != null) {
@@ -146,8 +162,11 @@ public final class NodeBench implements Callable<Integer> {
             double compiling = 0;
             for (Workload workload : workloads) {
                 for (int outstanding : clients) {
-                    Turn turn =
-                            run(new Cell(workload, values.get(0), outstanding), servers, WARM_UP_TURN_SECONDS, systems);
+                    Turn turn = run(
+                            new Cell(workload, values.get(0), outstanding, keys),
+                            servers,
+                            WARM_UP_TURN_SECONDS,
+                            systems);
                     cpu += turn.servers().cpuSeconds();
                     compiling += turn.servers().compilingSeconds();
                     seconds += WARM_UP_TURN_SECONDS + RAMP_NANOS / NANOS_PER_SECOND;
@@ -194,7 +213,7 @@ public final class NodeBench implements Callable<Integer> {
         }
     }
 
-    private static void fill(Servers servers, int valueBytes) throws IOException {
-        Load.fill(servers.channels().get(servers.awaitLeader()), valueBytes);
+    private void fill(Servers servers, int valueBytes) throws IOException {
+        Load.fill(List.of(servers.channels().get(servers.awaitLeader())), keys, valueBytes);
     }
 }

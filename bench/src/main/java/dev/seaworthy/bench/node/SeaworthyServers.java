@@ -2,6 +2,7 @@ package dev.seaworthy.bench.node;
 
 import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.node.NodeJvm;
+import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +20,15 @@ import java.util.stream.IntStream;
  */
 record SeaworthyServers(Path folder, List<String> jvm, int[] clientPorts) {
     /** Creates a new cluster in this folder, which is created, too. Does not start it. */
-    static SeaworthyServers make(Path folder, int nodes, List<String> jvm) throws IOException, InterruptedException {
+    static SeaworthyServers make(Path folder, int nodes, List<String> jvm, LogStoreKind logStore)
+            throws IOException, InterruptedException {
         Files.createDirectories(folder);
         int[] ports = Servers.freePorts(2 * nodes);
         List<String> command = command(
                 List.of(),
                 "init",
                 "--dir=" + folder,
+                "--log-store=" + logStore.word(),
                 "--clients=" + addresses(ports, 0, nodes),
                 "--peers=" + addresses(ports, nodes, nodes));
         Path log = folder.resolve("init.log");

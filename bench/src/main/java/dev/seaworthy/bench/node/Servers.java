@@ -118,6 +118,11 @@ record Servers(String name, List<ServerProcess> processes, List<ManagedChannel> 
                 .status(StatusRequest.getDefaultInstance());
     }
 
+    /** The leader's term. */
+    long term() throws IOException {
+        return statusBy(channels.get(awaitLeader())).getRaftTerm();
+    }
+
     /** The ports that clients should use. */
     List<Integer> ports(Through through) throws IOException {
         int leader = awaitLeader();

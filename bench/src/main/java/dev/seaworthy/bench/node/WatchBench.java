@@ -2,6 +2,7 @@ package dev.seaworthy.bench.node;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.bench.machine.Folders;
+import dev.seaworthy.cli.node.LogStoreOption;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.WatchCreateRequest;
@@ -25,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code watch}: puts that many watch, and how long their events take. */
@@ -66,11 +68,14 @@ public final class WatchBench implements Callable<Integer> {
         }
     }
 
+    @Mixin
+    private LogStoreOption logStore;
+
     @Override
     public Integer call() throws Exception {
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "watch-bench");
         Optional<Path> etcd = EtcdServers.program();
-        try (Servers seaworthy = SeaworthyServers.make(root.resolve("seaworthy"), NODES, List.of())
+        try (Servers seaworthy = SeaworthyServers.make(root.resolve("seaworthy"), NODES, List.of(), logStore.kind())
                         .start();
                 Servers other = etcd.isEmpty() ? null : EtcdServers.start(etcd.get(), root.resolve("etcd"), NODES)) {
             List<Servers> systems = other == null ? List.of(seaworthy) : List.of(seaworthy, other);

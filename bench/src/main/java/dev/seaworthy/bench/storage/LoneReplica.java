@@ -14,6 +14,7 @@ import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.thread.ReplicaStorage;
@@ -67,9 +68,9 @@ final class LoneReplica implements AutoCloseable {
     }
 
     /** A replica on the production storage. */
-    static LoneReplica onStorage(Path place, MarkSync markSync, int payload) {
+    static LoneReplica onStorage(Path place, LogStoreKind logStore, MarkSync markSync, int payload) {
         LinkedBlockingQueue<Consumer<Replica>> inbox = new LinkedBlockingQueue<>();
-        DataDirectory.init(place, IDENTITY, CONFIGURATION);
+        DataDirectory.init(place, IDENTITY, CONFIGURATION, logStore);
         DataDirectory data = DataDirectory.open(place, IDENTITY, markSync);
         Restored found = data.log().restored();
         ReplicaStorage disk = new ReplicaStorage(data, inbox::add, StorageLimits.DEFAULT);

@@ -1,5 +1,6 @@
 package dev.seaworthy.bench.storage;
 
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.MarkSync;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -13,12 +14,14 @@ final class ReplicaTable {
 
     private final Path root;
     private final int seconds;
+    private final LogStoreKind logStore;
 
     /**
      * @param root the folder for the data
      * @param seconds the duration for each cell
      */
-    ReplicaTable(Path root, int seconds) {
+    ReplicaTable(Path root, int seconds, LogStoreKind logStore) {
+        this.logStore = logStore;
         this.root = root;
         this.seconds = seconds;
     }
@@ -35,9 +38,10 @@ final class ReplicaTable {
             Path place = root.resolve("replica-" + payload);
             try (LoneReplica plain = LoneReplica.onPlainFile(root.resolve("plain-" + payload), payload);
                     LoneReplica later = LoneReplica.onStorage(
-                            place.resolveSibling(place.getFileName() + "-later"), MarkSync.LATER, payload);
+                            place.resolveSibling(place.getFileName() + "-later"), logStore, MarkSync.LATER, payload);
                     LoneReplica before = LoneReplica.onStorage(
                             place.resolveSibling(place.getFileName() + "-before"),
+                            logStore,
                             MarkSync.BEFORE_ACKNOWLEDGING,
                             payload)) {
                 for (int outstanding : OUTSTANDING) {

@@ -2,10 +2,17 @@ package dev.seaworthy.bench.storage;
 
 import dev.seaworthy.bench.machine.DiskWrites;
 import dev.seaworthy.bench.machine.Folders;
+import dev.seaworthy.cli.node.LogStoreOption;
 import dev.seaworthy.storage.EntryRecord;
+import dev.seaworthy.storage.FileSlotStore;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LevelDbStore;
+import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.SegmentDirectory;
+import dev.seaworthy.storage.SegmentOptions;
+import dev.seaworthy.storage.SegmentStore;
+import dev.seaworthy.storage.SlotStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,16 +20,17 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code storage}: synced appends to LevelDB and proposals to a replica, compared with plain file I/O, and a growing
- * log whose old entries are deleted.
+ * {@code storage}: synced appends to a log store and proposals to a replica, compared with plain file I/O, and a
+ * growing log whose old entries are deleted.
  */
 @Command(
         name = "storage",
         mixinStandardHelpOptions = true,
-        description = "How fast LevelDB takes groups of entries, and a replica's storage proposals, beside append and"
+        description = "How fast a store takes groups of entries, and a replica's storage proposals, beside append and"
                 + " fdatasync of the same bytes.")
 public final class StorageBench implements Callable<Integer> {
     private static final int[] PAYLOADS = {16, 1024};
@@ -61,6 +69,9 @@ public final class StorageBench implements Callable<Integer> {
 
     private Path root;
 
+    @Mixin
+    private LogStoreOption logStore;
+
     @Override
     public Integer call() throws Exception {
         root = Files.createTempDirectory(directory.toAbsolutePath(), "storage-bench");
@@ -69,7 +80,7 @@ public final class StorageBench implements Callable<Integer> {
                 printRates();
             }
             if (!growingOnly) {
-                new ReplicaTable(root, seconds).print();
+                new ReplicaTable(root, seconds, logStore.kind()).print();
             }
             if (entries > 0 && !replicaOnly && !growingOnly) {
                 printOpening();
@@ -84,12 +95,12 @@ public final class StorageBench implements Callable<Integer> {
     }
 
     private void printRates() throws IOException {
-        System.out.println("Groups appended and made durable per second, in turns of 200 ms; ratio: LevelDB to plain.");
-        System.out.println("written: bytes that reached the disk per byte of payload. Of each log LevelDB keeps "
+        System.out.println("Groups appended and made durable per second, in turns of 200 ms; ratio: store to plain.");
+        System.out.println("written: bytes that reached the disk per byte of payload. Of each log the store keeps "
                 + keepMebibytes + " MiB.");
         System.out.println();
         System.out.println(
-                "payload  group |    plain/s  p99 ms  written |  LevelDB/s  p99 ms  worst ms  written |  ratio");
+                "payload  group |    plain/s  p99 ms  written |    store/s  p99 ms  worst ms  written |  ratio");
         for (int payload : PAYLOADS) {
             for (int group : GROUPS) {
                 printRate(payload, group);
@@ -100,13 +111,13 @@ public final class StorageBench implements Callable<Integer> {
     private void printRate(int payload, int group) throws IOException {
         Path place = Files.createTempDirectory(root, "rate");
         try (SyncedLog plain = new PlainLog(place.resolve("plain"), entryBytes(payload), group);
-                SyncedLog levelDb = levelDb(place.resolve("leveldb"), payload, true)) {
+                SyncedLog stored = storeLog(place.resolve("store"), payload, true)) {
             Pace plainPace = new Pace(plain, group);
-            Pace levelDbPace = new Pace(levelDb, group);
-            inTurns(plainPace, levelDbPace, NANOS_PER_SECOND / 2);
+            Pace storePace = new Pace(stored, group);
+            inTurns(plainPace, storePace, NANOS_PER_SECOND / 2);
             plainPace.reset();
-            levelDbPace.reset();
-            inTurns(plainPace, levelDbPace, 2L * seconds * NANOS_PER_SECOND);
+            storePace.reset();
+            inTurns(plainPace, storePace, 2L * seconds * NANOS_PER_SECOND);
             System.out.printf(
                     Locale.ROOT,
                     "%5d B  %5d | %,10.0f %7.2f %8s | %,10.0f %7.2f %9.1f %8s | %6.2f%n",
@@ -115,11 +126,11 @@ public final class StorageBench implements Callable<Integer> {
                     plainPace.perSecond(),
                     plainPace.millisAt(0.99),
                     written(new PlainLog(place.resolve("alone"), entryBytes(payload), group), payload, group),
-                    levelDbPace.perSecond(),
-                    levelDbPace.millisAt(0.99),
-                    levelDbPace.millisAt(1),
-                    written(levelDb(place.resolve("alone.leveldb"), payload, true), payload, group),
-                    levelDbPace.perSecond() / plainPace.perSecond());
+                    storePace.perSecond(),
+                    storePace.millisAt(0.99),
+                    storePace.millisAt(1),
+                    written(storeLog(place.resolve("alone.store"), payload, true), payload, group),
+                    storePace.perSecond() / plainPace.perSecond());
         } finally {
             Folders.delete(place);
         }
@@ -152,15 +163,17 @@ public final class StorageBench implements Callable<Integer> {
         int payload = PAYLOADS[0];
         int group = GROUPS[GROUPS.length - 1];
         Path place = root.resolve("opening");
-        try (SyncedLog log = new LevelDbLog(place, options(), payload, Long.MAX_VALUE / 2, false)) {
+        try (SyncedLog log = new StoreLog(create(place), payload, Long.MAX_VALUE / 2, false)) {
             for (int written = 0; written < entries; written += group) {
                 log.append(Math.min(group, entries - written));
             }
         }
         System.out.printf(Locale.ROOT, "%nOpening %,d entries of %d bytes:%n", entries, payload);
+        Path slots = Files.createDirectory(root.resolve("slots"));
         for (int round = 0; round < 3; round++) {
             long begin = System.nanoTime();
-            try (LevelDbStore store = LevelDbStore.open(place, options())) {
+            try (SlotStore empty = FileSlotStore.open(slots);
+                    OrderedStore store = open(place, empty)) {
                 long opened = System.nanoTime();
                 long[] seen = {0};
                 store.scan(KeyLayout.entryKey(0), KeyLayout.entryKey(Long.MAX_VALUE), (key, value) -> seen[0]++);
@@ -186,7 +199,7 @@ public final class StorageBench implements Callable<Integer> {
                 keepMebibytes);
         System.out.println("seconds |    groups/s  p50 ms  p99 ms  p99.9 ms  worst ms  written  files MiB");
         Path place = root.resolve("growing");
-        try (SyncedLog log = levelDb(place, payload, true)) {
+        try (SyncedLog log = storeLog(place, payload, true)) {
             long all = DiskWrites.bytes();
             long groups = 0;
             double worst = 0;
@@ -221,8 +234,22 @@ public final class StorageBench implements Callable<Integer> {
         }
     }
 
-    private SyncedLog levelDb(Path place, int payload, boolean sync) {
-        return new LevelDbLog(place, options(), payload, (long) keepMebibytes << 20, sync);
+    private SyncedLog storeLog(Path place, int payload, boolean sync) {
+        return new StoreLog(create(place), payload, (long) keepMebibytes << 20, sync);
+    }
+
+    private OrderedStore create(Path place) {
+        return switch (logStore.kind()) {
+            case LEVELDB -> LevelDbStore.create(place, options());
+            case SEGMENTS -> SegmentStore.create(SegmentDirectory.create(place), SegmentOptions.DEFAULT);
+        };
+    }
+
+    private OrderedStore open(Path place, SlotStore slots) {
+        return switch (logStore.kind()) {
+            case LEVELDB -> LevelDbStore.open(place, options());
+            case SEGMENTS -> SegmentStore.open(SegmentDirectory.open(place), slots, SegmentOptions.DEFAULT);
+        };
     }
 
     private LevelDbOptions options() {

@@ -1,7 +1,7 @@
 /**
  * Benchmarks of the store below the log: how much of the speed of plain file I/O LevelDB retains.
  *
- * <p>{@code bench/run storage} writes groups of entries to a {@link dev.seaworthy.bench.storage.LevelDbLog} and to a
+ * <p>{@code bench/run storage} writes groups of entries to a {@link dev.seaworthy.bench.storage.StoreLog} and to a
  * {@link dev.seaworthy.bench.storage.PlainLog}; each group is durable before the next. The two logs take turns of a
  * fraction of a second, so that other work on the machine affects both.
  */

@@ -2,18 +2,16 @@ package dev.seaworthy.bench.storage;
 
 import dev.seaworthy.storage.EntryRecord;
 import dev.seaworthy.storage.KeyLayout;
-import dev.seaworthy.storage.LevelDbOptions;
-import dev.seaworthy.storage.LevelDbStore;
+import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.WriteBatch;
-import java.nio.file.Path;
 import java.util.Random;
 
 /**
- * Imitates a replica's log on LevelDB: one key per entry, one synced batch per group. Old entries are deleted in bulk
- * once the log exceeds the size to keep by a quarter.
+ * Imitates a replica's log on an ordered store: one key per entry, one synced batch per group. Old entries are deleted
+ * in bulk once the log exceeds the size to keep by a quarter.
  */
-final class LevelDbLog implements SyncedLog {
-    private final LevelDbStore store;
+final class StoreLog implements SyncedLog {
+    private final OrderedStore store;
     private final byte[] value;
     private final long keep;
     private final boolean sync;
@@ -23,14 +21,13 @@ final class LevelDbLog implements SyncedLog {
     /**
      * Creates an empty log.
      *
-     * @param directory its directory
-     * @param options LevelDB's options
+     * @param store an empty store, which is closed with the log
      * @param payloadBytes the payload of each entry
      * @param keepBytes how much of the log to keep
      * @param sync whether each group is durable when {@link #append} returns
      */
-    LevelDbLog(Path directory, LevelDbOptions options, int payloadBytes, long keepBytes, boolean sync) {
-        store = LevelDbStore.create(directory, options);
+    StoreLog(OrderedStore store, int payloadBytes, long keepBytes, boolean sync) {
+        this.store = store;
         value = new byte[EntryRecord.OVERHEAD_BYTES + payloadBytes];
         new Random(1).nextBytes(value);
         keep = keepBytes / value.length;
