@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 record JustInTimeDecider(String name) implements PartitionDecider {
     @Override
-    public <S> PartitionResult decide(Partition partition, Model<S> model, long visitedMax, Limits limits) {
+    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, Limits limits) {
         long needed = PatientSearch.memoryBytes(partition.size()) + RegisterColumns.memoryBytes(partition.size());
         if (needed > limits.memoryMaxBytes()) {
             return PartitionResult.unknown(name, Sentences.needsMemory(needed, limits, partition), 0);
@@ -22,16 +22,16 @@ record JustInTimeDecider(String name) implements PartitionDecider {
                 model instanceof RegisterLike<S> register ? RegisterColumns.of(partition, register) : Optional.empty();
         if (columns.isPresent()) {
             Problem problem = columns.get().operations().toProblem();
-            Findings<S> findings = Findings.ofColumns(partition, model, columns.get());
+            FindingTranslator<S> findings = FindingTranslator.ofColumns(partition, model, columns.get());
             return run(new PatientSearch(problem, limits), findings, visitedMax, limits);
         }
         ModelSteps<S> steps = new ModelSteps<>(model);
         Problem problem = steps.problemOf(partition);
-        Findings<S> findings = Findings.ofModel(partition, model, steps);
+        FindingTranslator<S> findings = FindingTranslator.ofModel(partition, model, steps);
         return run(new PatientSearch(problem, limits), findings, visitedMax, limits);
     }
 
-    private PartitionResult run(PatientSearch search, Findings<?> findings, long visitedMax, Limits limits) {
+    private PartitionResult run(PatientSearch search, FindingTranslator<?> findings, long visitedMax, Limits limits) {
         End end = search.run(visitedMax);
         return switch (end) {
             case FOUND -> PartitionResult.linearizable(name, findings.indexes(search.order()), search.visited());

@@ -37,7 +37,7 @@ final class ModelSteps<S> implements Steps {
      * The operations of a partition as a search problem; operation {@code i} is the one at place {@code i} of the
      * partition.
      */
-    Problem problemOf(Partition partition) {
+    Problem problemOf(HistoryPart partition) {
         int size = partition.size();
         long[] invokedAt = new long[size];
         long[] completedAt = new long[size];

@@ -20,7 +20,7 @@ final class OriginDecider implements PartitionDecider {
     }
 
     @Override
-    public <S> PartitionResult decide(Partition partition, Model<S> model, long visitedMax, Limits limits) {
+    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, Limits limits) {
         long needed = BYTES_PER_OPERATION * partition.size();
         if (needed > limits.memoryMaxBytes()) {
             return PartitionResult.unknown(name(), Sentences.needsMemory(needed, limits, partition), 0);

@@ -8,5 +8,5 @@ interface PartitionDecider {
     String name();
 
     /** Judges the partition, entering at most {@code visitedMax} configurations. */
-    <S> PartitionResult decide(Partition partition, Model<S> model, long visitedMax, Limits limits);
+    <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, Limits limits);
 }

@@ -32,7 +32,7 @@ record PartitionedChecker(String name, List<PartitionDecider> deciders, Workers 
         private final Model<S> model;
         private final Budget budget;
         private final Limits limits;
-        private final List<Partition> partitions;
+        private final List<HistoryPart> partitions;
         private final PartitionResult[] results;
         private final FirstRefuted firstRefuted;
         private long visited;
@@ -42,7 +42,7 @@ record PartitionedChecker(String name, List<PartitionDecider> deciders, Workers 
             this.model = model;
             this.budget = budget;
             limits = new Limits(budget.rememberedMax(), budget.memoryMaxBytes(), isOver);
-            partitions = Partition.allOf(history, model);
+            partitions = HistoryPart.allOf(history, model);
             results = new PartitionResult[partitions.size()];
             firstRefuted = new FirstRefuted(results.length);
         }
@@ -74,7 +74,7 @@ record PartitionedChecker(String name, List<PartitionDecider> deciders, Workers 
 
         private long[] firstShares() {
             double total = 0;
-            for (Partition partition : partitions) {
+            for (HistoryPart partition : partitions) {
                 total += partition.size();
             }
             long[] shares = new long[results.length];
@@ -110,7 +110,7 @@ record PartitionedChecker(String name, List<PartitionDecider> deciders, Workers 
             }
         }
 
-        private PartitionResult decide(Partition partition, long visitedMax) {
+        private PartitionResult decide(HistoryPart partition, long visitedMax) {
             PartitionResult result = null;
             long spent = 0;
             for (int i = 0; i < deciders.size(); i++) {

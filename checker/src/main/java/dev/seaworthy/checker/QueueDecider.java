@@ -17,7 +17,7 @@ final class QueueDecider implements PartitionDecider {
     }
 
     @Override
-    public <S> PartitionResult decide(Partition partition, Model<S> model, long visitedMax, Limits limits) {
+    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, Limits limits) {
         if (!(model instanceof QueueLike<S> queue)) {
             return PartitionResult.unknown(NAME, "a " + model.name() + " is not a queue", 0);
         }

@@ -19,7 +19,7 @@ final class QueuePartition<S> {
     /** How many dequeues of unknown outcome may be assigned to values before the partition is left to the search. */
     private static final int ASSIGNED_MAX = 32;
 
-    private final Partition partition;
+    private final HistoryPart partition;
     private final QueueLike<S> queue;
 
     private final Numbering<Object> values = new Numbering<>();
@@ -37,7 +37,7 @@ final class QueuePartition<S> {
 
     private int assigned;
 
-    QueuePartition(Partition partition, QueueLike<S> queue) {
+    QueuePartition(HistoryPart partition, QueueLike<S> queue) {
         this.partition = partition;
         this.queue = queue;
     }

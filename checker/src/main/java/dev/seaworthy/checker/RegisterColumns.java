@@ -22,7 +22,7 @@ record RegisterColumns(RegisterOperations operations, Numbering<Object> values) 
     }
 
     /** The columns, or empty if some operation does what a register cannot do. */
-    static Optional<RegisterColumns> of(Partition partition, RegisterLike<?> model) {
+    static Optional<RegisterColumns> of(HistoryPart partition, RegisterLike<?> model) {
         int size = partition.size() + 1;
         long[] invokedAt = new long[size];
         long[] completedAt = new long[size];

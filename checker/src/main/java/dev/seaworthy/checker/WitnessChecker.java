@@ -39,7 +39,7 @@ public final class WitnessChecker {
         int placed = 0;
         for (int i = 0; i < size; i++) {
             Operation operation = history.operation(i);
-            if (!Partition.mayMatter(operation, model)) {
+            if (!HistoryPart.mayMatter(operation, model)) {
                 continue;
             }
             if (positions[i] != Witness.ABSENT) {

@@ -15,7 +15,7 @@ final class ZoneDecider implements PartitionDecider {
     }
 
     @Override
-    public <S> PartitionResult decide(Partition partition, Model<S> model, long visitedMax, Limits limits) {
+    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, Limits limits) {
         if (!(model instanceof RegisterLike<S> register)) {
             return PartitionResult.unknown(NAME, "a " + model.name() + " is not a register", 0);
         }
@@ -28,7 +28,7 @@ final class ZoneDecider implements PartitionDecider {
             return PartitionResult.unknown(NAME, "some operation does what a register cannot do", 0);
         }
         Finding finding = ZoneDecision.decide(columns.get().operations(), visitedMax, limits);
-        Findings<S> findings = Findings.ofColumns(partition, model, columns.get());
+        FindingTranslator<S> findings = FindingTranslator.ofColumns(partition, model, columns.get());
         return switch (finding.answer()) {
             case LINEARIZABLE ->
                 PartitionResult.linearizable(NAME, findings.indexes(finding.order()), finding.visited());

@@ -104,7 +104,7 @@ class ManyHistoriesTest {
                     .ifPresent(conflict -> count(conflict.refutation().rule().name()));
         }
         boolean all = true;
-        for (Partition partition : Partition.allOf(history, model)) {
+        for (HistoryPart partition : HistoryPart.allOf(history, model)) {
             Optional<RegisterColumns> columns = RegisterColumns.of(partition, model);
             if (columns.isEmpty()) {
                 return;

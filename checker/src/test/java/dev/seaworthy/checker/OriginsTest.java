@@ -30,7 +30,7 @@ class OriginsTest {
             String language = languages.get(seed % languages.size());
             History random = new RandomHistory(seed, language, 3 + seed % 5, 3, true).history;
             Model<?> model = Models.named(language, random).orElseThrow();
-            for (Partition partition : Partition.allOf(random, model)) {
+            for (HistoryPart partition : HistoryPart.allOf(random, model)) {
                 List<Operation> operations = partition.operations();
                 model.fromNowhere(operations).ifPresent(operation -> {
                     assertTrue(operation.isOk(), operation::toString);

@@ -62,7 +62,7 @@ class QueueTest {
     }
 
     private static PartitionResult decide(History history) {
-        List<Partition> partitions = Partition.allOf(history, QUEUE);
+        List<HistoryPart> partitions = HistoryPart.allOf(history, QUEUE);
         return partitions.isEmpty()
                 ? PartitionResult.linearizable(QueueDecider.NAME, new int[0], 0)
                 : new QueueDecider().decide(partitions.get(0), QUEUE, 0, LIMITS);

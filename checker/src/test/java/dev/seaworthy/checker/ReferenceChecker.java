@@ -22,7 +22,7 @@ public final class ReferenceChecker implements LinearizabilityChecker {
         Limits limits = new Limits(budget.rememberedMax(), budget.memoryMaxBytes(), () -> false);
         long visited = 0;
         List<int[]> orders = new ArrayList<>();
-        for (Partition partition : Partition.allOf(history, model)) {
+        for (HistoryPart partition : HistoryPart.allOf(history, model)) {
             Search<S> search = new Search<>(partition.operations().toArray(new Operation[0]), model, limits);
             End end = search.run(budget.visitedMax() - visited);
             visited += search.visited();

@@ -73,13 +73,13 @@ public final class RaftNode implements AutoCloseable {
     private final NodeObserver observer;
     private final Callbacks callbacks;
     private final ExecutorService ownCallbacks;
-    private final Requests<ProposalOutcome> proposals;
-    private final Requests<ReadOutcome> reads;
-    private final Requests<ProposalOutcome> changes;
-    private final Requests<TransferOutcome> transfers;
-    private final Requests<NodeStatus> statuses;
-    private final Requests<CapturedState> captures;
-    private final Requests<OptionalLong> snapshots;
+    private final PendingRequests<ProposalOutcome> proposals;
+    private final PendingRequests<ReadOutcome> reads;
+    private final PendingRequests<ProposalOutcome> changes;
+    private final PendingRequests<TransferOutcome> transfers;
+    private final PendingRequests<NodeStatus> statuses;
+    private final PendingRequests<CapturedState> captures;
+    private final PendingRequests<OptionalLong> snapshots;
     private final ShortTurns turns = new ShortTurns();
     private final StateMachine stateMachine;
     private final UsedStateMachines.Use use;
@@ -202,10 +202,10 @@ public final class RaftNode implements AutoCloseable {
                 this::end);
     }
 
-    private <O> Requests<O> requests(RaftNodeBuilder wanted, Function<Reason, O> refused, Supplier<O> lost) {
-        Requests.Ends<O> ends =
-                new Requests.Ends<>(() -> refused.apply(Reason.OVERLOADED), () -> refused.apply(Reason.STOPPED), lost);
-        return new Requests<>(inbox, callbacks, ends, wanted.requestsMax, wanted.requestBytesMax);
+    private <O> PendingRequests<O> requests(RaftNodeBuilder wanted, Function<Reason, O> refused, Supplier<O> lost) {
+        PendingRequests.Ends<O> ends = new PendingRequests.Ends<>(
+                () -> refused.apply(Reason.OVERLOADED), () -> refused.apply(Reason.STOPPED), lost);
+        return new PendingRequests<>(inbox, callbacks, ends, wanted.requestsMax, wanted.requestBytesMax);
     }
 
     private ProposalOutcome refused(Reason reason) {
@@ -465,7 +465,7 @@ public final class RaftNode implements AutoCloseable {
         quietly("ask the replica", () -> lastStatus = statusNow(false));
         inbox.close();
         List.of(proposals, reads, changes, transfers, statuses, captures, snapshots)
-                .forEach(Requests::endAll);
+                .forEach(PendingRequests::endAll);
         callbacks.finish();
         quietly("close the network", transport::close);
         quietly("close the disk", disk::close);

@@ -90,7 +90,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void authenticate(AuthenticateRequest request, StreamObserver<AuthenticateResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> queries.state(false).thenCompose(state -> {
                     AuthState auth = state.auth();
@@ -115,7 +115,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> queries.state(false)
                         .thenApply(state -> AuthStatusResponse.newBuilder()
@@ -147,7 +147,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> client) {
-        Answers.give(client, () -> {
+        CallResults.give(client, () -> {
             require(request.getName());
             boolean has = !request.getOptions().getNoPassword();
             return change(
@@ -162,7 +162,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     @Override
     public void userChangePassword(
             AuthUserChangePasswordRequest request, StreamObserver<AuthUserChangePasswordResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> change(
                         AuthGrpc.getUserChangePasswordMethod(),
@@ -213,7 +213,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
     @Override
     public void roleAdd(AuthRoleAddRequest request, StreamObserver<AuthRoleAddResponse> client) {
-        Answers.give(client, () -> {
+        CallResults.give(client, () -> {
             if (request.getName().isEmpty()) {
                 throw Certainty.notExecuted(EtcdErrors.ROLE_EMPTY);
             }
@@ -240,7 +240,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     @Override
     public void roleGrantPermission(
             AuthRoleGrantPermissionRequest request, StreamObserver<AuthRoleGrantPermissionResponse> client) {
-        Answers.give(client, () -> {
+        CallResults.give(client, () -> {
             if (!request.hasPerm()) {
                 throw Certainty.notExecuted(EtcdErrors.PERMISSION_NOT_GIVEN);
             }
@@ -283,7 +283,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             Q request,
             AuthCommand command,
             Function<ResponseHeader, R> form) {
-        Answers.give(client, () -> change(method, request, () -> CompletableFuture.completedFuture(command), form));
+        CallResults.give(client, () -> change(method, request, () -> CompletableFuture.completedFuture(command), form));
     }
 
     /** @param command makes the command on the leader, where hashing the password would be in vain elsewhere */
@@ -358,7 +358,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     /** @param permitted whether a user may read this who has not the role of {@link User#ROOT} */
     private <R> void read(StreamObserver<R> client, Predicate<User> permitted, Function<StoreView, R> form) {
         Identity caller = Callers.current();
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> queries.state(false).thenApply(state -> {
                     Callers.require(state.auth(), caller, permitted);

@@ -83,7 +83,7 @@ final class CaughtUp implements ServerInterceptor {
                 context.run(() -> waiting.begin(next.startCall(call, headers)));
             } else {
                 StatusRuntimeException refusal =
-                        Certainty.notExecuted(Answers.visible(failure).getStatus());
+                        Certainty.notExecuted(CallResults.visible(failure).getStatus());
                 call.close(refusal.getStatus(), refusal.getTrailers());
             }
         });

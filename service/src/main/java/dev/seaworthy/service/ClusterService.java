@@ -46,7 +46,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> lists.now(!request.getLinearizable())
                         .thenApply(list -> MemberListResponse.newBuilder()
@@ -57,14 +57,14 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberAdd(MemberAddRequest request, StreamObserver<MemberAddResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> carryOut(ClusterGrpc.getMemberAddMethod(), request, changes::add, MemberAddResponse.parser()));
     }
 
     @Override
     public void memberRemove(MemberRemoveRequest request, StreamObserver<MemberRemoveResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> carryOut(
                         ClusterGrpc.getMemberRemoveMethod(), request, changes::remove, MemberRemoveResponse.parser()));
@@ -72,7 +72,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberUpdate(MemberUpdateRequest request, StreamObserver<MemberUpdateResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> carryOut(
                         ClusterGrpc.getMemberUpdateMethod(), request, changes::update, MemberUpdateResponse.parser()));
@@ -80,7 +80,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberPromote(MemberPromoteRequest request, StreamObserver<MemberPromoteResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> carryOut(
                         ClusterGrpc.getMemberPromoteMethod(),

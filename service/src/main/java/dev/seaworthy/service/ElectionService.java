@@ -42,10 +42,10 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     @Override
     public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> client) {
         Context call = Context.current();
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> line.enter(request.getName(), request.getLease(), request.getValue())
-                        .thenCompose(place -> Answers.orElse(
+                        .thenCompose(place -> CallResults.orElse(
                                 line.first(place, call)
                                         .thenApply(state -> CampaignResponse.newBuilder()
                                                 .setHeader(headers.at(state.revision()))
@@ -60,7 +60,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     @Override
     public void proclaim(ProclaimRequest request, StreamObserver<ProclaimResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> line.say(place(request.hasLeader(), request.getLeader()), request.getValue())
                         .thenApply(header ->
@@ -69,7 +69,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     @Override
     public void resign(ResignRequest request, StreamObserver<ResignResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> line.leave(place(request.hasLeader(), request.getLeader()))
                         .thenApply(header ->
@@ -86,7 +86,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     @Override
     public void leader(LeaderRequest request, StreamObserver<LeaderResponse> client) {
         Identity caller = Callers.current();
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> queries.state(false).thenApply(state -> {
                     KeyValue leader = leader(state, caller, request.getName());
@@ -147,7 +147,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
                             .thenAccept(changed -> observe(name, told, client, ready, call));
                 })
                 .exceptionally(failure -> {
-                    client.onError(Answers.visible(failure));
+                    client.onError(CallResults.visible(failure));
                     return null;
                 });
     }

@@ -71,7 +71,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
         }
         if (failure != null) {
             closed = true;
-            client.onError(Answers.visible(failure));
+            client.onError(CallResults.visible(failure));
             return;
         }
         client.onNext(response);

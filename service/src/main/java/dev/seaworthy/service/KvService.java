@@ -58,7 +58,7 @@ final class KvService extends KVGrpc.KVImplBase {
 
     @Override
     public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
-        Answers.give(client, () -> {
+        CallResults.give(client, () -> {
             Range range = FromEtcd.range(checked(request));
             return queries.answer(range, request.getSerializedSize(), request.getSerializable(), answer(ToEtcd::range));
         });
@@ -66,13 +66,13 @@ final class KvService extends KVGrpc.KVImplBase {
 
     @Override
     public void put(PutRequest request, StreamObserver<PutResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client, () -> carryOut(KVGrpc.getPutMethod(), request, FromEtcd.put(checked(request)), ToEtcd::put));
     }
 
     @Override
     public void deleteRange(DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> carryOut(
                         KVGrpc.getDeleteRangeMethod(), request, FromEtcd.delete(checked(request)), ToEtcd::delete));
@@ -80,7 +80,7 @@ final class KvService extends KVGrpc.KVImplBase {
 
     @Override
     public void txn(TxnRequest request, StreamObserver<TxnResponse> client) {
-        Answers.give(client, () -> {
+        CallResults.give(client, () -> {
             Transaction transaction = FromEtcd.transaction(checked(request));
             return transaction.isReadOnly()
                     ? queries.answer(
@@ -99,7 +99,7 @@ final class KvService extends KVGrpc.KVImplBase {
 
     @Override
     public void compact(CompactionRequest request, StreamObserver<CompactionResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client, () -> carryOut(KVGrpc.getCompactMethod(), request, FromEtcd.compact(request), ToEtcd::compact));
     }
 

@@ -76,7 +76,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> client) {
-        Answers.give(client, () -> grant(request));
+        CallResults.give(client, () -> grant(request));
     }
 
     /** Grants a lease. */
@@ -101,7 +101,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public void leaseRevoke(LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> carryOut(
                         LeaseGrpc.getLeaseRevokeMethod(),
@@ -120,7 +120,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     /** Renews leases for another member. */
     @Override
     public void seaworthyRenew(SeaworthyRenewRequest request, StreamObserver<SeaworthyRenewResponse> client) {
-        Answers.give(client, () -> {
+        CallResults.give(client, () -> {
             if (request.getIDsCount() > KvLimits.RENEWALS_MAX) {
                 throw Certainty.notExecuted(EtcdErrors.TOO_LARGE);
             }
@@ -166,7 +166,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     @Override
     public void leaseTimeToLive(LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> client) {
         Identity caller = Callers.current();
-        Answers.give(client, () -> queries.state(false).thenApply(state -> timeToLive(request, state, caller)));
+        CallResults.give(client, () -> queries.state(false).thenApply(state -> timeToLive(request, state, caller)));
     }
 
     private LeaseTimeToLiveResponse timeToLive(LeaseTimeToLiveRequest request, StoreView state, Identity caller) {
@@ -192,7 +192,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public void leaseLeases(LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> queries.state(false).thenApply(state -> {
                     LeaseLeasesResponse.Builder response =

@@ -31,10 +31,10 @@ final class LockService extends LockGrpc.LockImplBase {
     @Override
     public void lock(LockRequest request, StreamObserver<LockResponse> client) {
         Context call = Context.current();
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> line.enter(request.getName(), request.getLease(), ByteString.EMPTY)
-                        .thenCompose(place -> Answers.orElse(
+                        .thenCompose(place -> CallResults.orElse(
                                 line.first(place, call)
                                         .thenApply(state -> LockResponse.newBuilder()
                                                 .setHeader(headers.at(state.revision()))
@@ -45,7 +45,7 @@ final class LockService extends LockGrpc.LockImplBase {
 
     @Override
     public void unlock(UnlockRequest request, StreamObserver<UnlockResponse> client) {
-        Answers.give(client, () -> {
+        CallResults.give(client, () -> {
             if (request.getKey().isEmpty()) {
                 throw Certainty.notExecuted(EtcdErrors.KEY_NOT_PROVIDED);
             }

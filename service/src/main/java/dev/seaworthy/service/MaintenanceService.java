@@ -68,7 +68,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     /** Takes a snapshot that includes everything acknowledged before the request. */
     @Override
     public void takeSnapshot(TakeSnapshotRequest request, StreamObserver<TakeSnapshotResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> queries.stateForRoot(Callers.current(), false)
                         .thenCompose(state -> node.takeSnapshot()
@@ -80,7 +80,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
-        Answers.give(client, () -> header().thenCombineAsync(node.status(), this::status, files));
+        CallResults.give(client, () -> header().thenCombineAsync(node.status(), this::status, files));
     }
 
     private StatusResponse status(ResponseHeader header, NodeStatus now) {
@@ -115,7 +115,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     @Override
     public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> queries.answer(new HashAt(Math.max(0, request.getRevision())), 0, true, reply -> {
                     KvReply.HashReply hash = ToEtcd.as(KvReply.HashReply.class, reply);
@@ -131,7 +131,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     /** The only alarm is a full disk. It clears itself when there is space again. */
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> header().thenCombine(node.status(), (header, now) -> {
                     AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(header);
@@ -147,7 +147,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     /** Does nothing: the store releases unused space by itself. */
     @Override
     public void defragment(DefragmentRequest request, StreamObserver<DefragmentResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> queries.stateForRoot(Callers.current(), true)
                         .thenApply(state -> DefragmentResponse.newBuilder()
@@ -157,7 +157,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     @Override
     public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> client) {
-        Answers.give(
+        CallResults.give(
                 client,
                 () -> queries.stateForRoot(Callers.current(), true)
                         .thenCompose(state -> node.status())

@@ -138,7 +138,7 @@ final class MembershipChanges {
      * Changes a learner's disk id. Every data directory is created with a new disk id, which is registered here. So no
      * two directories ever belong to the same member, and only the latest one belongs to a member at all.
      */
-    private CompletionStage<ProposalOutcome> rebind(Membership now, long nodeId, long diskId) {
+    private CompletionStage<ProposalOutcome> rebind(MembershipView now, long nodeId, long diskId) {
         Configuration target = now.rebinding(nodeId, diskId);
         MemberRecord before = MemberRecord.nameless(now.directory().of(nodeId).member());
         MemberRecord fresh = MemberRecord.nameless(new Member(nodeId, diskId));
@@ -155,7 +155,7 @@ final class MembershipChanges {
 
     /** The steps of a request, given the current membership. */
     private interface Steps {
-        CompletionStage<ProposalOutcome> from(Membership now);
+        CompletionStage<ProposalOutcome> from(MembershipView now);
     }
 
     private CompletableFuture<ProposalOutcome> attempt(Steps steps) {
@@ -163,9 +163,9 @@ final class MembershipChanges {
         CompletableFuture<ProposalOutcome> unused = node.status()
                 .thenCompose(status -> {
                     // Fail before the linearizable read contacts a leader if this member does not lead.
-                    Membership.of(status, addresses.directory(), addresses);
+                    MembershipView.of(status, addresses.directory(), addresses);
                     return requests.readMembers(false)
-                            .thenCompose(records -> steps.from(Membership.of(status, records, addresses)));
+                            .thenCompose(records -> steps.from(MembershipView.of(status, records, addresses)));
                 })
                 .whenComplete((done, failure) -> {
                     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
@@ -180,7 +180,7 @@ final class MembershipChanges {
         return outcome;
     }
 
-    private CompletableFuture<ProposalOutcome> change(Membership now, Configuration target) {
+    private CompletableFuture<ProposalOutcome> change(MembershipView now, Configuration target) {
         return node.changeMembership(new MembershipChange(now.replica().configurationIndex(), target));
     }
 

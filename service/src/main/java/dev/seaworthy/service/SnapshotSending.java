@@ -50,7 +50,7 @@ final class SnapshotSending {
                 }))
                 .exceptionally(failure -> {
                     atOnce.release();
-                    client.onError(Answers.visible(failure));
+                    client.onError(CallResults.visible(failure));
                     return null;
                 });
     }
@@ -70,7 +70,7 @@ final class SnapshotSending {
             LOG.info("node {} stops sending a snapshot: {}", headers.nodeId(), gone.getMessage());
             blobs.fail(EtcdErrors.READ_TIMED_OUT.asRuntimeException());
         } catch (RuntimeException e) {
-            blobs.fail(Answers.visible(e));
+            blobs.fail(CallResults.visible(e));
         } finally {
             atOnce.release();
         }

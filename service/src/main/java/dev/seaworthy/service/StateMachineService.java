@@ -123,7 +123,7 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
     }
 
     private <R> void serve(StreamObserver<R> client, Supplier<CompletableFuture<R>> call) {
-        Answers.give(client, () -> {
+        CallResults.give(client, () -> {
             Callers.require(
                     store.view().auth(), Callers.current(), user -> user.roles().contains(ROLE));
             if (!store.hasApplication()) {

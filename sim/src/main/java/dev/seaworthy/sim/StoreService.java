@@ -17,14 +17,14 @@ final class StoreService {
     private final SimNode node;
     private final World world;
     private final KvStateMachine store;
-    private final LeaseExpiry expiry;
+    private final SimLeaseExpiry expiry;
     private final WatchStreams streams;
 
     private StoreService(SimNode node, KvStateMachine store, World world) {
         this.node = node;
         this.world = world;
         this.store = store;
-        expiry = new LeaseExpiry(node, store, world);
+        expiry = new SimLeaseExpiry(node, store, world);
         streams = new WatchStreams(
                 store::view,
                 world.draws(),

@@ -7,4 +7,4 @@ package dev.seaworthy.bench.node;
  * @param valueBytes the size of the values
  * @param keys the number of keys
  */
-record Cell(Workload workload, int valueBytes, int clients, int keys) {}
+record Cell(RequestMix workload, int valueBytes, int clients, int keys) {}

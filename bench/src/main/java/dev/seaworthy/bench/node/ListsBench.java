@@ -109,8 +109,8 @@ public final class ListsBench implements Callable<Integer> {
                 list(channels.get(i / CLIENTS_PER_CONNECTION));
             }
             List.of(answered, refused, failed).forEach(LongAdder::reset);
-            Load load = new Load(new Cell(Workload.PUT, valueBytes, PUTTING, Load.KEYS), List.of(puts));
-            Turn turn = load.run(servers, RAMP_NANOS, TimeUnit.SECONDS.toNanos(seconds), servers.pids());
+            Load load = new Load(new Cell(RequestMix.PUT, valueBytes, PUTTING, Load.KEYS), List.of(puts));
+            TurnResult turn = load.run(servers, RAMP_NANOS, TimeUnit.SECONDS.toNanos(seconds), servers.pids());
             double all = turn.seconds() + RAMP_NANOS / 1e9;
             System.out.printf(
                     Locale.ROOT,

@@ -62,7 +62,7 @@ final class Load {
     /** Writes this many keys once, repeating failed requests. */
     static void fill(List<? extends Channel> channels, int keys, int valueBytes) throws IOException {
         AtomicInteger next = new AtomicInteger();
-        Load load = new Load(new Cell(Workload.PUT, valueBytes, Math.min(keys, FILLING_CLIENTS), keys), channels);
+        Load load = new Load(new Cell(RequestMix.PUT, valueBytes, Math.min(keys, FILLING_CLIENTS), keys), channels);
         for (int i = 0; i < load.cell.clients(); i++) {
             load.new Client(i) {
                 @Override
@@ -96,7 +96,7 @@ final class Load {
      * @param all all server processes of this benchmark
      * @throws IOException if too many requests fail, or some never end
      */
-    Turn run(Servers servers, long rampNanos, long forNanos, List<Long> all) throws IOException {
+    TurnResult run(Servers servers, long rampNanos, long forNanos, List<Long> all) throws IOException {
         for (int i = 0; i < cell.clients(); i++) {
             new Client(i).go();
         }
@@ -118,7 +118,7 @@ final class Load {
         Machine machine = Machine.now().since(machineBefore);
         stopped = true;
         drain();
-        return new Turn(
+        return new TurnResult(
                 seconds,
                 nanos.copy(),
                 failures.sum(),
@@ -188,7 +188,7 @@ final class Load {
 
         final void ask() {
             boolean reads =
-                    cell.workload() == Workload.GET || cell.workload() == Workload.MIXED && random.nextBoolean();
+                    cell.workload() == RequestMix.GET || cell.workload() == RequestMix.MIXED && random.nextBoolean();
             if (reads) {
                 call(
                         KVGrpc.getRangeMethod(),

@@ -33,7 +33,7 @@ final class LoadTable {
                         + " |  other");
     }
 
-    void print(Cell cell, List<Figures> systems) {
+    void print(Cell cell, List<CellResult> systems) {
         String what = String.format(
                 Locale.ROOT,
                 "%-5s %4d B  %7d |",
@@ -42,7 +42,7 @@ final class LoadTable {
                 cell.clients());
         String blank = " ".repeat(what.length() - 1) + "|";
         for (int i = 0; i < systems.size(); i++) {
-            Figures it = systems.get(i);
+            CellResult it = systems.get(i);
             System.out.printf(
                     Locale.ROOT,
                     "%s %-10s %,11.0f %8.2f %8.2f %8.2f %8.0f %3.0f%% %9.0f | %6.2f%s%s%n",
@@ -60,23 +60,23 @@ final class LoadTable {
                     it.failures() == 0 ? "" : " " + it.failures() + " failed");
         }
         if (systems.size() > 1) {
-            Figures one = systems.get(0);
-            Figures other = systems.get(1);
+            CellResult one = systems.get(0);
+            CellResult other = systems.get(1);
             System.out.printf(
                     Locale.ROOT,
                     "%s %-10s %11.2f %8.2f %8.2f %8.2f %8.2f      %9.2f |%n",
                     blank,
                     "ratio",
-                    ratio(one, other, Figures::perSecond),
-                    ratio(one, other, Figures::p50),
-                    ratio(one, other, Figures::p99),
-                    ratio(one, other, Figures::p999),
-                    ratio(one, other, Figures::cpuMicros),
-                    ratio(one, other, Figures::writtenBytes));
+                    ratio(one, other, CellResult::perSecond),
+                    ratio(one, other, CellResult::p50),
+                    ratio(one, other, CellResult::p99),
+                    ratio(one, other, CellResult::p999),
+                    ratio(one, other, CellResult::cpuMicros),
+                    ratio(one, other, CellResult::writtenBytes));
         }
         cells++;
         disturbed += systems.stream().anyMatch(LoadTable::isDisturbed) ? 1 : 0;
-        for (Figures it : systems) {
+        for (CellResult it : systems) {
             foreignMost = Math.max(foreignMost, it.foreignCores());
             stolenMost = Math.max(stolenMost, it.stolenShare());
         }
@@ -99,11 +99,11 @@ final class LoadTable {
         return disturbed == 0;
     }
 
-    private static boolean isDisturbed(Figures it) {
+    private static boolean isDisturbed(CellResult it) {
         return it.foreignCores() > FOREIGN_CORES_MAX || it.stolenShare() > STOLEN_SHARE_MAX;
     }
 
-    static double ratio(Figures one, Figures other, ToDoubleFunction<Figures> figure) {
+    static double ratio(CellResult one, CellResult other, ToDoubleFunction<CellResult> figure) {
         return figure.applyAsDouble(one) / figure.applyAsDouble(other);
     }
 }

@@ -59,7 +59,7 @@ public final class NodeBench implements Callable<Integer> {
     private int warmUpSeconds = 120;
 
     @Option(names = "--load", split = ",", paramLabel = "KIND", description = "put, get, mixed; default: all three.")
-    private List<Workload> workloads = List.of(Workload.values());
+    private List<RequestMix> workloads = List.of(RequestMix.values());
 
     @Option(names = "--value", split = ",", paramLabel = "BYTES", description = "Sizes of values; default: 16,1024.")
     private List<Integer> values = List.of(16, 1024);
@@ -133,10 +133,10 @@ public final class NodeBench implements Callable<Integer> {
             for (Servers servers : systems) {
                 fill(servers, value);
             }
-            for (Workload workload : workloads) {
+            for (RequestMix workload : workloads) {
                 for (int outstanding : clients) {
                     Cell cell = new Cell(workload, value, outstanding, keys);
-                    List<Figures> figures = figures(cell, systems);
+                    List<CellResult> figures = figures(cell, systems);
                     table.print(cell, figures);
                     file.add(cell, figures);
                 }
@@ -160,9 +160,9 @@ public final class NodeBench implements Callable<Integer> {
         while (seconds < warmUpSeconds && share > COMPILING_SHARE_MAX) {
             double cpu = 0;
             double compiling = 0;
-            for (Workload workload : workloads) {
+            for (RequestMix workload : workloads) {
                 for (int outstanding : clients) {
-                    Turn turn = run(
+                    TurnResult turn = run(
                             new Cell(workload, values.get(0), outstanding, keys),
                             servers,
                             WARM_UP_TURN_SECONDS,
@@ -182,22 +182,22 @@ public final class NodeBench implements Callable<Integer> {
                 WHOLE * share);
     }
 
-    private List<Figures> figures(Cell cell, List<Servers> systems) throws IOException {
-        List<List<Turn>> taken = new ArrayList<>();
+    private List<CellResult> figures(Cell cell, List<Servers> systems) throws IOException {
+        List<List<TurnResult>> taken = new ArrayList<>();
         systems.forEach(it -> taken.add(new ArrayList<>()));
         for (int turn = 0; turn < turns; turn++) {
             for (int i = 0; i < systems.size(); i++) {
                 taken.get(i).add(run(cell, systems.get(i), seconds / turns, systems));
             }
         }
-        List<Figures> figures = new ArrayList<>();
+        List<CellResult> figures = new ArrayList<>();
         for (int i = 0; i < systems.size(); i++) {
-            figures.add(Figures.of(systems.get(i).name(), taken.get(i)));
+            figures.add(CellResult.of(systems.get(i).name(), taken.get(i)));
         }
         return figures;
     }
 
-    private Turn run(Cell cell, Servers servers, double forSeconds, List<Servers> systems) throws IOException {
+    private TurnResult run(Cell cell, Servers servers, double forSeconds, List<Servers> systems) throws IOException {
         List<Long> all = systems.stream().flatMap(it -> it.pids().stream()).toList();
         servers.compact();
         List<Integer> ports = servers.ports(through);

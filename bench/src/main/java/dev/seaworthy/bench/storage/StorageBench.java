@@ -112,8 +112,8 @@ public final class StorageBench implements Callable<Integer> {
         Path place = Files.createTempDirectory(root, "rate");
         try (SyncedLog plain = new PlainLog(place.resolve("plain"), entryBytes(payload), group);
                 SyncedLog stored = storeLog(place.resolve("store"), payload, true)) {
-            Pace plainPace = new Pace(plain, group);
-            Pace storePace = new Pace(stored, group);
+            AppendTimes plainPace = new AppendTimes(plain, group);
+            AppendTimes storePace = new AppendTimes(stored, group);
             inTurns(plainPace, storePace, NANOS_PER_SECOND / 2);
             plainPace.reset();
             storePace.reset();
@@ -136,7 +136,7 @@ public final class StorageBench implements Callable<Integer> {
         }
     }
 
-    private static void inTurns(Pace one, Pace other, long nanos) {
+    private static void inTurns(AppendTimes one, AppendTimes other, long nanos) {
         for (long spent = 0; spent < nanos; spent += 2 * TURN_NANOS) {
             one.run(TURN_NANOS);
             other.run(TURN_NANOS);
@@ -150,7 +150,7 @@ public final class StorageBench implements Callable<Integer> {
     private String written(SyncedLog log, int payload, int group) throws IOException {
         try (log) {
             long before = DiskWrites.bytes();
-            Pace pace = new Pace(log, group);
+            AppendTimes pace = new AppendTimes(log, group);
             pace.run(seconds * NANOS_PER_SECOND / 2);
             long written = DiskWrites.bytes() - before;
             return before < 0
@@ -205,7 +205,7 @@ public final class StorageBench implements Callable<Integer> {
             double worst = 0;
             long largest = 0;
             for (int part = 1; part <= 6 * minutes; part++) {
-                Pace pace = new Pace(log, group);
+                AppendTimes pace = new AppendTimes(log, group);
                 long before = DiskWrites.bytes();
                 pace.run(10 * NANOS_PER_SECOND);
                 groups += pace.appends();

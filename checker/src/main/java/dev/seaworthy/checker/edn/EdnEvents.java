@@ -13,7 +13,7 @@ final class EdnEvents {
     /** Empty for JSON, because what is written again is EDN. */
     private Optional<Extras> extras;
 
-    private final Event event = new Event();
+    private final RawEvent event = new RawEvent();
     private boolean isFirstField = true;
 
     EdnEvents(EdnScanner scanner, HistoryAssembler assembler, Optional<Extras> extras) {
@@ -60,7 +60,7 @@ final class EdnEvents {
     }
 
     private void field(Keyword name) {
-        int field = Event.fieldOf(name);
+        int field = RawEvent.fieldOf(name);
         long position = scanner.position();
         if (field >= 0 && event.has(field)) {
             throw scanner.problem(position, "expected one " + name + ", found a second");
@@ -70,7 +70,7 @@ final class EdnEvents {
         }
         Object content = scanner.value();
         if (field >= 0) {
-            boolean isWord = scanner.isJson() && (field == Event.TYPE || field == Event.FUNCTION);
+            boolean isWord = scanner.isJson() && (field == RawEvent.TYPE || field == RawEvent.FUNCTION);
             event.set(field, isWord && content instanceof String word ? new Keyword(word) : content, position);
         }
         if (extras.isPresent()) {

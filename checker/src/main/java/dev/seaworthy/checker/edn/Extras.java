@@ -39,7 +39,7 @@ final class Extras {
     }
 
     /** Ends the event. It belongs to {@code event.operation()}, or, if that is negative, not to any client. */
-    void endEvent(Event event, int operationsSoFar) {
+    void endEvent(RawEvent event, int operationsSoFar) {
         if (event.operation() < 0) {
             events.computeIfAbsent(operationsSoFar, place -> new ArrayList<>()).add("{" + fields + "}");
         } else if (event.operation() == invocations.size()) {

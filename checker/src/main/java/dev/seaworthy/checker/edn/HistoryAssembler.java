@@ -45,26 +45,27 @@ final class HistoryAssembler {
     }
 
     /** Adds the next event. Events of {@code :nemesis}, and of others that never invoke anything, are ignored. */
-    void add(Event event) {
-        if (!event.has(Event.PROCESS)) {
+    void add(RawEvent event) {
+        if (!event.has(RawEvent.PROCESS)) {
             throw problem(event.position(), "expected an operation with a :process");
         }
-        if (!(event.content(Event.PROCESS) instanceof Long)) {
+        if (!(event.content(RawEvent.PROCESS) instanceof Long)) {
             refuseClient(event);
             otherEvent();
             return;
         }
-        long process = (Long) event.content(Event.PROCESS);
-        String type = keyword(event, ":type", Event.TYPE);
-        String function = keyword(event, ":f", Event.FUNCTION);
-        Object key = event.content(Event.KEY);
+        long process = (Long) event.content(RawEvent.PROCESS);
+        String type = keyword(event, ":type", RawEvent.TYPE);
+        String function = keyword(event, ":f", RawEvent.FUNCTION);
+        Object key = event.content(RawEvent.KEY);
         refuseUnreadable(key);
         switch (type) {
             case "invoke" -> invoke(event, process, function);
             case "ok", "fail", "info" -> complete(event, process, function, type);
             default ->
                 throw problem(
-                        event.position(Event.TYPE), "expected :invoke, :ok, :fail or :info as :type, found :" + type);
+                        event.position(RawEvent.TYPE),
+                        "expected :invoke, :ok, :fail or :info as :type, found :" + type);
         }
     }
 
@@ -74,20 +75,20 @@ final class HistoryAssembler {
     }
 
     /** Rejects the event if it may come from a client: without it, the history could get another verdict. */
-    private void refuseClient(Event event) {
-        Object process = event.content(Event.PROCESS);
+    private void refuseClient(RawEvent event) {
+        Object process = event.content(RawEvent.PROCESS);
         refuseUnreadable(process);
-        boolean invokes = INVOKE.equals(event.content(Event.TYPE));
+        boolean invokes = INVOKE.equals(event.content(RawEvent.TYPE));
         boolean isOther =
                 process instanceof Keyword name ? !invokes || NEMESIS.equals(name.name()) : NEMESIS.equals(process);
         if (!isOther) {
             throw problem(
-                    event.position(Event.PROCESS),
+                    event.position(RawEvent.PROCESS),
                     "expected a number as :process, or :nemesis, found " + EdnText.of(process));
         }
     }
 
-    private String keyword(Event event, String name, int field) {
+    private String keyword(RawEvent event, String name, int field) {
         if (!event.has(field)) {
             throw problem(event.position(), "expected an operation with a " + name);
         }
@@ -97,7 +98,7 @@ final class HistoryAssembler {
         throw problem(event.position(field), "expected a keyword as " + name + ", found " + event.content(field));
     }
 
-    private void invoke(Event event, long process, String function) {
+    private void invoke(RawEvent event, long process, String function) {
         Integer open = underWay.get(process);
         if (open != null) {
             throw problem(
@@ -105,15 +106,15 @@ final class HistoryAssembler {
                     "process " + process + " invokes :" + function + " while its :"
                             + history.operation(open).function() + " is under way");
         }
-        Object input = event.content(Event.VALUE);
+        Object input = event.content(RawEvent.VALUE);
         refuseUnreadable(input);
-        int operation = history.invoke(process, function, event.content(Event.KEY), input);
-        objectTo(operation, event.position(Event.FUNCTION));
+        int operation = history.invoke(process, function, event.content(RawEvent.KEY), input);
+        objectTo(operation, event.position(RawEvent.FUNCTION));
         underWay.put(process, operation);
         event.concerns(operation);
     }
 
-    private void complete(Event event, long process, String function, String type) {
+    private void complete(RawEvent event, long process, String function, String type) {
         Integer open = underWay.remove(process);
         if (open == null) {
             throw problem(
@@ -122,13 +123,13 @@ final class HistoryAssembler {
         Operation invoked = history.operation(open);
         if (!function.equals(invoked.function())) {
             throw problem(
-                    event.position(Event.FUNCTION),
+                    event.position(RawEvent.FUNCTION),
                     "expected :" + invoked.function() + ", which process " + process + " invoked, found :" + function);
         }
-        Object key = event.content(Event.KEY);
+        Object key = event.content(RawEvent.KEY);
         if (key != null && !key.equals(invoked.key())) {
             throw problem(
-                    event.position(Event.KEY),
+                    event.position(RawEvent.KEY),
                     "expected the key of the invocation, " + EdnText.of(invoked.key()) + ", found " + EdnText.of(key));
         }
         event.concerns(open);
@@ -141,18 +142,18 @@ final class HistoryAssembler {
         }
     }
 
-    private void answer(Event event, int open, Operation invoked) {
+    private void answer(RawEvent event, int open, Operation invoked) {
         // Clojure does not distinguish a field that is absent from nil, so Jepsen leaves out the :value of a lock.
-        if (!event.has(Event.VALUE) && TELLING.contains(invoked.function())) {
+        if (!event.has(RawEvent.VALUE) && TELLING.contains(invoked.function())) {
             throw problem(
                     event.position(),
                     "expected a :value in a :" + invoked.function() + " of :type :ok, as nil if it found nothing");
         }
-        Object output = event.content(Event.VALUE);
+        Object output = event.content(RawEvent.VALUE);
         refuseUnreadable(output);
         // Most answers repeat the argument; sharing one object halves the memory.
         history.ok(open, Objects.equals(output, invoked.input()) ? invoked.input() : output);
-        objectTo(open, event.position(Event.VALUE));
+        objectTo(open, event.position(RawEvent.VALUE));
     }
 
     private void objectTo(int operation, long position) {

@@ -23,7 +23,7 @@ final class LogLines {
 
     private static final Keyword OK = new Keyword("ok");
     private static final List<String> TYPES = List.of(":invoke", ":ok", ":fail", ":info");
-    private static final int[] FIELDS = {Event.PROCESS, Event.TYPE, Event.FUNCTION, Event.VALUE};
+    private static final int[] FIELDS = {RawEvent.PROCESS, RawEvent.TYPE, RawEvent.FUNCTION, RawEvent.VALUE};
     private static final int LINE_BYTES_MAX = 1 << 24;
     private static final String PROBLEM =
             "expected operations in EDN or JSON, or lines like INFO  jepsen.util - 0 :invoke :read nil";
@@ -33,7 +33,7 @@ final class LogLines {
     private final ByteArray line = new ByteArray();
     private final ByteSource fields;
     private final EdnScanner scanner;
-    private final Event event = new Event();
+    private final RawEvent event = new RawEvent();
     /** Whether the current line is the last one and has no line end. */
     private boolean isLastUnended;
     /** Whether something follows the value of the last operation: an error, which may go on in the next lines. */
@@ -147,10 +147,13 @@ final class LogLines {
      */
     private void refuseCutOff() {
         boolean growsFurther =
-                event.content(Event.VALUE) instanceof Number || event.content(Event.VALUE) instanceof Keyword;
-        if (isLastUnended && growsFurther && fields.peek() == ByteSource.END && OK.equals(event.content(Event.TYPE))) {
+                event.content(RawEvent.VALUE) instanceof Number || event.content(RawEvent.VALUE) instanceof Keyword;
+        if (isLastUnended
+                && growsFurther
+                && fields.peek() == ByteSource.END
+                && OK.equals(event.content(RawEvent.TYPE))) {
             throw source.problem(
-                    event.position(Event.VALUE),
+                    event.position(RawEvent.VALUE),
                     "expected a line end after the last value, which may be cut off; add one if it is complete");
         }
     }

@@ -43,7 +43,7 @@ public final class Explainer {
         Conflict conflict = result.conflict()
                 .orElseThrow(() -> new IllegalArgumentException("nothing to explain: " + result.verdict()));
         List<Operation> operations = partition(history, model, conflict.partition());
-        Trial<S> trial = new Trial<>(model, budget, isOver);
+        PartialCheck<S> trial = new PartialCheck<>(model, budget, isOver);
         ShortestPrefix<S> prefix = new ShortestPrefix<>(trial, operations);
         Reductions<S> reductions = new Reductions<>(model);
         SubHistory<S> least;
@@ -52,13 +52,14 @@ public final class Explainer {
             List<Operation> failing = new ArrayList<>(conflict.refutation().one());
             failing.sort((a, b) -> Integer.compare(a.index(), b.index()));
             prefix.endWith(failing);
-            least = new Shrinker<>(trial, reductions, failing).shrinkStepByStep();
+            least = new HistoryShrinker<>(trial, reductions, failing).shrinkStepByStep();
         } else {
             prefix.find(conflict.operations());
             least = fromNowhere(model, prefix.failing()).orElseGet(() -> {
                 List<Operation> suspects = new ArrayList<>(conflict.operations());
                 suspects.add(prefix.last());
-                return new Shrinker<>(trial, reductions, answered(history, model, prefix.failing())).shrink(suspects);
+                return new HistoryShrinker<>(trial, reductions, answered(history, model, prefix.failing()))
+                        .shrink(suspects);
             });
         }
         Optional<String> stoppedEarly = stoppedEarly(trial, budget);
@@ -116,7 +117,7 @@ public final class Explainer {
         return operations;
     }
 
-    private static Optional<String> stoppedEarly(Trial<?> trial, Budget budget) {
+    private static Optional<String> stoppedEarly(PartialCheck<?> trial, Budget budget) {
         if (trial.isOver()) {
             return Optional.of("the time limit was reached before every operation had been tested");
         }

@@ -14,7 +14,7 @@ import java.util.List;
  * operation that it could not place, that completion is tried first.
  */
 final class ShortestPrefix<S> {
-    private final Trial<S> trial;
+    private final PartialCheck<S> trial;
     private final List<Operation> operations;
     /** The distinct completion times, ascending. */
     private final long[] completions;
@@ -25,7 +25,7 @@ final class ShortestPrefix<S> {
     private int holds = -1;
 
     /** A search in these operations, which belong to one partition and are not linearizable. */
-    ShortestPrefix(Trial<S> trial, List<Operation> operations) {
+    ShortestPrefix(PartialCheck<S> trial, List<Operation> operations) {
         this.trial = trial;
         this.operations = operations;
         completions = SubHistory.completions(operations);

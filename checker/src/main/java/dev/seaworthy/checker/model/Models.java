@@ -33,12 +33,12 @@ public final class Models {
      * A map of strings with {@code get}, {@code put}, {@code append}, {@code delete} and {@code cas}, initially empty.
      */
     public static Model<Object> keyValue() {
-        return new KeyValue(null);
+        return new KeyValueModel(null);
     }
 
     /** A map of strings in which every key has this initial value; null means "absent". */
     public static Model<Object> keyValue(String initial) {
-        return new KeyValue(initial);
+        return new KeyValueModel(initial);
     }
 
     /** Registers that are read and written in transactions, all with this initial value; null means "not set". */

@@ -27,7 +27,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 
-/** Tests what {@link Reductions} guarantee, and how {@link Shrinker} and {@link ShortestPrefix} use them. */
+/** Tests what {@link Reductions} guarantee, and how {@link HistoryShrinker} and {@link ShortestPrefix} use them. */
 class ReductionsTest {
     private static final int OPERATIONS = 9;
     private static final int CLIENTS = 3;
@@ -49,7 +49,7 @@ class ReductionsTest {
         if (operations.isEmpty() || isBad(operations, model)) {
             return;
         }
-        Trial<Object> trial = new Trial<>(model, Budget.GENEROUS, () -> false);
+        PartialCheck<Object> trial = new PartialCheck<>(model, Budget.GENEROUS, () -> false);
         Reductions<Object> reductions = new Reductions<>(model);
         SubHistory<Object> part = new SubHistory<>(operations, Start.Kind.INITIAL, List.of(model.initial()));
         SplittableRandom random = new SplittableRandom(seed);
@@ -116,9 +116,9 @@ class ReductionsTest {
         if (operations.isEmpty() || !isBad(operations, model)) {
             return;
         }
-        Trial<Object> trial = new Trial<>(model, Budget.GENEROUS, () -> false);
+        PartialCheck<Object> trial = new PartialCheck<>(model, Budget.GENEROUS, () -> false);
         Reductions<Object> reductions = new Reductions<>(model);
-        SubHistory<Object> least = new Shrinker<>(trial, reductions, operations).shrink(List.of());
+        SubHistory<Object> least = new HistoryShrinker<>(trial, reductions, operations).shrink(List.of());
         assertTrue(trial.fails(least), least::toString);
         for (SubHistory<Object> smaller : oneStepSmaller(reductions, least, model)) {
             boolean differs = !smaller.operations().equals(least.operations()) || smaller.start() != least.start();
@@ -160,7 +160,7 @@ class ReductionsTest {
         }
         Operation suspect = operations.get((int) Math.floorMod(seed, (long) operations.size()));
         ShortestPrefix<Object> prefix =
-                new ShortestPrefix<>(new Trial<>(model, Budget.GENEROUS, () -> false), operations);
+                new ShortestPrefix<>(new PartialCheck<>(model, Budget.GENEROUS, () -> false), operations);
         prefix.find(List.of(suspect));
         assertTrue(prefix.isShortest());
         for (Operation operation : operations) {

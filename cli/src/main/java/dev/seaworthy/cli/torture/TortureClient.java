@@ -44,7 +44,7 @@ final class TortureClient {
 
     private final int number;
     private final Random random;
-    private final Keys keys;
+    private final ContendedKeys keys;
     private final Recorder recorder;
     private final Recovery recovery;
     private final AtomicLong answered;
@@ -55,7 +55,7 @@ final class TortureClient {
             int number,
             List<HostPort> endpoints,
             long seed,
-            Keys keys,
+            ContendedKeys keys,
             Recorder recorder,
             Recovery recovery,
             AtomicLong answered)

@@ -27,7 +27,7 @@ public final class Traffic {
     private final long seed;
     private final Recovery recovery;
     private final Recorder recorder = new Recorder();
-    private final Keys keys = new Keys(KEYS);
+    private final ContendedKeys keys = new ContendedKeys(KEYS);
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicLong answered = new AtomicLong();
     private final AtomicReference<RuntimeException> failure = new AtomicReference<>();

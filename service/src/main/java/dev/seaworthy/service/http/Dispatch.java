@@ -83,7 +83,7 @@ final class Dispatch {
         boolean one = descriptor.getType().clientSendsOneMessage();
         List<Q> messages;
         try {
-            messages = Json.read(new ByteBufInputStream(body.content()), method.form());
+            messages = GatewayJson.read(new ByteBufInputStream(body.content()), method.form());
         } catch (IOException e) {
             fail(Status.INVALID_ARGUMENT.withDescription("seaworthy: the request cannot be read: " + e.getMessage()));
             return null;
@@ -153,6 +153,6 @@ final class Dispatch {
     }
 
     private void fail(Status failure) {
-        connection.answer(failure, Json.of(failure), taken -> {});
+        connection.answer(failure, GatewayJson.of(failure), taken -> {});
     }
 }

@@ -220,12 +220,12 @@ final class HttpConnection extends ChannelDuplexHandler {
     /** Ends an answer whose length was not known. */
     void endStream(Status status, Receipt receipt) {
         if (!streaming && !status.isOk()) {
-            answer(status, Json.of(status), receipt);
+            answer(status, GatewayJson.of(status), receipt);
             return;
         }
         beginStream();
         if (!status.isOk()) {
-            ChannelFuture unused = write(new DefaultHttpContent(Json.line(status)));
+            ChannelFuture unused = write(new DefaultHttpContent(GatewayJson.line(status)));
         }
         finish(write(LastHttpContent.EMPTY_LAST_CONTENT), receipt);
     }

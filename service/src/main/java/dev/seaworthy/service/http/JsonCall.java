@@ -106,10 +106,10 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
     @Override
     public void sendMessage(R message) {
         if (method.getType().serverSendsOneMessage()) {
-            onlyAnswer = Json.of((Message) message);
+            onlyAnswer = GatewayJson.of((Message) message);
             return;
         }
-        ByteBuf line = Json.line((Message) message);
+        ByteBuf line = GatewayJson.line((Message) message);
         int bytes = line.readableBytes();
         unsentBytes.addAndGet(bytes);
         connection.execute(() -> {
@@ -144,7 +144,7 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
         }
         answered = true;
         if (method.getType().serverSendsOneMessage()) {
-            connection.answer(status, status.isOk() ? answer : Json.of(status), this::end);
+            connection.answer(status, status.isOk() ? answer : GatewayJson.of(status), this::end);
         } else {
             connection.endStream(status, this::end);
         }

@@ -6,7 +6,7 @@
  *   <li>{@link dev.seaworthy.service.http.ProtocolChoice} decides for each connection what is spoken on it.
  *   <li>{@link dev.seaworthy.service.http.HttpConnection} reads requests and writes responses, one after the other.
  *   <li>{@link dev.seaworthy.service.http.Routes} knows which method a path calls.
- *   <li>{@link dev.seaworthy.service.http.Json} converts messages.
+ *   <li>{@link dev.seaworthy.service.http.GatewayJson} converts messages.
  *   <li>{@link dev.seaworthy.service.http.JsonCall} calls the service in this process, with all its interceptors.
  * </ul>
  *

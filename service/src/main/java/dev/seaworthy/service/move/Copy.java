@@ -23,7 +23,7 @@ final class Copy {
     private static final int SENT_BYTES_MAX = 4 << 20;
 
     private final Side target;
-    private final Leases leases;
+    private final LeaseMirror leases;
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
     private long sentBytes;
     /** Everything up to this revision is there. */
@@ -44,7 +44,7 @@ final class Copy {
     }
 
     /** @param reached the revision of the new cluster */
-    Copy(Side target, Leases leases, long reached) {
+    Copy(Side target, LeaseMirror leases, long reached) {
         this.target = target;
         this.leases = leases;
         this.reached = reached;

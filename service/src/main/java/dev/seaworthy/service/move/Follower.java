@@ -62,7 +62,7 @@ public final class Follower {
                 throw new MoveException("the new cluster is at revision " + reached + ", and the old one only at "
                         + source.revision() + ": it began with another one, or was changed" + MoveException.ANEW);
             }
-            Leases leases = new Leases(source, target);
+            LeaseMirror leases = new LeaseMirror(source, target);
             Copy copy = new Copy(target, leases, reached);
             long askedNanos = System.nanoTime();
             while (true) {
@@ -87,7 +87,7 @@ public final class Follower {
     }
 
     /** Makes the leases equal. Returns whether nothing has changed meanwhile. */
-    private boolean isEqual(Leases leases, long reached) {
+    private boolean isEqual(LeaseMirror leases, long reached) {
         leases.compare();
         return source.revision() == reached;
     }

@@ -83,16 +83,16 @@ public final class Campaign {
      */
     public CampaignResult run() throws InterruptedException {
         long start = nanoTime.getAsLong();
-        Tally sum = new Tally();
+        RunSum sum = new RunSum();
         // More threads than seeds would be idle.
         int jobs = (int) Math.min(plan.jobs() - 1, plan.toSeed() - plan.fromSeed()) + 1;
         ExecutorService threads = Executors.newFixedThreadPool(jobs);
         try {
-            List<Future<Tally>> workers = new ArrayList<>();
+            List<Future<RunSum>> workers = new ArrayList<>();
             for (int i = 0; i < jobs; i++) {
                 workers.add(threads.submit(() -> work(start)));
             }
-            for (Future<Tally> worker : workers) {
+            for (Future<RunSum> worker : workers) {
                 sum.add(worker.get());
             }
         } catch (ExecutionException failure) {
@@ -104,8 +104,8 @@ public final class Campaign {
                 sum.totals(), sum.violations(), sum.findings(), nanoTime.getAsLong() - start, sum.busyNanos());
     }
 
-    private Tally work(long start) {
-        Tally tally = new Tally();
+    private RunSum work(long start) {
+        RunSum tally = new RunSum();
         while (nanoTime.getAsLong() - start < plan.wallNanosMax()
                 && !Thread.currentThread().isInterrupted()) {
             long seed = nextSeed.getAndIncrement();
@@ -117,7 +117,7 @@ public final class Campaign {
         return tally;
     }
 
-    private void runOne(long seed, Tally tally) {
+    private void runOne(long seed, RunSum tally) {
         RunResult result;
         try {
             Timed run = limit.run(() -> timed(seed));

@@ -42,7 +42,7 @@ public final class Client implements SimClient {
     }
 
     private final int number;
-    private final Pace pace;
+    private final ClientPace pace;
     private final Script script;
     private final long healNanos;
     private final ClientWorld world;
@@ -73,13 +73,13 @@ public final class Client implements SimClient {
     private long invokedAt;
 
     /** A client with sessions. */
-    Client(int number, Pace pace, Script script, long healNanos, ClientWorld world, HistoryRecorder history) {
+    Client(int number, ClientPace pace, Script script, long healNanos, ClientWorld world, HistoryRecorder history) {
         this(number, pace, script, healNanos, world, history, true);
     }
 
     Client(
             int number,
-            Pace pace,
+            ClientPace pace,
             Script script,
             long healNanos,
             ClientWorld world,

@@ -11,7 +11,8 @@ public final class Clients {
     /** Creates the clients of a scenario, which {@link #start} starts. */
     public Clients(Scenario scenario, Subject subject, Draws draws, ClientWorld world, HistoryRecorder history) {
         WorkloadSpec spec = scenario.workload();
-        Pace pace = new Pace(spec, scenario.nodes(), subject.closingOperations(spec), draws, scenario.operations());
+        ClientPace pace =
+                new ClientPace(spec, scenario.nodes(), subject.closingOperations(spec), draws, scenario.operations());
         clients = new SimClient[spec.clients() + 1];
         for (int number = 1; number < clients.length; number++) {
             Script script = subject.script(number, spec, draws);

@@ -48,7 +48,7 @@ final class LeaseScript {
         KvCommand command = refused ? new LeaseCommand.Enable() : command(number);
         boolean ofMembers = command instanceof LeaseCommand.Enable || command instanceof LeaseCommand.Renew;
         return new SpecialOperation(
-                client, number, spec.hasUsers() && !ofMembers ? new UserCommand(UserScript.ROOT, command) : command);
+                client, number, spec.hasUsers() && !ofMembers ? new UserCommand(AuthScript.ROOT, command) : command);
     }
 
     void answered(KvReply answer) {

@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class LibraryClient implements SimClient {
     private final int number;
-    private final Pace pace;
+    private final ClientPace pace;
     private final Script script;
     private final Scenario scenario;
     private final ClientWorld world;
@@ -32,7 +32,8 @@ final class LibraryClient implements SimClient {
     private int recorded;
     private long invokedAt;
 
-    LibraryClient(int number, Pace pace, Script script, Scenario scenario, ClientWorld world, HistoryRecorder history) {
+    LibraryClient(
+            int number, ClientPace pace, Script script, Scenario scenario, ClientWorld world, HistoryRecorder history) {
         this.number = number;
         this.pace = pace;
         this.script = script;

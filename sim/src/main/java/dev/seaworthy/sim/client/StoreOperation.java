@@ -37,7 +37,7 @@ import java.util.List;
 record StoreOperation(
         int client,
         long number,
-        OperationKind kind,
+        StoreOperationKind kind,
         String key,
         String value,
         String expected,
@@ -49,7 +49,13 @@ record StoreOperation(
     private static final int OLD_PAIRS_MAX = 2;
 
     StoreOperation(
-            int client, long number, OperationKind kind, String key, String value, String expected, long revision) {
+            int client,
+            long number,
+            StoreOperationKind kind,
+            String key,
+            String value,
+            String expected,
+            long revision) {
         this(client, number, kind, key, value, expected, revision, null);
     }
 
@@ -69,12 +75,14 @@ record StoreOperation(
 
     @Override
     public boolean isRecorded() {
-        return kind != OperationKind.LOCAL_GET;
+        return kind != StoreOperationKind.LOCAL_GET;
     }
 
     @Override
     public boolean isAboutAll() {
-        return kind == OperationKind.RANGE || kind == OperationKind.TRANSACTION || kind == OperationKind.COMPACT;
+        return kind == StoreOperationKind.RANGE
+                || kind == StoreOperationKind.TRANSACTION
+                || kind == StoreOperationKind.COMPACT;
     }
 
     @Override
@@ -108,17 +116,17 @@ record StoreOperation(
     @Override
     public Object output(Object answer) {
         KvReply reply = (KvReply) answer;
-        Object held = Keyword.absentIfNull(Answers.held(this, reply));
+        Object held = Keyword.absentIfNull(KeyReplies.held(this, reply));
         return switch (kind) {
             case PUT -> null;
-            case CAS -> Answers.succeeded(reply) ? Boolean.TRUE : List.of(ACTUAL, held);
+            case CAS -> KeyReplies.succeeded(reply) ? Boolean.TRUE : List.of(ACTUAL, held);
             default -> held;
         };
     }
 
     /** The query of a read. */
     KvQuery query() {
-        Range range = kind == OperationKind.RANGE
+        Range range = kind == StoreOperationKind.RANGE
                 ? Range.at(KeyRange.from(bytes(key)), revision)
                 : Range.of(KeyRange.single(bytes(key)));
         return by == null ? range : new UserQuery(by, range);

@@ -42,7 +42,7 @@ final class StoreScript implements Script {
     private final int aboutAllPpm;
     private final Draws draws;
     private final LeaseScript leases;
-    private final UserScript users;
+    private final AuthScript users;
 
     /** Per key, the last value known to the client; null for absent. */
     private final String[] seen;
@@ -57,7 +57,7 @@ final class StoreScript implements Script {
         this.aboutAllPpm = aboutAllPpm;
         this.draws = draws;
         leases = new LeaseScript(client, spec, draws);
-        users = new UserScript(client, spec, draws);
+        users = new AuthScript(client, spec, draws);
         seen = new String[spec.keys()];
     }
 
@@ -69,7 +69,7 @@ final class StoreScript implements Script {
         if (number < operations() && users.isTurn(number)) {
             return users.operation(number);
         }
-        return ofUsual(number).by(spec.hasUsers() ? UserScript.ROOT : null);
+        return ofUsual(number).by(spec.hasUsers() ? AuthScript.ROOT : null);
     }
 
     private StoreOperation ofUsual(long number) {
@@ -77,9 +77,9 @@ final class StoreScript implements Script {
             return aboutAll(number);
         }
         int key = keyOf(number);
-        OperationKind kind = kind(number);
-        String value = kind == OperationKind.PUT || kind == OperationKind.CAS ? value(client, number) : null;
-        String expected = kind == OperationKind.CAS ? expected(number, seen[key]) : null;
+        StoreOperationKind kind = kind(number);
+        String value = kind == StoreOperationKind.PUT || kind == StoreOperationKind.CAS ? value(client, number) : null;
+        String expected = kind == StoreOperationKind.CAS ? expected(number, seen[key]) : null;
         return new StoreOperation(client, number, kind, "k" + key, value, expected, 0);
     }
 
@@ -106,12 +106,12 @@ final class StoreScript implements Script {
     }
 
     private static String heldAfter(StoreOperation asked, KvReply answer) {
-        String held = Answers.held(asked, answer);
+        String held = KeyReplies.held(asked, answer);
         return switch (asked.kind()) {
             case GET, LOCAL_GET -> held;
             case PUT -> asked.value();
             case DELETE -> null;
-            case CAS -> Answers.succeeded(answer) ? asked.value() : held;
+            case CAS -> KeyReplies.succeeded(answer) ? asked.value() : held;
             case RANGE, TRANSACTION, COMPACT -> throw new IllegalStateException(asked + " is not about one key");
         };
     }
@@ -138,28 +138,28 @@ final class StoreScript implements Script {
         if (kind < 4) {
             String first = rest % 3 == 0 ? "k1" : "k0";
             long revision = kind == 0 ? 0 : near;
-            return new StoreOperation(client, number, OperationKind.RANGE, first, null, null, revision);
+            return new StoreOperation(client, number, StoreOperationKind.RANGE, first, null, null, revision);
         }
         if (kind == 4) {
-            return new StoreOperation(client, number, OperationKind.COMPACT, null, null, null, near);
+            return new StoreOperation(client, number, StoreOperationKind.COMPACT, null, null, null, near);
         }
         String key = "t" + rest % TRANSACTION_KEYS;
         String value = value(client, number);
-        return new StoreOperation(client, number, OperationKind.TRANSACTION, key, value, null, near);
+        return new StoreOperation(client, number, StoreOperationKind.TRANSACTION, key, value, null, near);
     }
 
-    private OperationKind kind(long number) {
+    private StoreOperationKind kind(long number) {
         if (number >= operations()) {
-            return OperationKind.GET;
+            return StoreOperationKind.GET;
         }
         if (draws.chance(spec.getPpm(), Concern.WORKLOAD, client, number, KIND)) {
             boolean local = draws.chance(spec.localPpm(), Concern.WORKLOAD, client, number, LOCAL);
-            return local ? OperationKind.LOCAL_GET : OperationKind.GET;
+            return local ? StoreOperationKind.LOCAL_GET : StoreOperationKind.GET;
         }
         return switch ((int) draw(WRITES, number, WRITE)) {
-            case 0 -> OperationKind.PUT;
-            case 1 -> OperationKind.DELETE;
-            default -> OperationKind.CAS;
+            case 0 -> StoreOperationKind.PUT;
+            case 1 -> StoreOperationKind.DELETE;
+            default -> StoreOperationKind.CAS;
         };
     }
 

@@ -46,7 +46,7 @@ public final class Operator {
     private final List<MembershipChange> asked = new ArrayList<>();
 
     private Due current;
-    private Plan plan;
+    private ChangePlan plan;
     private long begunAt;
     /** Since when no request has succeeded. */
     private long waitsSince;
@@ -159,7 +159,7 @@ public final class Operator {
 
     private void take(long now) {
         current = due.removeFirst();
-        plan = new Plan(current.action(), world, draws);
+        plan = new ChangePlan(current.action(), world, draws);
         begunAt = now;
         waitsSince = now;
         transfers = 0;

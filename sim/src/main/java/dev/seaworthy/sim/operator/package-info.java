@@ -5,7 +5,7 @@
  * <p>The {@link dev.seaworthy.sim.operator.Operator} carries out the scenario's actions one after another. It knows
  * what a human operator would: which machines there are, which disks are lost, and what nodes answer. It asks the
  * leader for the configuration, computes a change from it, requests the change, and looks again, until it has reached
- * its goal or gives up. {@link dev.seaworthy.sim.operator.Plan} determines the next change.
+ * its goal or gives up. {@link dev.seaworthy.sim.operator.ChangePlan} determines the next change.
  *
  * <p>It never requests a configuration in which half of the voters or more have lost data, because that would be asking
  * for data loss.

@@ -20,7 +20,7 @@ final class ApplyOracle {
 
     static final String SNAPSHOT_IS_REPLAY = "SnapshotIsReplay";
 
-    private static final int INITIAL_CAPACITY = 256;
+    private static final int INITIAL_CAPACITY = 16;
 
     private final Ghost ghost;
     private final EntryTree tree;

@@ -15,7 +15,7 @@ import dev.seaworthy.engine.core.RoleName;
 final class CampaignOracle {
     static final String CAMPAIGN = "Campaign";
 
-    private final Witness witness;
+    private final ProcessGhost process;
 
     /** When the replica last had a reason to begin its election timeout anew. */
     private long waitsSinceNanos;
@@ -25,36 +25,36 @@ final class CampaignOracle {
 
     private boolean ordered;
 
-    CampaignOracle(Witness witness) {
-        this.witness = witness;
-        waitsSinceNanos = witness.nowNanos;
+    CampaignOracle(ProcessGhost process) {
+        this.process = process;
+        waitsSinceNanos = process.nowNanos;
     }
 
     void received(Message message) {
-        if (witness.hearsLeader()) {
-            waitsSinceNanos = witness.nowNanos;
+        if (process.hearsLeader()) {
+            waitsSinceNanos = process.nowNanos;
         } else if (message instanceof Message.PreVoteReply reply
                 && reply.granted()
-                && reply.term() == witness.hardState.term()) {
-            preVotes |= witness.ghost.roster().bit(reply.from());
+                && reply.term() == process.hardState.term()) {
+            preVotes |= process.ghost.roster().bit(reply.from());
         }
     }
 
     void saves(HardState state) {
-        HardState before = witness.hardState;
+        HardState before = process.hardState;
         if (state.votedFor() == null || state.term() == before.term() && before.votedFor() != null) {
             return;
         }
-        waitsSinceNanos = witness.nowNanos;
-        if (!state.votedFor().equals(witness.options.self())) {
+        waitsSinceNanos = process.nowNanos;
+        if (!state.votedFor().equals(process.options.self())) {
             return;
         }
-        ordered = witness.cause instanceof Message.TimeoutNow order
+        ordered = process.cause instanceof Message.TimeoutNow order
                 && order.term() == before.term()
-                && order.from().nodeId() == witness.leaderId
-                && order.last().equals(witness.lastEntry());
-        if (!ordered && !(witness.role == RoleName.PRE_CANDIDATE && witness.isQuorumWith(preVotes))) {
-            witness.report(
+                && order.from().nodeId() == process.leaderId
+                && order.last().equals(process.lastEntry());
+        if (!ordered && !(process.role == RoleName.PRE_CANDIDATE && process.isQuorumWith(preVotes))) {
+            process.report(
                     CAMPAIGN,
                     "NO_MANDATE",
                     " campaigns for ",
@@ -65,9 +65,9 @@ final class CampaignOracle {
 
     void becomes(RoleName role) {
         if (role == RoleName.PRE_CANDIDATE) {
-            long waitedNanos = witness.nowNanos - waitsSinceNanos;
-            if (waitedNanos < witness.limits.electionTimeoutMinNanos() + priorityNanos()) {
-                witness.report(
+            long waitedNanos = process.nowNanos - waitsSinceNanos;
+            if (waitedNanos < process.limits.electionTimeoutMinNanos() + priorityNanos()) {
+                process.report(
                         CAMPAIGN,
                         "TOO_EARLY",
                         " asks for pre-votes after ",
@@ -76,8 +76,8 @@ final class CampaignOracle {
             }
             preVotes = 0;
         }
-        if (role == RoleName.PRE_CANDIDATE || witness.role == RoleName.LEADER) {
-            waitsSinceNanos = witness.nowNanos;
+        if (role == RoleName.PRE_CANDIDATE || process.role == RoleName.LEADER) {
+            waitsSinceNanos = process.nowNanos;
         }
     }
 
@@ -86,10 +86,10 @@ final class CampaignOracle {
         if (last == null) {
             return;
         }
-        if (!last.equals(witness.lastEntry())) {
-            witness.report(CAMPAIGN, "FALSE_LOG", " campaigns as if its log ended at ", LastEntry.words(last));
+        if (!last.equals(process.lastEntry())) {
+            process.report(CAMPAIGN, "FALSE_LOG", " campaigns as if its log ended at ", LastEntry.words(last));
         } else if (message instanceof Message.RequestVote request && request.transfer() != ordered) {
-            witness.report(CAMPAIGN, "FALSE_ORDER", ordered ? " conceals" : " pretends", " an order to campaign");
+            process.report(CAMPAIGN, "FALSE_ORDER", ordered ? " conceals" : " pretends", " an order to campaign");
         }
     }
 
@@ -97,13 +97,13 @@ final class CampaignOracle {
     void rests(long deadlineNanos) {
         // One whose disk is full lets the others go first.
         long longestNanos =
-                witness.limits.electionTimeoutMaxNanos() + priorityNanos() + witness.limits.electionTimeoutMinNanos();
-        if (deadlineNanos > witness.nowNanos + longestNanos) {
-            witness.report(CAMPAIGN, "NO_TIMEOUT", " would sleep through its election timeout");
+                process.limits.electionTimeoutMaxNanos() + priorityNanos() + process.limits.electionTimeoutMinNanos();
+        if (deadlineNanos > process.nowNanos + longestNanos) {
+            process.report(CAMPAIGN, "NO_TIMEOUT", " would sleep through its election timeout");
         }
     }
 
     private long priorityNanos() {
-        return witness.options.electionPriority() * witness.limits.electionTimeoutMinNanos();
+        return process.options.electionPriority() * process.limits.electionTimeoutMinNanos();
     }
 }

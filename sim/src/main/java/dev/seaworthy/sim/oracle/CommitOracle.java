@@ -21,7 +21,7 @@ final class CommitOracle {
     static final String STATE_MACHINE_SAFETY = "StateMachineSafety";
     static final String COMMIT_IS_MONOTONIC = "CommitIsMonotonic";
 
-    private static final int INITIAL_CAPACITY = 256;
+    private static final int INITIAL_CAPACITY = 16;
 
     private final Ghost ghost;
     private final EntryTree tree;

@@ -19,7 +19,7 @@ public final class Conduct {
     public static final List<String> PROPERTIES = List.of(
             GrantOracle.VOTE_GRANTED, CampaignOracle.CAMPAIGN, ReplyOracle.REPLY, FlowOracle.FLOW, CalmOracle.PROGRESS);
 
-    private final Witness witness;
+    private final ProcessGhost process;
     private final GrantOracle grants;
     private final CampaignOracle campaigns;
     private final ReplyOracle replies;
@@ -31,16 +31,16 @@ public final class Conduct {
 
     /** Begins to watch a process that starts now. */
     public Conduct(Oracles oracles, CoreOptions options, long nowNanos) {
-        witness = new Witness(oracles.ghost(), options);
-        witness.nowNanos = nowNanos;
-        grants = new GrantOracle(witness);
-        campaigns = new CampaignOracle(witness);
-        replies = new ReplyOracle(witness);
+        process = new ProcessGhost(oracles.ghost(), options);
+        process.nowNanos = nowNanos;
+        grants = new GrantOracle(process);
+        campaigns = new CampaignOracle(process);
+        replies = new ReplyOracle(process);
     }
 
     /** The replica begins a turn: everything up to {@link #onTurnEnded} happens at this time. */
     public void onTurn(long nowNanos) {
-        witness.nowNanos = nowNanos;
+        process.nowNanos = nowNanos;
     }
 
     /** The replica is about to handle a message. */
@@ -49,12 +49,12 @@ public final class Conduct {
             return;
         }
         replies.handled();
-        witness.cause = message.to().equals(witness.options.self()) ? message : null;
-        if (witness.cause != null) {
+        process.cause = message.to().equals(process.options.self()) ? message : null;
+        if (process.cause != null) {
             grants.received();
             campaigns.received(message);
             replies.received(message);
-            if (flow != null && message.term() == witness.hardState.term()) {
+            if (flow != null && message.term() == process.hardState.term()) {
                 flow.received(message);
             }
         }
@@ -81,12 +81,12 @@ public final class Conduct {
         } else if (effect instanceof Effect.SaveHardState saved) {
             grants.saves(saved.state());
             campaigns.saves(saved.state());
-            witness.hardState = saved.state();
+            process.hardState = saved.state();
         } else if (effect instanceof Effect.ChangeRole change) {
             campaigns.becomes(change.role());
-            flow = change.role() == RoleName.LEADER ? new FlowOracle(witness) : null;
-            witness.role = change.role();
-            witness.leaderId = change.leaderId();
+            flow = change.role() == RoleName.LEADER ? new FlowOracle(process) : null;
+            process.role = change.role();
+            process.leaderId = change.leaderId();
         }
     }
 
@@ -96,7 +96,7 @@ public final class Conduct {
             return;
         }
         replies.handled();
-        witness.cause = null;
+        process.cause = null;
         if (flow != null) {
             flow.rests(deadlineNanos);
         } else {
@@ -105,6 +105,6 @@ public final class Conduct {
     }
 
     private boolean isOver() {
-        return halted || witness.ghost.reported();
+        return halted || process.ghost.reported();
     }
 }

@@ -15,7 +15,7 @@ final class EntryTree {
     /** Stands for no entry: before the first index, and beyond the end of a log. */
     static final int NONE = 0;
 
-    private static final int INITIAL_CAPACITY = 256;
+    private static final int INITIAL_CAPACITY = 16;
 
     private int[] newestAtIndex = new int[INITIAL_CAPACITY];
     private int[] olderAtSameIndex = new int[INITIAL_CAPACITY];

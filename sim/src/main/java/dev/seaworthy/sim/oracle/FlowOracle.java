@@ -15,15 +15,15 @@ import java.util.List;
 final class FlowOracle {
     static final String FLOW = "Flow";
 
-    private final Witness witness;
+    private final ProcessGhost process;
     private final List<MemberFlow> members = new ArrayList<>();
 
     /** When to check next that the leader has a quorum. */
     private long countsAtNanos;
 
-    FlowOracle(Witness witness) {
-        this.witness = witness;
-        activate(witness.ghost.electorate(witness.node).configuration());
+    FlowOracle(ProcessGhost process) {
+        this.process = process;
+        activate(process.ghost.electorate(process.node).configuration());
     }
 
     /** A message of the leader's term has arrived. */
@@ -49,8 +49,8 @@ final class FlowOracle {
             activate(active.configuration());
         } else if (effect instanceof Effect.ChangeRole change
                 && change.reason() == Reason.QUORUM_LOST
-                && hasQuorumWithin(witness.limits.electionTimeoutMaxNanos(), false)) {
-            witness.report(FLOW, "QUORUM_NOT_LOST", " steps down although a quorum has answered in time");
+                && hasQuorumWithin(process.limits.electionTimeoutMaxNanos(), false)) {
+            process.report(FLOW, "QUORUM_NOT_LOST", " steps down although a quorum has answered in time");
         }
     }
 
@@ -59,11 +59,11 @@ final class FlowOracle {
         for (int i = 0; i < members.size(); i++) {
             members.get(i).rests(deadlineNanos);
         }
-        if (witness.nowNanos >= countsAtNanos) {
-            countsAtNanos = witness.nowNanos + witness.limits.heartbeatNanos();
+        if (process.nowNanos >= countsAtNanos) {
+            countsAtNanos = process.nowNanos + process.limits.heartbeatNanos();
             // The leader itself counts only with its heartbeats.
-            if (!hasQuorumWithin(witness.limits.electionTimeoutMaxNanos() + witness.limits.heartbeatNanos(), true)) {
-                witness.report(
+            if (!hasQuorumWithin(process.limits.electionTimeoutMaxNanos() + process.limits.heartbeatNanos(), true)) {
+                process.report(
                         FLOW,
                         "LEADS_WITHOUT_QUORUM",
                         " leads on although no quorum has answered for an election timeout");
@@ -73,22 +73,22 @@ final class FlowOracle {
 
     /** @param orNew whether a member counts that has not been one for so long */
     private boolean hasQuorumWithin(long nanos, boolean orNew) {
-        long since = witness.nowNanos - nanos;
+        long since = process.nowNanos - nanos;
         long heard = 0;
         for (MemberFlow member : members) {
             if (member.heardNanos() > since || orNew && member.joinedNanos() > since) {
-                heard |= witness.ghost.roster().bit(member.member());
+                heard |= process.ghost.roster().bit(member.member());
             }
         }
-        return witness.isQuorumWith(heard);
+        return process.isQuorumWith(heard);
     }
 
     private void activate(Configuration configuration) {
-        countsAtNanos = witness.nowNanos + witness.limits.heartbeatNanos();
+        countsAtNanos = process.nowNanos + process.limits.heartbeatNanos();
         members.removeIf(member -> !configuration.contains(member.member()));
         for (Member member : configuration.members()) {
-            if (!member.equals(witness.options.self()) && of(member) == null) {
-                members.add(new MemberFlow(witness, member));
+            if (!member.equals(process.options.self()) && of(member) == null) {
+                members.add(new MemberFlow(process, member));
             }
         }
     }

@@ -18,45 +18,45 @@ import dev.seaworthy.sim.event.Sentence;
 final class GrantOracle {
     static final String VOTE_GRANTED = "VoteGranted";
 
-    private final Witness witness;
+    private final ProcessGhost process;
     private long promisedUntilNanos = Long.MIN_VALUE;
 
-    GrantOracle(Witness witness) {
-        this.witness = witness;
+    GrantOracle(ProcessGhost process) {
+        this.process = process;
         // Thesis §6.4.1: a lease may rest on what the previous process promised.
-        if (witness.options.leaseClock() != null && knows(Capabilities.LEASE)) {
+        if (process.options.leaseClock() != null && knows(Capabilities.LEASE)) {
             promise();
         }
     }
 
     void received() {
-        if (witness.hearsLeader()) {
+        if (process.hearsLeader()) {
             promise();
         }
     }
 
     void saves(HardState state) {
         Member vote = state.votedFor();
-        if (witness.options.self().equals(vote)) {
+        if (process.options.self().equals(vote)) {
             return;
         }
-        if (state.term() > witness.hardState.term()) {
+        if (state.term() > process.hardState.term()) {
             adopts(state.term());
         }
-        if (vote != null && !vote.equals(witness.hardState.votedFor())) {
-            grants("its vote", vote, state.term(), witness.cause instanceof Message.RequestVote);
+        if (vote != null && !vote.equals(process.hardState.votedFor())) {
+            grants("its vote", vote, state.term(), process.cause instanceof Message.RequestVote);
         }
     }
 
     void sends(Message message) {
         if (message instanceof Message.PreVoteReply reply && reply.granted()) {
-            grants("a pre-vote", reply.to(), reply.term(), witness.cause instanceof Message.PreVote);
+            grants("a pre-vote", reply.to(), reply.term(), process.cause instanceof Message.PreVote);
         }
     }
 
     void ignores(Effect.Ignore ignore) {
         if (ignore.reason() == Reason.LEADER_ALIVE && !mustTurnAway(ignore.message())) {
-            witness.report(
+            process.report(
                     VOTE_GRANTED,
                     "TURNED_AWAY",
                     " turned ",
@@ -66,11 +66,11 @@ final class GrantOracle {
     }
 
     private void adopts(long newTerm) {
-        Message cause = witness.cause;
+        Message cause = process.cause;
         if (cause == null || cause.term() != newTerm) {
-            witness.report(VOTE_GRANTED, "TERM_UNHEARD_OF", " went to ", term(newTerm), " without a message of it");
+            process.report(VOTE_GRANTED, "TERM_UNHEARD_OF", " went to ", term(newTerm), " without a message of it");
         } else if (mustTurnAway(cause)) {
-            witness.report(
+            process.report(
                     VOTE_GRANTED,
                     "LEADER_DESERTED",
                     " followed the candidate ",
@@ -82,21 +82,21 @@ final class GrantOracle {
     }
 
     private void grants(String what, Member candidate, long inTerm, boolean asked) {
-        Message request = witness.cause;
+        Message request = process.cause;
         Sentence gave = Sentence.of(" gave ", MemberName.in(candidate), " ", what, " in ", term(inTerm));
         if (!asked || request.term() != inTerm || !request.from().equals(candidate)) {
-            witness.report(VOTE_GRANTED, "UNASKED", gave, " without a request of that term");
-        } else if (LastEntry.isBehind(LastEntry.of(request), witness.lastEntry())) {
-            witness.report(
+            process.report(VOTE_GRANTED, "UNASKED", gave, " without a request of that term");
+        } else if (LastEntry.isBehind(LastEntry.of(request), process.lastEntry())) {
+            process.report(
                     VOTE_GRANTED,
                     "LOG_BEHIND",
                     gave,
                     " although the candidate's log ends at ",
                     LastEntry.words(LastEntry.of(request)),
                     " and its own at ",
-                    LastEntry.words(witness.lastEntry()));
+                    LastEntry.words(process.lastEntry()));
         } else if (mustTurnAway(request)) {
-            witness.report(VOTE_GRANTED, "PROMISE_BROKEN", gave, " while a leader may rely on it");
+            process.report(VOTE_GRANTED, "PROMISE_BROKEN", gave, " while a leader may rely on it");
         }
     }
 
@@ -105,14 +105,14 @@ final class GrantOracle {
                 message instanceof Message.RequestVote request && request.transfer() && knows(Capabilities.TRANSFER);
         return LastEntry.of(message) != null
                 && !ordered
-                && (witness.role == RoleName.LEADER || witness.nowNanos < promisedUntilNanos);
+                && (process.role == RoleName.LEADER || process.nowNanos < promisedUntilNanos);
     }
 
     private void promise() {
-        promisedUntilNanos = witness.nowNanos + witness.limits.electionTimeoutMinNanos();
+        promisedUntilNanos = process.nowNanos + process.limits.electionTimeoutMinNanos();
     }
 
     private boolean knows(int capability) {
-        return Capabilities.have(witness.options.capabilities(), capability);
+        return Capabilities.have(process.options.capabilities(), capability);
     }
 }

@@ -21,7 +21,7 @@ final class MemberFlow {
 
     private record Unanswered(long lastIndex, long bytes) {}
 
-    private final Witness witness;
+    private final ProcessGhost process;
     private final Limits limits;
     private final Member member;
     private final long joinedNanos;
@@ -44,12 +44,12 @@ final class MemberFlow {
 
     private long repeatsSinceNanos;
 
-    MemberFlow(Witness witness, Member member) {
-        this.witness = witness;
+    MemberFlow(ProcessGhost process, Member member) {
+        this.process = process;
         this.member = member;
-        limits = witness.limits;
-        joinedNanos = witness.nowNanos;
-        sentNanos = witness.nowNanos;
+        limits = process.limits;
+        joinedNanos = process.nowNanos;
+        sentNanos = process.nowNanos;
     }
 
     Member member() {
@@ -89,13 +89,13 @@ final class MemberFlow {
             acknowledgedIndex = 0;
             interrupt();
         }
-        heardNanos = witness.nowNanos;
+        heardNanos = process.nowNanos;
         repeats = 0;
         return true;
     }
 
     void sends(Effect.SendEntries send) {
-        sentNanos = witness.nowNanos;
+        sentNanos = process.nowNanos;
         long prevIndex = send.header().prev().index();
         if (send.lastIndex() == prevIndex) {
             sendsEmpty(send.header());
@@ -118,9 +118,9 @@ final class MemberFlow {
     private void checkLimits(long first, long last) {
         long bytes = 0;
         for (long at = first; at <= last; at++) {
-            bytes += witness.ghost
+            bytes += process.ghost
                     .tree()
-                    .entry(witness.ghost.logs().at(witness.node, at))
+                    .entry(process.ghost.logs().at(process.node, at))
                     .payload()
                     .length;
         }
@@ -144,17 +144,17 @@ final class MemberFlow {
         if (lastEmpty != null
                 && lastEmpty.leaderCommit() == message.leaderCommit()
                 && lastEmpty.readSequence() == message.readSequence()) {
-            if (witness.nowNanos < heartbeatNanos + limits.heartbeatNanos()) {
+            if (process.nowNanos < heartbeatNanos + limits.heartbeatNanos()) {
                 report("NEEDLESS_HEARTBEAT", "a heartbeat that is not due and says nothing new");
             }
-            heartbeatNanos = witness.nowNanos;
+            heartbeatNanos = process.nowNanos;
         }
         lastEmpty = message;
     }
 
     void sends(Effect.SendChunk send) {
         long covered = send.header().snapshot().last().index();
-        if (covered <= acknowledgedIndex || streams && sentIndex >= witness.baseIndex()) {
+        if (covered <= acknowledgedIndex || streams && sentIndex >= process.baseIndex()) {
             report("NEEDLESS_SNAPSHOT", "the snapshot of ", index(covered), ", which it does not need");
         } else if (send.bytes() > limits.chunkBytesMax()) {
             report("CHUNK_TOO_LARGE", send.bytes(), " bytes of a snapshot at once");
@@ -166,9 +166,9 @@ final class MemberFlow {
     /** One probe, one chunk when the log is compacted under it, and one of either for each heartbeat. */
     private void repeat() {
         if (repeats++ == 0) {
-            repeatsSinceNanos = witness.nowNanos;
+            repeatsSinceNanos = process.nowNanos;
         }
-        if (repeats > 3 + (witness.nowNanos - repeatsSinceNanos) / limits.heartbeatNanos()) {
+        if (repeats > 3 + (process.nowNanos - repeatsSinceNanos) / limits.heartbeatNanos()) {
             report("IMPATIENT", "one probe or chunk after the other without waiting for an answer");
         }
     }
@@ -177,7 +177,7 @@ final class MemberFlow {
         long next = Math.max(sentIndex, acknowledgedIndex) + 1;
         if (deadlineNanos > sentNanos + limits.heartbeatNanos()) {
             report("HEARTBEAT_LATE", "no heartbeat when the next one is due");
-        } else if (streams && next <= witness.lastIndex() && next > witness.baseIndex() && unanswered.isEmpty()) {
+        } else if (streams && next <= process.lastIndex() && next > process.baseIndex() && unanswered.isEmpty()) {
             report("WITHHELD", "nothing although it has answered everything and lacks ", index(next));
         }
     }
@@ -194,6 +194,6 @@ final class MemberFlow {
     }
 
     private void report(String code, Object... what) {
-        witness.report(FlowOracle.FLOW, code, " sends ", MemberName.in(member), " ", Sentence.of(what));
+        process.report(FlowOracle.FLOW, code, " sends ", MemberName.in(member), " ", Sentence.of(what));
     }
 }

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * entry, to its end. The arrays are indexed by log index, whatever the base.
  */
 final class NodeLogs {
-    private static final int INITIAL_CAPACITY = 256;
+    private static final int INITIAL_CAPACITY = 16;
 
     private final int[][] logs;
     private final int[] bases;

@@ -13,7 +13,7 @@ import dev.seaworthy.engine.core.Message;
 final class ReplyOracle {
     static final String REPLY = "Reply";
 
-    private final Witness witness;
+    private final ProcessGhost process;
 
     /** The request that has no answer yet; null if there is none. */
     private Message open;
@@ -21,15 +21,15 @@ final class ReplyOracle {
     /** Whether the open AppendEntries is current, and the log had the entry before its first when it arrived. */
     private boolean fits;
 
-    ReplyOracle(Witness witness) {
-        this.witness = witness;
+    ReplyOracle(ProcessGhost process) {
+        this.process = process;
     }
 
     void received(Message message) {
         if (message instanceof Message.AppendEntries append) {
             EntryId prev = append.prev();
-            fits = witness.hearsLeader()
-                    && (prev.index() < witness.baseIndex() || witness.termAt(prev.index()) == prev.term());
+            fits = process.hearsLeader()
+                    && (prev.index() < process.baseIndex() || process.termAt(prev.index()) == prev.term());
             open = message;
         } else if (message instanceof Message.InstallSnapshot || LastEntry.of(message) != null) {
             open = message;
@@ -41,7 +41,7 @@ final class ReplyOracle {
             if (open instanceof Message.AppendEntries append) {
                 check(append, reply);
             } else {
-                witness.report(REPLY, "UNASKED", " answers entries that ", MemberName.in(reply.to()), " has not sent");
+                process.report(REPLY, "UNASKED", " answers entries that ", MemberName.in(reply.to()), " has not sent");
             }
         }
         if (open != null && message.to().equals(open.from())) {
@@ -56,7 +56,7 @@ final class ReplyOracle {
     void commits(long commitIndex) {
         if (open instanceof Message.AppendEntries append
                 && (!fits || commitIndex > Math.min(append.leaderCommit(), lastOf(append)))) {
-            witness.report(
+            process.report(
                     REPLY,
                     "COMMIT_UNPROVEN",
                     " commits ",
@@ -68,7 +68,7 @@ final class ReplyOracle {
     /** The replica is done with the last message. */
     void handled() {
         if (open != null) {
-            witness.report(
+            process.report(
                     REPLY,
                     "NO_REPLY",
                     " does not answer the ",
@@ -83,7 +83,7 @@ final class ReplyOracle {
     private void check(Message.AppendEntries append, Message.AppendEntriesReply reply) {
         boolean current = append.term() == reply.term();
         if (reply.success() != fits) {
-            witness.report(
+            process.report(
                     REPLY,
                     fits ? "FITTING_REFUSED" : "MISFIT_TAKEN",
                     fits ? " refuses" : " takes",
@@ -94,7 +94,7 @@ final class ReplyOracle {
                     fits ? " and fits" : " and does not fit",
                     " its log and its term");
         } else if (reply.readSequence() != (current ? append.readSequence() : 0)) {
-            witness.report(
+            process.report(
                     REPLY,
                     "WRONG_ROUND",
                     " confirms the read ",
@@ -104,7 +104,7 @@ final class ReplyOracle {
                     ", which it was not asked about");
         } else if (fits
                 && (append.entries().count() == 0 ? reply.index() > lastOf(append) : reply.index() != lastOf(append))) {
-            witness.report(
+            process.report(
                     REPLY,
                     "WRONG_INDEX",
                     " acknowledges ",
@@ -112,7 +112,7 @@ final class ReplyOracle {
                     " for a message that ends at ",
                     index(lastOf(append)));
         } else if (!fits && current && !reply.hint().equals(lastPossibleMatch(append.prev()))) {
-            witness.report(
+            process.report(
                     REPLY,
                     "WRONG_HINT",
                     " sends its leader back to ",
@@ -124,9 +124,9 @@ final class ReplyOracle {
 
     /** The last entry that a log with {@code prev} in it can have too. */
     private EntryId lastPossibleMatch(EntryId prev) {
-        for (long at = Math.min(prev.index(), witness.lastIndex()); at >= witness.baseIndex(); at--) {
-            if (witness.termAt(at) <= prev.term()) {
-                return new EntryId(witness.termAt(at), at);
+        for (long at = Math.min(prev.index(), process.lastIndex()); at >= process.baseIndex(); at--) {
+            if (process.termAt(at) <= prev.term()) {
+                return new EntryId(process.termAt(at), at);
             }
         }
         return EntryId.ZERO;

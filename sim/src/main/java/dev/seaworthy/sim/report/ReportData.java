@@ -50,11 +50,12 @@ final class ReportData {
         this.recording = recording;
     }
 
-    static String of(Recording recording, Findings findings, List<Story.Step> steps, Optional<Contradiction> conflict) {
+    static String of(
+            Recording recording, Findings findings, List<Story.Step> steps, Optional<HistoryConflict> conflict) {
         return new ReportData(recording).write(findings, steps, conflict);
     }
 
-    private String write(Findings findings, List<Story.Step> steps, Optional<Contradiction> conflict) {
+    private String write(Findings findings, List<Story.Step> steps, Optional<HistoryConflict> conflict) {
         RunSubject subject = findings.subject();
         for (int node = 1; node <= subject.nodes(); node++) {
             numberOf("n" + node, places);
@@ -77,7 +78,7 @@ final class ReportData {
         steps.forEach(step -> json.value(recording.numbers().get(step.number())));
         json.endArray();
         json.name("conflict").beginArray();
-        conflict.map(Contradiction::operations).orElse(List.of()).forEach(json::value);
+        conflict.map(HistoryConflict::operations).orElse(List.of()).forEach(json::value);
         json.endArray();
         json.name("places").strings(places.keySet());
         json.name("kinds").strings(kinds.keySet());

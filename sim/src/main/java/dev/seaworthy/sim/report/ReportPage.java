@@ -40,8 +40,8 @@ public final class ReportPage {
      * @param model the model that judges the answers to clients
      */
     public static String of(Recording recording, Findings findings, Model<?> model) {
-        Optional<Contradiction> conflict =
-                findings.violation().isPresent() ? Contradiction.in(recording, model) : Optional.empty();
+        Optional<HistoryConflict> conflict =
+                findings.violation().isPresent() ? HistoryConflict.in(recording, model) : Optional.empty();
         return page(recording, conflict, findings.violation().isPresent() ? timed(recording, findings) : findings);
     }
 
@@ -62,7 +62,7 @@ public final class ReportPage {
                 findings.taken());
     }
 
-    private static String page(Recording recording, Optional<Contradiction> conflict, Findings findings) {
+    private static String page(Recording recording, Optional<HistoryConflict> conflict, Findings findings) {
         TracedRun run = new TracedRun(findings.violation(), recording.run());
         List<Story.Step> steps = Story.steps(run);
         String style = PageTemplate.resource(ReportPage.class, "report.css");

@@ -21,7 +21,7 @@ final class VerdictFacts {
             return "All properties held";
         }
         Violation violation = findings.violation().orElseThrow();
-        Failure failure = Failure.of(recording, violation);
+        FailureParts failure = FailureParts.of(recording, violation);
         if (violation.property().equals(Crash.PROPERTY)) {
             String who = failure.place().isEmpty() ? "The run" : failure.place();
             String when = failure.step() == null ? "" : past(failure.step());
@@ -37,7 +37,7 @@ final class VerdictFacts {
     }
 
     /** The rows as HTML. */
-    static String rows(Recording recording, Findings findings, Optional<Contradiction> conflict) {
+    static String rows(Recording recording, Findings findings, Optional<HistoryConflict> conflict) {
         StringBuilder rows = new StringBuilder();
         findings.violation().ifPresent(violation -> broken(rows, recording, violation));
         conflict.ifPresent(found -> row(rows, "client history", PageTemplate.escape(found.sentence())));
@@ -49,7 +49,7 @@ final class VerdictFacts {
     }
 
     private static void broken(StringBuilder rows, Recording recording, Violation violation) {
-        Failure failure = Failure.of(recording, violation);
+        FailureParts failure = FailureParts.of(recording, violation);
         String meaning = Meanings.of(violation.property());
         row(
                 rows,
@@ -81,7 +81,7 @@ final class VerdictFacts {
         }
     }
 
-    private static String exception(Failure failure) {
+    private static String exception(FailureParts failure) {
         StringBuilder shown = new StringBuilder("<details><summary>stack trace, engine methods first</summary><ol>");
         failure.frames()
                 .forEach(frame -> shown.append("<li><code>")

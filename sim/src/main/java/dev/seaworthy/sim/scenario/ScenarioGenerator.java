@@ -123,7 +123,7 @@ public final class ScenarioGenerator {
         List<Corpus.Entry> corpus = Corpus.entries();
         Corpus.Entry entry = corpus.get(dice.between(0, corpus.size() - 1));
         Scenario parent = entry.scenario();
-        Mutation mutation = new Mutation(parent, dice);
+        Variation mutation = new Variation(parent, dice);
         Limits limits = parent.limits();
         FaultPlan plan = new FaultPlan(parent.nodes(), parent.voters(), limits, mutation.healNanos(), hazards);
         mutation.addTo(plan);

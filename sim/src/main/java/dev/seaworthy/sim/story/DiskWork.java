@@ -22,7 +22,7 @@ import java.util.TreeSet;
  */
 final class DiskWork {
     /** The same weight as conflicting writes: these clauses are the core of a durability failure. */
-    static final int WEIGHT = Writers.WEIGHT;
+    static final int WEIGHT = RivalLeaders.WEIGHT;
 
     private static final List<String> ABOUT_DISKS = List.of("DurableOnQuorum", "PersistBeforeSend");
 

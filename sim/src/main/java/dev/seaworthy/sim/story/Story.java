@@ -97,7 +97,7 @@ public final class Story {
 
     private static List<Clause> clauses(List<TracedRun.Timed> events, Violation violation) {
         List<Clause> clauses = new ArrayList<>();
-        List<Clause> special = new ArrayList<>(Writers.of(events, violation));
+        List<Clause> special = new ArrayList<>(RivalLeaders.of(events, violation));
         special.addAll(DiskWork.of(events, violation));
         special.addAll(LostMessages.of(events, violation));
         TreeMap<Integer, Long> committed = new TreeMap<>();
@@ -194,7 +194,7 @@ public final class Story {
         List<Ref> named = new ArrayList<>(violation.violated().story().names());
         // The voters and candidates in the terms of conflicting entries are part of the cause.
         for (Clause clause : clauses) {
-            if (clause.weight() == Writers.WEIGHT) {
+            if (clause.weight() == RivalLeaders.WEIGHT) {
                 named.addAll(clause.did().names());
             }
         }

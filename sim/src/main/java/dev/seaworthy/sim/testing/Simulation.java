@@ -15,6 +15,7 @@ import dev.seaworthy.sim.campaign.CampaignProgress;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Crash;
 import dev.seaworthy.sim.campaign.Finding;
+import dev.seaworthy.sim.campaign.OutsideTheWorld;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.client.Store;

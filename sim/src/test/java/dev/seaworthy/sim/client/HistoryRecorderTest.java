@@ -65,7 +65,7 @@ class HistoryRecorderTest {
     @Test
     void casExecutedTwiceIsFound() {
         put("a");
-        StoreOperation cas = operation(OperationKind.CAS, "b", "a");
+        StoreOperation cas = operation(StoreOperationKind.CAS, "b", "a");
         int recorded = history.invoked(0, cas);
         executed(cas);
         put("a");
@@ -75,7 +75,7 @@ class HistoryRecorderTest {
 
     @Test
     void writeOfUnknownOutcomeMayTakeEffectLate() {
-        StoreOperation lost = operation(OperationKind.PUT, "late", null);
+        StoreOperation lost = operation(StoreOperationKind.PUT, "late", null);
         history.unknown(history.invoked(1, lost));
         put("a");
         get("a", index);
@@ -89,7 +89,7 @@ class HistoryRecorderTest {
 
     @Test
     void writeOfUnknownOutcomeMayNeverTakeEffect() {
-        history.unknown(history.invoked(1, operation(OperationKind.PUT, "never", null)));
+        history.unknown(history.invoked(1, operation(StoreOperationKind.PUT, "never", null)));
         put("a");
         get("a", index);
         assertEquals(Verdict.LINEARIZABLE, history.judge().verdict());
@@ -98,7 +98,7 @@ class HistoryRecorderTest {
     @Test
     void failedWriteThatTookEffectIsFound() {
         put("a");
-        StoreOperation refused = operation(OperationKind.PUT, "refused", null);
+        StoreOperation refused = operation(StoreOperationKind.PUT, "refused", null);
         history.failed(history.invoked(0, refused));
         executed(refused);
         get("refused", index);
@@ -129,7 +129,7 @@ class HistoryRecorderTest {
 
     @Test
     void operationThatNeverEndedIsOfUnknownOutcome() {
-        history.invoked(1, operation(OperationKind.GET, null, null));
+        history.invoked(1, operation(StoreOperationKind.GET, null, null));
         put("a");
         Judgement judgement = history.judge();
         assertEquals(Verdict.LINEARIZABLE, judgement.verdict());
@@ -186,21 +186,21 @@ class HistoryRecorderTest {
     }
 
     private void put(String value) {
-        StoreOperation put = operation(OperationKind.PUT, value, null);
+        StoreOperation put = operation(StoreOperationKind.PUT, value, null);
         int recorded = history.invoked(0, put);
         executed(put);
         history.answered(recorded, ScriptedWorld.reply(put, held(Status.OK, null)), index);
     }
 
     private void cas(String expected, String value, Status status, String before) {
-        StoreOperation cas = operation(OperationKind.CAS, value, expected);
+        StoreOperation cas = operation(StoreOperationKind.CAS, value, expected);
         int recorded = history.invoked(0, cas);
         executed(cas);
         history.answered(recorded, ScriptedWorld.reply(cas, held(status, before)), index);
     }
 
     private void delete(String removed) {
-        StoreOperation delete = operation(OperationKind.DELETE, null, null);
+        StoreOperation delete = operation(StoreOperationKind.DELETE, null, null);
         int recorded = history.invoked(0, delete);
         executed(delete);
         history.answered(recorded, ScriptedWorld.reply(delete, held(Status.OK, removed)), index);
@@ -215,7 +215,7 @@ class HistoryRecorderTest {
     }
 
     private void get(String seen, long appliedIndex) {
-        StoreOperation get = operation(OperationKind.GET, null, null);
+        StoreOperation get = operation(StoreOperationKind.GET, null, null);
         int recorded = history.invoked(0, get);
         history.answered(
                 recorded,
@@ -223,7 +223,7 @@ class HistoryRecorderTest {
                 appliedIndex);
     }
 
-    private StoreOperation operation(OperationKind kind, String value, String expected) {
+    private StoreOperation operation(StoreOperationKind kind, String value, String expected) {
         return new StoreOperation(1, operations++, kind, "k0", value, expected, 0);
     }
 

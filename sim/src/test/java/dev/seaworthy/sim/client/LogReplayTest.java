@@ -24,32 +24,32 @@ class LogReplayTest {
 
     @Test
     void theStoresOwnAnswersAreAsSpecified() {
-        run(OperationKind.PUT, "k0", "a", 0);
-        run(OperationKind.TRANSACTION, "t0", "b", 3);
-        run(OperationKind.TRANSACTION, "t0", "c", 3); // changed since, so cleared
-        read(operation(OperationKind.RANGE, "k0", null, 3), 0);
-        run(OperationKind.COMPACT, null, null, 3);
-        read(operation(OperationKind.RANGE, "k0", null, 3), 0);
-        read(operation(OperationKind.RANGE, "k0", null, 2), 0);
-        read(operation(OperationKind.GET, "k0", null, 0), 0);
+        run(StoreOperationKind.PUT, "k0", "a", 0);
+        run(StoreOperationKind.TRANSACTION, "t0", "b", 3);
+        run(StoreOperationKind.TRANSACTION, "t0", "c", 3); // changed since, so cleared
+        read(operation(StoreOperationKind.RANGE, "k0", null, 3), 0);
+        run(StoreOperationKind.COMPACT, null, null, 3);
+        read(operation(StoreOperationKind.RANGE, "k0", null, 3), 0);
+        read(operation(StoreOperationKind.RANGE, "k0", null, 2), 0);
+        read(operation(StoreOperationKind.GET, "k0", null, 0), 0);
         assertEquals(List.of(), violations);
     }
 
     @Test
     void aRangeThatIgnoresTheRevisionAskedForIsFound() {
-        run(OperationKind.PUT, "k0", "a", 0);
-        run(OperationKind.PUT, "k0", "b", 0);
-        StoreOperation old = operation(OperationKind.RANGE, "k0", null, 2);
-        StoreOperation now = operation(OperationKind.RANGE, "k0", null, 0);
+        run(StoreOperationKind.PUT, "k0", "a", 0);
+        run(StoreOperationKind.PUT, "k0", "b", 0);
+        StoreOperation old = operation(StoreOperationKind.RANGE, "k0", null, 2);
+        StoreOperation now = operation(StoreOperationKind.RANGE, "k0", null, 0);
         replay.read(old, index, KvCodec.decodeReply(machine.query(now.encode())));
         assertEquals(List.of(LogReplay.AS_SPECIFIED), violations);
     }
 
     @Test
     void aReadFromAnotherStateThanItNamesIsFound() {
-        run(OperationKind.PUT, "k0", "a", 0);
-        run(OperationKind.PUT, "k0", "b", 0);
-        read(operation(OperationKind.GET, "k0", null, 0), 1);
+        run(StoreOperationKind.PUT, "k0", "a", 0);
+        run(StoreOperationKind.PUT, "k0", "b", 0);
+        read(operation(StoreOperationKind.GET, "k0", null, 0), 1);
         assertEquals(List.of(LogReplay.AS_SPECIFIED), violations);
     }
 
@@ -58,7 +58,7 @@ class LogReplayTest {
         KvReference reference = new KvReference();
         replay.executed(1, 1, 0, command("k0"), answer(reference.apply(put("k0"))));
         KvReply second = reference.apply(put("k0")); // without the deletion that the log has in between
-        StoreOperation delete = operation(OperationKind.DELETE, "k0", null, 0);
+        StoreOperation delete = operation(StoreOperationKind.DELETE, "k0", null, 0);
         machine.apply(1, 0, command("k0"));
         replay.executed(2, 1, 1, delete.encode(), answer(KvCodec.decodeReply(machine.apply(2, 0, delete.encode()))));
         assertEquals(List.of(), violations);
@@ -68,8 +68,8 @@ class LogReplayTest {
 
     @Test
     void anAnswerToAnotherCommandIsFound() {
-        run(OperationKind.PUT, "k0", "a", 0);
-        StoreOperation delete = operation(OperationKind.DELETE, "k0", null, 0);
+        run(StoreOperationKind.PUT, "k0", "a", 0);
+        StoreOperation delete = operation(StoreOperationKind.DELETE, "k0", null, 0);
         replay.answered(delete, 1, new RangeReply(2, List.of(), false, 0));
         assertEquals(List.of(LogReplay.AS_SPECIFIED), violations);
     }
@@ -92,7 +92,7 @@ class LogReplayTest {
         replay.executed(index, 1, operations++, encoded, machine.apply(index, timeNanos, encoded));
     }
 
-    private void run(OperationKind kind, String key, String value, long revision) {
+    private void run(StoreOperationKind kind, String key, String value, long revision) {
         StoreOperation operation = operation(kind, key, value, revision);
         KvReply reply = KvCodec.decodeReply(machine.apply(++index, 0, operation.encode()));
         replay.executed(index, 1, operation.number(), operation.encode(), answer(reply));
@@ -103,7 +103,7 @@ class LogReplayTest {
         replay.read(operation, index - indexesBack, KvCodec.decodeReply(machine.query(operation.encode())));
     }
 
-    private StoreOperation operation(OperationKind kind, String key, String value, long revision) {
+    private StoreOperation operation(StoreOperationKind kind, String key, String value, long revision) {
         return new StoreOperation(1, operations++, kind, key, value, null, revision);
     }
 

@@ -84,7 +84,8 @@ class ReportPageTest {
         }
         recorder.judged(history.build(), new int[] {0, 1, 2});
         Recording recording = recorder.recording();
-        Contradiction conflict = Contradiction.in(recording, Models.keyValue()).orElseThrow();
+        HistoryConflict conflict =
+                HistoryConflict.in(recording, Models.keyValue()).orElseThrow();
         assertTrue(conflict.sentence().contains("#2"), conflict.sentence());
         assertTrue(conflict.operations().containsAll(List.of(1, 2)), () -> "" + conflict.operations());
         Scenario scenario = ScenarioGenerator.generate(7, 0);

@@ -72,8 +72,8 @@ final class LogThread implements LogStore {
         this.teller = teller;
         watch = new DiskWatch(limits);
         usableBytes = space.usableBytes();
-        writer = Threads.daemon("storage-log", this::work);
-        watcher = Threads.daemon("storage-watch", this::watch);
+        writer = Daemons.daemon("storage-log", this::work);
+        watcher = Daemons.daemon("storage-watch", this::watch);
     }
 
     void start() {
@@ -159,7 +159,7 @@ final class LogThread implements LogStore {
         } finally {
             lock.unlock();
         }
-        return Threads.end(writer, this::patienceNanos) && Threads.end(watcher, this::patienceNanos);
+        return Daemons.end(writer, this::patienceNanos) && Daemons.end(watcher, this::patienceNanos);
     }
 
     private long patienceNanos() {

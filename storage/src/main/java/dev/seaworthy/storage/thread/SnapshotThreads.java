@@ -293,7 +293,7 @@ final class SnapshotThreads implements SnapshotStore {
     }
 
     private static ExecutorService executor(String name) {
-        return Executors.newSingleThreadExecutor(body -> Threads.daemon(name, body));
+        return Executors.newSingleThreadExecutor(body -> Daemons.daemon(name, body));
     }
 
     /** Thrown if the state machine's own view failed, not the output it was written to. */

@@ -1,0 +1,124 @@
+package dev.seaworthy.node;
+
+import dev.seaworthy.engine.host.Replica;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Pending requests of one kind, bounded in number and bytes. Each receives exactly one outcome, whatever happens to the
+ * replica.
+ *
+ * @param <O> the outcome
+ */
+final class PendingRequests<O> {
+    /**
+     * Outcomes that do not come from the replica.
+     *
+     * @param overloaded too many requests are waiting; this one was not accepted
+     * @param stopped the request did not reach the replica and never will
+     * @param lost the request reached the replica, which ended without an outcome
+     */
+    record Ends<O>(Supplier<O> overloaded, Supplier<O> stopped, Supplier<O> lost) {}
+
+    private final class Request {
+        private final CompletableFuture<O> future = new CompletableFuture<>();
+        private final AtomicBoolean told = new AtomicBoolean();
+        private final long bytes;
+        private volatile boolean delivered;
+
+        Request(long bytes) {
+            this.bytes = bytes;
+        }
+    }
+
+    private final Inbox inbox;
+    private final Callbacks callbacks;
+    private final Ends<O> ends;
+    private final Backlog backlog;
+    private final Set<Request> waiting = ConcurrentHashMap.newKeySet();
+
+    private boolean closed;
+
+    PendingRequests(Inbox inbox, Callbacks callbacks, Ends<O> ends, int countMax, long bytesMax) {
+        this.inbox = inbox;
+        this.callbacks = callbacks;
+        this.ends = ends;
+        backlog = new Backlog(countMax, bytesMax);
+    }
+
+    /**
+     * Submits a request to the replica.
+     *
+     * @param size how many bytes the request occupies while it waits
+     * @param ask passes the request to the replica, on the loop; the consumer takes the outcome there
+     */
+    CompletableFuture<O> ask(long size, BiConsumer<Replica, Consumer<O>> ask) {
+        Request request = new Request(size);
+        synchronized (this) {
+            if (closed) {
+                return CompletableFuture.completedFuture(ends.stopped().get());
+            }
+            if (!backlog.enter(size)) {
+                return CompletableFuture.completedFuture(ends.overloaded().get());
+            }
+        }
+        waiting.add(request);
+        boolean taken = inbox.addRequest(replica -> {
+            request.delivered = true;
+            ask.accept(replica, outcome -> tell(request, outcome));
+        });
+        if (!taken) {
+            tell(request, ends.stopped().get());
+            callbacks.flush();
+        }
+        return request.future;
+    }
+
+    /** Accepts no more requests. */
+    synchronized void close() {
+        closed = true;
+    }
+
+    /** The number of pending requests. */
+    int count() {
+        return backlog.count();
+    }
+
+    /** Waits until no request is pending or the time is over. */
+    void awaitNone(long nanos) throws InterruptedException {
+        backlog.awaitAnswers(nanos);
+    }
+
+    /**
+     * Called when the loop has ended: completes the pending requests, depending on whether they had reached the
+     * replica.
+     */
+    void endAll() {
+        close();
+        for (Request request : waiting) {
+            tell(request, (request.delivered ? ends.lost() : ends.stopped()).get());
+        }
+    }
+
+    private void tell(Request request, O outcome) {
+        if (request.told.compareAndSet(false, true)) {
+            try {
+                callbacks.add(() -> {
+                    backlog.leave(request.bytes);
+                    // Before the caller hears of it, because the caller may close the node, which waits for this.
+                    backlog.answered();
+                    request.future.complete(outcome);
+                });
+            } catch (OutOfMemoryError e) {
+                request.told.set(false);
+                throw e;
+            }
+            waiting.remove(request);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.seaworthy.service;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends clients the results of their calls. */
+final class CallResults {
+    private static final Logger LOG = LoggerFactory.getLogger(CallResults.class);
+
+    private CallResults() {}
+
+    /** Starts a call and sends its result to the client. The call may also fail by throwing. */
+    static <R> void give(StreamObserver<R> client, Supplier<CompletableFuture<R>> call) {
+        try {
+            CompletableFuture<R> unused = call.get().whenComplete((response, failure) -> {
+                if (failure == null) {
+                    client.onNext(response);
+                    client.onCompleted();
+                } else {
+                    client.onError(visible(failure));
+                }
+            });
+        } catch (RuntimeException e) {
+            client.onError(visible(e));
+        }
+    }
+
+    /** Returns a result that, if it fails, comes after something has been undone, whether or not that succeeds. */
+    static <R> CompletableFuture<R> orElse(CompletableFuture<R> result, Supplier<CompletableFuture<?>> undo) {
+        CompletableFuture<R> ended = new CompletableFuture<>();
+        CompletableFuture<R> unused = result.whenComplete((response, failure) -> {
+            if (failure == null) {
+                ended.complete(response);
+            } else {
+                CompletableFuture<?> unusedToo =
+                        undo.get().whenComplete((done, ignored) -> ended.completeExceptionally(failure));
+            }
+        });
+        return ended;
+    }
+
+    /** Converts a failure to the status that the client receives. */
+    static StatusRuntimeException visible(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        if (cause instanceof StatusRuntimeException status) {
+            return status;
+        }
+        LOG.error("a request failed for a reason nobody foresaw", cause);
+        // The failure may have happened anywhere, so the request may have been executed.
+        return Status.UNKNOWN
+                .withDescription("seaworthy: a bug, see the node's log")
+                .asRuntimeException();
+    }
+}

@@ -1,0 +1,88 @@
+package dev.seaworthy.service.move;
+
+import dev.seaworthy.etcd.LeaseGrantRequest;
+import dev.seaworthy.etcd.LeaseGrpc;
+import dev.seaworthy.etcd.LeaseRevokeRequest;
+import dev.seaworthy.etcd.SeaworthyRenewRequest;
+import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.Standby;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Keeps the leases of the new cluster as those of the old one. To be used by one thread. */
+final class LeaseMirror {
+    private static final int RENEWALS_AT_ONCE = 1000;
+    /** For a lease that has ended before its keys were put here. The removal of its keys is still to come. */
+    private static final long PASSING_SECONDS = 60;
+
+    private final Side source;
+    private final Side target;
+    private final Set<Long> known;
+
+    LeaseMirror(Side source, Side target) {
+        this.source = source;
+        this.target = target;
+        known = target.leases();
+    }
+
+    /** Grants the lease if it is not there yet. */
+    void require(long id) {
+        if (id == 0 || known.contains(id)) {
+            return;
+        }
+        var lease = source.lease(id);
+        long ttl = lease.getTTL() < 0 ? PASSING_SECONDS : lease.getGrantedTTL();
+        LeaseGrantRequest grant =
+                LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build();
+        while (known.add(id)) {
+            try {
+                var unused = target.client().change(LeaseGrpc.getLeaseGrantMethod(), grant);
+            } catch (KvClientException e) {
+                if (e.kind() != KvClientException.Kind.REFUSED
+                        || !target.leases().contains(id)) {
+                    known.remove(id);
+                    target.waitsAfter(e);
+                }
+            }
+        }
+    }
+
+    /** Makes the leases equal, for a moment at which the keys are. */
+    void compare() {
+        Set<Long> wanted = source.leases();
+        wanted.forEach(this::require);
+        for (long id : target.leases()) {
+            // One that still has keys ends when the old cluster's removal of these arrives, or else by itself.
+            if (id != Standby.LEASE && !wanted.contains(id) && target.lease(id).getKeysCount() == 0) {
+                revoke(id);
+            }
+        }
+    }
+
+    void revoke(long id) {
+        LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
+        while (target.leases().contains(id)) {
+            try {
+                var unused = target.client().change(LeaseGrpc.getLeaseRevokeMethod(), request);
+            } catch (KvClientException e) {
+                if (target.leases().contains(id)) {
+                    target.waitsAfter(e);
+                }
+            }
+        }
+        known.remove(id);
+    }
+
+    /** Ends the standby: all leases begin anew, and end by themselves from now on. */
+    void release() {
+        List<Long> all = new ArrayList<>(target.leases());
+        for (int from = 0; from < all.size(); from += RENEWALS_AT_ONCE) {
+            List<Long> some = all.subList(from, Math.min(from + RENEWALS_AT_ONCE, all.size()));
+            var unused = target.ask(
+                    LeaseGrpc.getSeaworthyRenewMethod(),
+                    SeaworthyRenewRequest.newBuilder().addAllIDs(some).build());
+        }
+        revoke(Standby.LEASE);
+    }
+}

@@ -1,0 +1,118 @@
+package dev.seaworthy.service.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import dev.seaworthy.etcd.RangeRequest;
+import dev.seaworthy.etcd.TxnRequest;
+import io.netty.buffer.ByteBufInputStream;
+import io.netty.buffer.ByteBufUtil;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
+
+class GatewayJsonTest {
+    private static <M extends Message> List<M> read(String text, M form) throws IOException {
+        return GatewayJson.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), form);
+    }
+
+    @Property
+    void whatIsWrittenIsReadAsTheSame(@ForAll long seed) throws IOException {
+        Random random = new Random(seed);
+        List<Descriptor> types = TxnRequest.getDescriptor().getFile().getMessageTypes();
+        DynamicMessage message = random(types.get(random.nextInt(types.size())), random, 5);
+        ByteBufInputStream text = new ByteBufInputStream(GatewayJson.of(message));
+        assertEquals(
+                List.of(message),
+                GatewayJson.read(text, DynamicMessage.getDefaultInstance(message.getDescriptorForType())));
+    }
+
+    @Property
+    void whateverIsSentIsReadOrRefused(@ForAll long seed) {
+        Random random = new Random(seed);
+        byte[] text = ByteBufUtil.getBytes(GatewayJson.of(random(TxnRequest.getDescriptor(), random, 5)));
+        for (int i = 0; i < 3; i++) {
+            text[random.nextInt(text.length)] = (byte) "{}[],:\"0x\\".charAt(random.nextInt(10));
+        }
+        try {
+            GatewayJson.read(new ByteArrayInputStream(text), TxnRequest.getDefaultInstance());
+        } catch (IOException refusal) {
+            assertNotNull(refusal.getMessage());
+        }
+    }
+
+    private static DynamicMessage random(Descriptor type, Random random, int depth) {
+        DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
+        for (FieldDescriptor field : type.getFields()) {
+            boolean inner = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+            int values = inner && depth == 0 ? 0 : random.nextInt(field.isRepeated() ? 3 : 2);
+            for (int i = 0; i < values; i++) {
+                Object value = value(field, random, depth);
+                if (field.isRepeated()) {
+                    message.addRepeatedField(field, value);
+                } else {
+                    message.setField(field, value);
+                }
+            }
+        }
+        return message.build();
+    }
+
+    private static Object value(FieldDescriptor field, Random random, int depth) {
+        return switch (field.getJavaType()) {
+            case LONG -> random.nextLong();
+            case INT -> random.nextInt();
+            case BOOLEAN -> random.nextBoolean();
+            case STRING -> "\"<\u00e4\n" + random.nextInt();
+            case BYTE_STRING -> {
+                byte[] bytes = new byte[random.nextInt(10)];
+                random.nextBytes(bytes);
+                yield ByteString.copyFrom(bytes);
+            }
+            case ENUM ->
+                field.getEnumType()
+                        .getValues()
+                        .get(random.nextInt(field.getEnumType().getValues().size()));
+            case MESSAGE -> random(field.getMessageType(), random, depth - 1);
+            default -> throw new AssertionError(field);
+        };
+    }
+
+    @Test
+    void unknownFieldsAndNullsArePassedOver() throws IOException {
+        RangeRequest request = RangeRequest.newBuilder().setLimit(5).build();
+        assertEquals(
+                List.of(request, request),
+                read("{\"new\":{\"a\":[1,{}]},\"key\":null,\"limit\":5}\n{\"limit\":\"5\"}", request));
+    }
+
+    @Test
+    void transactionsAreNestedAsDeeplyAsGrpcTakesThem() throws IOException {
+        String inner = "{\"success\":[{\"request_txn\":";
+        String outer = "}]}";
+        TxnRequest form = TxnRequest.getDefaultInstance();
+        assertEquals(1, read(inner.repeat(49) + "{}" + outer.repeat(49), form).size());
+        IOException refusal =
+                assertThrows(IOException.class, () -> read(inner.repeat(99_999) + "{}" + outer.repeat(99_999), form));
+        assertTrue(refusal.getMessage().contains("nesting depth (151) exceeds"), refusal::getMessage);
+    }
+
+    @Test
+    void manyEmptyMessagesAreRefusedBeforeTheyFillTheMemory() {
+        RangeRequest form = RangeRequest.getDefaultInstance();
+        IOException refusal = assertThrows(IOException.class, () -> read("{}".repeat(100_000), form));
+        assertTrue(refusal.getMessage().contains("Token count"), refusal::getMessage);
+    }
+}

@@ -1,0 +1,68 @@
+package dev.seaworthy.sim.oracle;
+
+import dev.seaworthy.engine.core.CoreOptions;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.sim.event.Sentence;
+
+/**
+ * What the oracles of one process's {@link Conduct} share: what it was before the effect that is being judged, and the
+ * message that it is handling. Times are those of the process's own clock, in nanoseconds.
+ */
+final class ProcessGhost {
+    final int node;
+    final CoreOptions options;
+    final Limits limits;
+    final Ghost ghost;
+    long nowNanos;
+    HardState hardState;
+    RoleName role = RoleName.FOLLOWER;
+    long leaderId = HardState.NOBODY;
+
+    /** The last message of this turn; null if there is none, or if it was for another member. */
+    Message cause;
+
+    ProcessGhost(Ghost ghost, CoreOptions options) {
+        this.ghost = ghost;
+        this.options = options;
+        node = (int) options.self().nodeId();
+        limits = options.limits();
+        hardState = ghost.hardState(node);
+    }
+
+    /** Reports what the process did: the story goes on after its name. */
+    void report(String property, String code, Object... story) {
+        ghost.report(property, code, Sentence.node(node), Sentence.of(story));
+    }
+
+    /** Whether the message that is being handled comes from the leader of the process's term, or of a later one. */
+    boolean hearsLeader() {
+        return (cause instanceof Message.AppendEntries || cause instanceof Message.InstallSnapshot)
+                && cause.term() >= hardState.term();
+    }
+
+    long baseIndex() {
+        return ghost.logs().base(node);
+    }
+
+    long lastIndex() {
+        return ghost.logs().last(node);
+    }
+
+    EntryId lastEntry() {
+        return new EntryId(termAt(lastIndex()), lastIndex());
+    }
+
+    /** The term of an entry in the log or of its base; 0 for any other index. */
+    long termAt(long index) {
+        return ghost.tree().term(ghost.logs().at(node, index));
+    }
+
+    /** Whether these members, as bits, and the process itself are a quorum of its configuration. */
+    boolean isQuorumWith(long others) {
+        return ghost.electorate(node).isQuorum(others | ghost.roster().bitOn(node));
+    }
+}
