@@ -41,8 +41,7 @@ final class Services {
         leases = new LeaseService(
                 requests, queries, gate, headers, store::clusterNanos, threads.timer(), meters, FORWARDED);
         WaitingLine line = new WaitingLine(kv::transact, leases::grant, queries, watching);
-        watches =
-                new WatchService(watching, threads::near, headers, () -> node.leaderId() != 0, meters, REQUIRES_LEADER);
+        watches = new WatchService(watching, headers, () -> node.leaderId() != 0, meters, REQUIRES_LEADER);
         expiry = new LeaseExpiry(node, requests, store, meters);
         all = List.of(
                 kv,

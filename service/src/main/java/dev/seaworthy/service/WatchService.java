@@ -11,12 +11,10 @@ import io.grpc.stub.StreamObserver;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /** etcd's Watch service. Every member serves it from its own state, whether or not there is a leader. */
 final class WatchService extends WatchGrpc.WatchImplBase {
@@ -28,7 +26,6 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     private static final int PROGRESS_LOOKS = 1200;
 
     private final Watching watching;
-    private final Supplier<Executor> connections;
     private final Headers headers;
     private final BooleanSupplier hasLeader;
     private final Meters meters;
@@ -39,19 +36,14 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     private int leaderless;
     private int looks;
 
-    /**
-     * @param connections returns the thread of the current call's connection
-     * @param requiresLeader whether the client of the current call wants it to end when there is no leader
-     */
+    /** @param requiresLeader whether the client of the current call wants it to end when there is no leader */
     WatchService(
             Watching watching,
-            Supplier<Executor> connections,
             Headers headers,
             BooleanSupplier hasLeader,
             Meters meters,
             Context.Key<Boolean> requiresLeader) {
         this.watching = watching;
-        this.connections = connections;
         this.headers = headers;
         this.hasLeader = hasLeader;
         this.meters = meters;
@@ -80,8 +72,8 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     @Override
     public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> observer) {
         ServerCallStreamObserver<WatchResponse> client = (ServerCallStreamObserver<WatchResponse>) observer;
-        WatchStream stream = new WatchStream(
-                watching, client, connections.get(), headers, Callers.current(), this::count, meters::sentEvents);
+        WatchStream stream =
+                new WatchStream(watching, client, headers, Callers.current(), this::count, meters::sentEvents);
         boolean requires = Boolean.TRUE.equals(requiresLeader.get());
         client.disableAutoRequest();
         client.setOnReadyHandler(() -> watching.execute(stream::send));

@@ -15,7 +15,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 
 /**
@@ -28,7 +27,7 @@ final class WatchStream {
 
     private static final int BATCH_BYTES = 1 << 20;
     /** How much one stream may send before others have their turn. */
-    private static final int TURN = 128;
+    private static final int TURN = 16;
 
     private static final byte[] FIRST_KEY = {0};
     /** As etcd's clients know it. */
@@ -37,7 +36,6 @@ final class WatchStream {
 
     private final Watching watching;
     private final ServerCallStreamObserver<WatchResponse> client;
-    private final WatchOutbox outbox;
     private final Headers headers;
     private final Identity caller;
     private final Runnable changed;
@@ -69,7 +67,6 @@ final class WatchStream {
     }
 
     /**
-     * @param connection the thread of the client's connection
      * @param caller who watches; null if nobody has said
      * @param changed called when there are more or fewer watches
      * @param sent takes the number of events sent each time
@@ -77,14 +74,12 @@ final class WatchStream {
     WatchStream(
             Watching watching,
             ServerCallStreamObserver<WatchResponse> client,
-            Executor connection,
             Headers headers,
             Identity caller,
             Runnable changed,
             IntConsumer sent) {
         this.watching = watching;
         this.client = client;
-        outbox = new WatchOutbox(client, connection, () -> watching.execute(this::send));
         this.headers = headers;
         this.caller = caller;
         this.changed = changed;
@@ -101,7 +96,7 @@ final class WatchStream {
             Served cancelled = watches.remove(request.getCancelRequest().getWatchId());
             if (cancelled != null) {
                 remove(cancelled);
-                outbox.add(response(cancelled.id).setCanceled(true).build());
+                client.onNext(response(cancelled.id).setCanceled(true).build());
             }
         } else if (request.hasProgressRequest()) {
             watching.follow();
@@ -145,12 +140,12 @@ final class WatchStream {
         if (served.watcher.hasMore()) {
             ready.add(served);
         }
-        outbox.add(response(served.id).setCreated(true).build());
+        client.onNext(response(served.id).setCreated(true).build());
         send(served, left);
     }
 
     private void refuse(String reason) {
-        outbox.add(response(NO_ID)
+        client.onNext(response(NO_ID)
                 .setCreated(true)
                 .setCanceled(true)
                 .setCancelReason(reason)
@@ -185,12 +180,7 @@ final class WatchStream {
 
     /** Sends what there is, as long as the client takes it. */
     void send() {
-        collect();
-        outbox.flush();
-    }
-
-    private void collect() {
-        for (int turn = 0; !ended && outbox.hasRoom(); turn++) {
+        for (int turn = 0; !ended && client.isReady(); turn++) {
             listen();
             Served next = ready.poll();
             if (next == null) {
@@ -211,7 +201,7 @@ final class WatchStream {
         if (denied || compacted != 0) {
             watches.remove(next.id);
             watching.remove(next.watcher);
-            outbox.add(response(next.id)
+            client.onNext(response(next.id)
                     .setCanceled(true)
                     .setCancelReason(denied ? DENIED : "")
                     .setCompactRevision(compacted)
@@ -236,28 +226,28 @@ final class WatchStream {
         if (watch.wish.getFragment()) {
             sendFragments(response.build());
         } else {
-            outbox.add(response.build());
+            client.onNext(response.build());
         }
     }
 
     /** Splits a response that exceeds the size of a request, as etcd does. */
     private void sendFragments(WatchResponse whole) {
         if (whole.getSerializedSize() < KvService.REQUEST_BYTES_MAX || whole.getEventsCount() == 1) {
-            outbox.add(whole);
+            client.onNext(whole);
             return;
         }
         WatchResponse.Builder part = whole.toBuilder().clearEvents();
         long bytes = 0;
         for (dev.seaworthy.etcd.mvccpb.Event event : whole.getEventsList()) {
             if (part.getEventsCount() > 0 && bytes + event.getSerializedSize() >= KvService.REQUEST_BYTES_MAX) {
-                outbox.add(part.setFragment(true).build());
+                client.onNext(part.setFragment(true).build());
                 part.clearEvents();
                 bytes = 0;
             }
             bytes += event.getSerializedSize();
             part.addEvents(event);
         }
-        outbox.add(part.setFragment(false).build());
+        client.onNext(part.setFragment(false).build());
     }
 
     /** Reads the next request, even if events never end: it may be the one that cancels their watch. */
@@ -272,7 +262,7 @@ final class WatchStream {
     private void tellProgress() {
         if (progressAsked) {
             progressAsked = false;
-            outbox.add(response(NO_ID).build());
+            client.onNext(response(NO_ID).build());
         }
     }
 
@@ -284,12 +274,11 @@ final class WatchStream {
     /** Tells idle watches that want it how far they have seen everything. To be called at long intervals. */
     void notifyOfProgress() {
         for (Served served : watches.values()) {
-            if (served.wish.getProgressNotify() && !served.busy && !served.watcher.hasMore() && outbox.hasRoom()) {
-                outbox.add(response(served.id).build());
+            if (served.wish.getProgressNotify() && !served.busy && !served.watcher.hasMore() && client.isReady()) {
+                client.onNext(response(served.id).build());
             }
             served.busy = false;
         }
-        outbox.flush();
     }
 
     private WatchResponse.Builder response(long id) {
@@ -306,6 +295,13 @@ final class WatchStream {
         ended = true;
         watches.values().forEach(this::remove);
         watches.clear();
-        outbox.close(reason);
+        if (client.isCancelled()) {
+            return;
+        }
+        if (reason.isOk()) {
+            client.onCompleted();
+        } else {
+            client.onError(reason.asRuntimeException());
+        }
     }
 }

@@ -127,7 +127,7 @@ class WatchingTest {
     void aClientIsHeardAlthoughItsEventsNeverEnd() {
         Slow client = new Slow();
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
-        WatchStream stream = new WatchStream(watching, client, Runnable::run, headers, null, () -> {}, events -> {});
+        WatchStream stream = new WatchStream(watching, client, headers, null, () -> {}, events -> {});
         WatchCreateRequest create =
                 WatchCreateRequest.newBuilder().setKey(ByteString.copyFrom(KEY)).build();
         stream.handle(WatchRequest.newBuilder().setCreateRequest(create).build());
@@ -143,8 +143,7 @@ class WatchingTest {
     @Test
     void whoeverWaitsOrComesWhileTheMemberStopsIsToldToAskAnother() {
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
-        WatchService service =
-                new WatchService(watching, () -> Runnable::run, headers, () -> true, new Meters(), Context.key("any"));
+        WatchService service = new WatchService(watching, headers, () -> true, new Meters(), Context.key("any"));
         Watch next = Watch.of(KeyRange.single(KEY), 0);
         Slow early = new Slow();
         Slow late = new Slow();
@@ -171,8 +170,8 @@ class WatchingTest {
         ArrayDeque<Runnable> work = new ArrayDeque<>();
         Slow client = new Slow();
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
-        WatchStream stream = new WatchStream(
-                new Watching(of.view(), work::add), client, Runnable::run, headers, null, () -> {}, events -> {});
+        WatchStream stream =
+                new WatchStream(new Watching(of.view(), work::add), client, headers, null, () -> {}, events -> {});
         WatchCreateRequest create = WatchCreateRequest.newBuilder()
                 .setRangeEnd(ByteString.copyFrom(new byte[1]))
                 .setStartRevision(revision)
