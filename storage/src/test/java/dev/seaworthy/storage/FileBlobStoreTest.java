@@ -72,6 +72,15 @@ class FileBlobStoreTest {
     }
 
     @Test
+    void aDraftEndsWithItsStore() {
+        FileBlobStore blobs = FileBlobStore.create(directory);
+        try (BlobStore.Draft draft = blobs.draft()) {
+            blobs.close();
+            assertThrows(StoreException.class, draft::sync);
+        }
+    }
+
+    @Test
     void aFailureNamesTheFile() throws IOException {
         FileBlobStore blobs = FileBlobStore.create(directory);
         try (BlobStore.Draft draft = blobs.draft()) {

@@ -58,6 +58,15 @@ class LevelDbLogScanTest {
     }
 
     @Test
+    void oneZeroOfAHeaderInTheNextSectorIsDamageAndNotAMissingSector() {
+        LogImage image = new LogImage().add(LogImage.data(1, SECTOR - 7 - 6));
+        int sound = image.size();
+        byte[] damaged = image.add(LogImage.data(2, 100)).bytes();
+        damaged[SECTOR] = 0;
+        assertEnds(damaged, Ending.DAMAGED, sound, 1);
+    }
+
+    @Test
     void aRecordWhoseEndIsStillZeroIsTorn() {
         LogImage image = new LogImage().add(LogImage.data(1, 500));
         int sound = image.size();

@@ -65,6 +65,16 @@ class SegmentStoreTest {
     }
 
     @Test
+    void aValueThatItsReaderChangesIsReadAnewForTheNext() {
+        byte[] key = KeyLayout.entryKey(1);
+        try (SegmentStore store = SegmentStore.create(SegmentDirectory.create(root), SMALL)) {
+            store.write(new WriteBatch().put(key, new byte[] {7}), true);
+            store.get(key)[0] = 8;
+            assertEquals(7, store.get(key)[0]);
+        }
+    }
+
+    @Test
     void theFormatNeverChanges() throws IOException {
         try (SegmentStore store = SegmentStore.create(SegmentDirectory.create(root), SMALL)) {
             store.write(

@@ -106,6 +106,14 @@ class DeadlinesTest {
         }
     }
 
+    @Test
+    void aSnapshotDoesNotWaitForTheAnswerToAProbe() {
+        Progress peer = new Progress(member(2), 1, 0);
+        peer.sent(1, 1);
+        peer.install(new SnapshotMeta(new EntryId(1, 9), 0, 0, Configuration.NONE, 20, 0, 0));
+        assertTrue(peer.maySendChunk());
+    }
+
     /** The leader of two, at the moment of its first commit. */
     private static CoreHarness afterACommit() {
         TestEntries none = TestEntries.ofTerms();

@@ -119,4 +119,14 @@ class DurabilityTest {
                 .list()
                 .ofMaxSize(60);
     }
+
+    @Test
+    void writesThatAreDurableLeaveNothingBehind() {
+        CoreHarness node = CoreHarness.leader(1);
+        node.propose(1);
+        node.propose(1);
+        int pending = node.core.encode().length;
+        node.persistAll();
+        assertTrue(node.core.encode().length < pending);
+    }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.engine.session;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -15,7 +16,7 @@ class SnapshotOutputTest {
         ByteArrayOutputStream expected = new ByteArrayOutputStream();
         ByteArrayOutputStream actual = new ByteArrayOutputStream();
         DataOutputStream model = new DataOutputStream(expected);
-        SnapshotOutput out = SnapshotOutput.over(actual);
+        SnapshotOutput out = SnapshotOutput.over(new BufferedOutputStream(actual));
         for (int i = 0; i < 20_000; i++) {
             byte[] bytes = new byte[random.nextInt(i % 500 == 0 ? 20_000 : 9)];
             random.nextBytes(bytes);
