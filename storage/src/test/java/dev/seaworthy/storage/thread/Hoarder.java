@@ -56,24 +56,36 @@ public final class Hoarder {
         }
 
         List<FileInputStream> hoard = takeAll();
-        save(storage, 2);
-        submit(storage, BEFORE + 1, BEFORE + DURING);
-        heard.await("FULL");
+        long snapshots = 1;
         while (storage.statistics().snapshotsPostponed() == 0) {
+            // LevelDB and the JVM close files in the background, which lets a snapshot through.
+            if (storage.statistics().snapshotsSaved() == snapshots) {
+                hoard.addAll(takeAll());
+                save(storage, ++snapshots);
+            }
             Thread.onSpinWait();
+        }
+        long last = BEFORE;
+        for (String line = "persisted " + last; !line.equals("FULL"); line = heard.next()) {
+            if (line.equals("persisted " + last)) {
+                hoard.addAll(takeAll());
+                submit(storage, last + 1, last + DURING);
+                last += DURING;
+            }
         }
         storage.read(heard.saved, 0, 1);
         for (FileInputStream taken : hoard) {
             taken.close();
         }
-        boolean[] seen = new boolean[3];
+        // The log, too, closes a file when it begins the next.
+        boolean[] seen = {false, heard.saved.last().index() == snapshots, false};
         while (!(seen[0] && seen[1] && seen[2])) {
             String line = heard.next();
             if (line.startsWith("failed")) {
                 throw new IllegalStateException(line);
             }
-            seen[0] |= line.equals("persisted " + (BEFORE + DURING));
-            seen[1] |= line.equals("saved 2");
+            seen[0] |= line.equals("persisted " + last);
+            seen[1] |= line.equals("saved " + snapshots);
             seen[2] |= line.equals("piece of 1");
         }
         storage.close();
