@@ -51,6 +51,10 @@ final class Requests {
     private final AppliedRevisions applied;
     private final Supplier<ScheduledExecutorService> timers;
     private final long timeoutNanos;
+
+    /** With less time left, no attempt is begun: a certain refusal is better than an unknown outcome. */
+    private final long attemptNanosMin;
+
     private final Meters meters;
     private final Backlog mutations;
     private final Backlog reads;
@@ -71,6 +75,7 @@ final class Requests {
         this.applied = applied;
         this.timers = timers;
         timeoutNanos = limits.timeout().toNanos();
+        attemptNanosMin = timeoutNanos / 10;
     }
 
     /**
@@ -137,8 +142,7 @@ final class Requests {
                 begin.run();
             } else {
                 room.await(answerBytes, () -> {
-                    // With hardly any time left, a certain refusal at the timeout is better than an unknown outcome.
-                    if (attempt.leftNanos() > timeoutNanos / 10) {
+                    if (attempt.leftNanos() > attemptNanosMin) {
                         begin.run();
                     }
                 });
@@ -234,6 +238,7 @@ final class Requests {
         }
         Status status = refusal.getStatus();
         return status.getCode() == Status.Code.UNAVAILABLE && !says(status, EtcdErrors.UNHEALTHY)
+                || status.getCode() == Status.Code.DEADLINE_EXCEEDED
                 || says(status, EtcdErrors.NOT_LEADER);
     }
 
@@ -278,7 +283,7 @@ final class Requests {
         /** Whether another attempt would end too late, for this member or for the client to hear of it. */
         private boolean isLate() {
             Deadline ofClient = call.getDeadline();
-            return leftNanos() <= PAUSE_NANOS
+            return leftNanos() <= PAUSE_NANOS + attemptNanosMin
                     || ofClient != null && ofClient.timeRemaining(TimeUnit.NANOSECONDS) <= PAUSE_NANOS + ANSWER_NANOS;
         }
 
