@@ -37,7 +37,7 @@ class ShrinkCommandTest {
         Violation violation = broken.run(scenario, null).orElseThrow();
         assertTrue(violation.isAs(scenario.expect()), violation::toString);
 
-        Scenario noisy = ScenarioGenerator.generate(scenario.seed(), 0);
+        Scenario noisy = ScenarioGenerator.generate(scenario.seed(), 0).expecting(scenario.expect());
         Shrunk alone = shrink(broken, Probe.IN_TURN, noisy);
         try (ThreadProbe four = new ThreadProbe(4)) {
             assertEquals(alone, shrink(broken, four, noisy));
