@@ -30,19 +30,20 @@ class MutationScoreTest {
     void mostMutantsAreKilled() throws Exception {
         List<Mutant> mutants = MutantBuild.draw(
                 HOME,
-                System.getProperty(SAMPLE + ".only", ""),
+                System.getProperty("seaworthy.mutants.only", ""),
                 Integer.getInteger(SAMPLE),
-                Long.getLong(SAMPLE + ".draw", 1));
+                Long.getLong("seaworthy.mutants.draw", 1));
         Set<String> equivalents = MutationScore.equivalentsIn(HOME);
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         try (MutantBuild build = MutantBuild.of(mutants, HOME)) {
-            int jobs = Integer.getInteger(SAMPLE + ".jobs", Runtime.getRuntime().availableProcessors());
+            int jobs = Integer.getInteger(
+                    "seaworthy.mutants.jobs", Runtime.getRuntime().availableProcessors());
             MutantHunt hunt = new MutantHunt(build, jobs, MutantHunt.PATIENCE, out::println);
             // Unit tests first, as they take the least time for a kill.
             for (String module : List.of("engine", "storage")) {
                 hunt.run(UnitTests.of(HOME.resolve(module)), mutant -> mutant.isIn(module));
             }
-            hunt.run(Suite.seeds(Integer.getInteger(SAMPLE + ".seeds", 300)), mutant -> true);
+            hunt.run(Suite.seeds(Integer.getInteger("seaworthy.mutants.seeds", 300)), mutant -> true);
             MutationScore score = hunt.score(equivalents);
             score.print(out);
             int killed = score.kills().size();
