@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.docs;
 
+import dev.seaworthy.cli.node.LogStoreOption;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -152,6 +153,9 @@ final class Tools {
             String text = Files.readString(source);
             if (!text.contains("name = \"" + name + "\"")) {
                 continue;
+            }
+            if (text.contains(LogStoreOption.class.getName())) {
+                text += Files.readString(root.resolve("cli/src/main/java/dev/seaworthy/cli/node/LogStoreOption.java"));
             }
             List<String> unknown = new ArrayList<>();
             for (String word : line.words()) {
