@@ -10,6 +10,7 @@ import dev.seaworthy.sim.watch.WatchOracle;
 import dev.seaworthy.sim.watch.WatchRequest;
 import dev.seaworthy.sim.watch.WatchWorld;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -27,6 +28,9 @@ final class WatchDesk implements WatchWorld {
     private final List<WatchClient> watchers = new ArrayList<>();
     /** Per watcher, when the last message arrives; a stream keeps its messages in order. */
     private final long[] arrivesNanos;
+
+    /** Watchers that were denied at rest. They move on to removed members, which do not know of that. */
+    private final BitSet denied = new BitSet();
 
     private long restSinceNanos = -1;
 
@@ -143,7 +147,10 @@ final class WatchDesk implements WatchWorld {
                 * world.scenario().limits().electionTimeoutMaxNanos();
         for (int i = 0; i < watchers.size(); i++) {
             long seen = watchers.get(i).seen();
-            if (seen >= world.store().revision() || watchers.get(i).isDenied()) {
+            if (watchers.get(i).isDenied()) {
+                denied.set(i);
+            }
+            if (seen >= world.store().revision() || denied.get(i)) {
                 continue;
             }
             if (world.now() - restSinceNanos > withinNanos) {

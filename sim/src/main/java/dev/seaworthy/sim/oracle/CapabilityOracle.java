@@ -22,20 +22,22 @@ final class CapabilityOracle {
 
     private final Ghost ghost;
     private final int[] capabilities;
-    /** Per machine, the machines it has heard from since both of them started, as bits. */
-    private final long[] heard;
+    /**
+     * Per machine, the member on each machine that it has heard from since both started. A new disk is a new member.
+     */
+    private final Member[][] heard;
 
     CapabilityOracle(Ghost ghost) {
         this.ghost = ghost;
         capabilities = new int[ghost.nodes() + 1];
-        heard = new long[ghost.nodes() + 1];
+        heard = new Member[ghost.nodes() + 1][ghost.nodes() + 1];
     }
 
     void started(int node, int itsCapabilities) {
         capabilities[node] = itsCapabilities;
-        heard[node] = 0;
         for (int other = 1; other < heard.length; other++) {
-            heard[other] &= ~(1L << node);
+            heard[node][other] = null;
+            heard[other][node] = null;
         }
     }
 
@@ -43,7 +45,7 @@ final class CapabilityOracle {
     void received(int node, Message message) {
         int sender = (int) message.from().nodeId();
         if (sender < heard.length && message.from().equals(ghost.roster().on(sender))) {
-            heard[node] |= 1L << sender;
+            heard[node][sender] = message.from();
         }
     }
 
@@ -77,7 +79,7 @@ final class CapabilityOracle {
     private void checkAll(int node, Electorate electorate, List<Member> members) {
         for (int i = 0; i < members.size(); i++) {
             int machine = ghost.roster().machineOf(members.get(i));
-            boolean known = machine != 0 && (machine == node || (heard[node] & 1L << machine) != 0);
+            boolean known = machine != 0 && (machine == node || members.get(i).equals(heard[node][machine]));
             if (known && !Capabilities.have(capabilities[machine], Capabilities.MEMBERSHIP)) {
                 ghost.report(
                         CAPABILITY,
