@@ -22,6 +22,7 @@ import dev.seaworthy.sim.watch.WatchMessage;
 import dev.seaworthy.sim.watch.WatchRequest;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * One run of a scenario: nodes, clients, network, disks and faults in virtual time, watched by every oracle at every
@@ -46,6 +47,9 @@ public final class ScenarioRun {
     private final LivenessOracle liveness;
     private final LivenessOracle.Snapshot snapshot;
     private final StepSink sink;
+    /** Null unless somebody asks for them. */
+    private ProtocolStates states;
+
     private long events;
     private boolean settled;
 
@@ -136,6 +140,16 @@ public final class ScenarioRun {
         return result();
     }
 
+    /**
+     * Runs like {@link #run()}, with the same result.
+     *
+     * @param reached receives a digest of each abstract state of the protocol that the run enters
+     */
+    public RunResult runReaching(LongConsumer reached) {
+        states = new ProtocolStates(world, reached);
+        return run();
+    }
+
     /** The clients' history so far; available even after a run that ended with an exception. */
     public History history() {
         return world.history().history();
@@ -157,7 +171,7 @@ public final class ScenarioRun {
             events++;
             world.hash().add(queue.atNanos()).add((long) kind << 32 | target).add(identity(kind, queue));
             if (kind <= EventKind.NODES_LAST) {
-                hashNode(world.node(target));
+                observe(world.node(target));
             }
             if (sink != null) {
                 String hash = world.hash().hex();
@@ -229,7 +243,7 @@ public final class ScenarioRun {
         return kind == EventKind.FRAME ? ((ByteBuffer) queue.payload()).getInt(Integer.BYTES) : queue.argument();
     }
 
-    private void hashNode(SimNode node) {
+    private void observe(SimNode node) {
         if (node.isUp()) {
             RaftCore core = node.core();
             world.hash()
@@ -238,6 +252,9 @@ public final class ScenarioRun {
                     .add(core.lastEntry().index())
                     .add(core.nextDeadlineNanos())
                     .add(node.appliedIndex());
+            if (states != null) {
+                states.stepped(node);
+            }
         }
     }
 

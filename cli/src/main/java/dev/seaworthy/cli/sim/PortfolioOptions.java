@@ -3,6 +3,7 @@ package dev.seaworthy.cli.sim;
 import dev.seaworthy.sim.scenario.Hazards;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Profile;
+import dev.seaworthy.sim.scenario.Recipe;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -25,6 +26,12 @@ public final class PortfolioOptions {
             description =
                     "The kind of scenarios: calm, everything, swarm, triggered, corpus, or default, a " + "mixture.")
     private String profile;
+
+    @Option(
+            names = "--recipe",
+            paramLabel = "RECIPE",
+            description = "Profile, voters and templates of faults, as 'campaign --steer' has chosen them for a seed.")
+    private String recipe;
 
     @Option(
             names = "--only",
@@ -52,7 +59,11 @@ public final class PortfolioOptions {
         }
         try {
             Profile chosen = profile == null ? null : Portfolio.profile(profile);
-            return new Portfolio(nodes == null ? 0 : nodes, chosen, Hazards.of(only, without));
+            return new Portfolio(
+                    nodes == null ? 0 : nodes,
+                    chosen,
+                    Hazards.of(only, without),
+                    recipe == null ? null : Recipe.parse(recipe));
         } catch (IllegalArgumentException impossible) {
             throw new ParameterException(command, impossible.getMessage(), impossible);
         }
@@ -73,9 +84,15 @@ public final class PortfolioOptions {
 
     /** How they were given, with a space before the first; empty if none was. */
     public String asArguments() {
-        return (nodes == null ? "" : " --nodes " + nodes)
-                + (profile == null ? "" : " --profile " + profile)
-                + (only.isEmpty() ? "" : " --only " + String.join(",", only))
-                + (without.isEmpty() ? "" : " --without " + String.join(",", without));
+        return argument("--nodes", nodes)
+                + argument("--profile", profile)
+                + argument("--recipe", recipe)
+                + argument("--only", only.isEmpty() ? null : String.join(",", only))
+                + argument("--without", without.isEmpty() ? null : String.join(",", without));
+    }
+
+    /** Names may have been given with spaces around them, which would make them several arguments. */
+    private static String argument(String option, Object value) {
+        return value == null ? "" : " " + option + " " + value.toString().replaceAll("\\s", "");
     }
 }

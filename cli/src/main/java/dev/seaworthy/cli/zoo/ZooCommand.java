@@ -30,7 +30,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -74,6 +73,9 @@ public final class ZooCommand implements Callable<Integer> {
     @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds to try for each bug; default: 10,000.")
     private long seeds = SEEDS_MAX;
 
+    @Option(names = "--from", paramLabel = "SEED", description = "The first seed to try; default: 1.")
+    private int from = 1;
+
     @Option(
             names = "--jobs",
             paramLabel = "J",
@@ -85,6 +87,9 @@ public final class ZooCommand implements Callable<Integer> {
             description =
                     "Hunt each bug a second time with faults at random times only, independent of the " + "protocol.")
     private boolean random;
+
+    @Option(names = "--steer", description = "Hunt each bug a second time with the seeds of a steered campaign.")
+    private boolean steer;
 
     @Option(names = "--shrink", description = "Shrink what was found, and print how small it became.")
     private boolean shrink;
@@ -108,8 +113,8 @@ public final class ZooCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (seeds < 1 || jobs != null && jobs < 1) {
-            throw new ParameterException(spec.commandLine(), "--seeds and --jobs must be at least 1");
+        if (seeds < 1 || from < 1 || jobs != null && jobs < 1) {
+            throw new ParameterException(spec.commandLine(), "--from, --seeds and --jobs must be at least 1");
         }
         if (json && table) {
             throw new ParameterException(spec.commandLine(), "--table and --json cannot be combined");
@@ -118,7 +123,7 @@ public final class ZooCommand implements Callable<Integer> {
             throw new BadInputException("there is no folder " + corpus + " to write scenarios to");
         }
         Path home = surroundings.requireHome();
-        List<ZooPatch> patches = patches(dir == null ? home.resolve("zoo") : dir);
+        List<ZooPatch> patches = ZooFolder.select(dir == null ? home.resolve("zoo") : dir, only);
         List<ZooRow> rows = hunt(patches, home);
         print(rows);
         return rows.stream().allMatch(row -> row.found().isFound()) ? ExitCode.CLEAN : ExitCode.FOUND;
@@ -134,42 +139,24 @@ public final class ZooCommand implements Callable<Integer> {
             List<ZooResult> results = rows.stream().map(ZooRow::found).toList();
             new ZooTable(out, new Paint(surroundings.colours())).print(results, !only.isEmpty() || results.size() == 1);
         }
-    }
-
-    private List<ZooPatch> patches(Path folder) {
-        List<ZooPatch> patches;
-        try {
-            patches = ZooFolder.patches(folder);
-        } catch (IOException failure) {
-            throw new BadInputException("there is no folder of patches at " + folder, failure);
-        } catch (ZooPatchException malformed) {
-            throw new BadInputException(malformed.getMessage(), malformed);
+        if (steer && !json) {
+            new ZooMarkdown(out).printSteering(rows);
         }
-        if (patches.isEmpty()) {
-            throw new BadInputException("there is no NNN-name.patch in " + folder);
-        }
-        String names = patches.stream().map(ZooPatch::name).collect(Collectors.joining(", "));
-        for (String name : only) {
-            if (patches.stream().noneMatch(patch -> ZooFolder.isCalled(patch, name))) {
-                throw new BadInputException("there is no bug '" + name + "' in " + folder + "; there are " + names);
-            }
-        }
-        patches.removeIf(patch -> !only.isEmpty() && only.stream().noneMatch(name -> ZooFolder.isCalled(patch, name)));
-        return patches;
     }
 
     private List<ZooRow> hunt(List<ZooPatch> patches, Path home) throws InterruptedException {
         Simulator good = new RaftSimulator();
         Runs judge = (scenario, trace) -> Crash.orViolation(good, scenario, trace);
-        ZooHunt hunt = new ZooHunt(seed -> good.scenario(seed, Portfolio.DEFAULT), judge, seeds);
-        ZooHunt atRandom = new ZooHunt(seed -> good.scenario(seed, RANDOM), judge, seeds);
+        ZooHunt hunt = new ZooHunt(nth -> good.scenario(from + nth - 1, Portfolio.DEFAULT), judge, seeds);
+        ZooHunt atRandom = new ZooHunt(nth -> good.scenario(from + nth - 1, RANDOM), judge, seeds);
+        ZooHunt steered = new ZooHunt(new SteeredScenarios(from)::get, judge, seeds);
         ExecutorService threads = Executors.newFixedThreadPool(jobs == null ? surroundings.cores() : jobs);
         try {
             // All are compiled before the first is hunted, so that nobody waits an hour to be told of a typing error.
             List<BrokenBuild> builds = inParallel(threads, patches, patch -> BrokenBuild.of(patch, home));
             AtomicInteger done = new AtomicInteger();
             return inParallel(threads, builds, build -> {
-                ZooRow row = row(build, hunt, atRandom);
+                ZooRow row = row(build, hunt, atRandom, steered);
                 progress(row, done.incrementAndGet(), builds.size());
                 return row;
             });
@@ -178,15 +165,17 @@ public final class ZooCommand implements Callable<Integer> {
         }
     }
 
-    private ZooRow row(BrokenBuild build, ZooHunt hunt, ZooHunt randomHunt) throws ZooPatchException {
+    private ZooRow row(BrokenBuild build, ZooHunt hunt, ZooHunt randomHunt, ZooHunt steeredHunt)
+            throws ZooPatchException {
         BrokenRuns broken = new BrokenRuns(build);
         ZooResult found = hunt.hunt(build.patch(), broken);
         ZooResult atRandom = random ? randomHunt.hunt(build.patch(), broken) : null;
+        ZooResult steered = steer ? steeredHunt.hunt(build.patch(), broken) : null;
         ZooShrink small = found.isFound() && (shrink || corpus != null) ? ZooShrink.of(found, broken) : null;
         if (small != null && corpus != null) {
             write(build.patch(), small.shrunk().scenario());
         }
-        return new ZooRow(found, atRandom, small);
+        return new ZooRow(found, atRandom, steered, small);
     }
 
     private void write(ZooPatch patch, Scenario scenario) {
@@ -248,6 +237,9 @@ public final class ZooCommand implements Callable<Integer> {
             put(bug, row.found());
             if (row.random() != null) {
                 put(bug.putObject("random"), row.random());
+            }
+            if (row.steered() != null) {
+                put(bug.putObject("steered"), row.steered());
             }
             if (row.shrink() != null) {
                 ObjectNode small = bug.putObject("shrink");

@@ -1,10 +1,12 @@
 package dev.seaworthy.cli.zoo;
 
+import dev.seaworthy.cli.common.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The folder the patches of the zoo are in. */
@@ -36,5 +38,32 @@ public final class ZooFolder {
                 || file.equals(name)
                 || file.equals(name + ".patch")
                 || name.matches("\\d{1,3}") && file.startsWith("0".repeat(3 - name.length()) + name + "-");
+    }
+
+    /**
+     * The patches in a folder that have these names; all of them if no name is given.
+     *
+     * @throws BadInputException if a name is unknown, or the folder is of no use
+     */
+    public static List<ZooPatch> select(Path folder, List<String> only) {
+        List<ZooPatch> patches;
+        try {
+            patches = patches(folder);
+        } catch (IOException failure) {
+            throw new BadInputException("there is no folder of patches at " + folder, failure);
+        } catch (ZooPatchException malformed) {
+            throw new BadInputException(malformed.getMessage(), malformed);
+        }
+        if (patches.isEmpty()) {
+            throw new BadInputException("there is no NNN-name.patch in " + folder);
+        }
+        String names = patches.stream().map(ZooPatch::name).collect(Collectors.joining(", "));
+        for (String name : only) {
+            if (patches.stream().noneMatch(patch -> isCalled(patch, name))) {
+                throw new BadInputException("there is no bug '" + name + "' in " + folder + "; there are " + names);
+            }
+        }
+        patches.removeIf(patch -> !only.isEmpty() && only.stream().noneMatch(name -> isCalled(patch, name)));
+        return patches;
     }
 }

@@ -30,9 +30,9 @@ public final class ZooHunt {
     /**
      * A hunt.
      *
-     * @param ofSeed the scenario that a seed stands for
+     * @param ofSeed the scenario of the nth seed, from 1
      * @param good the simulator without the bug
-     * @param seedsMax how many seeds to try, from 1
+     * @param seedsMax how many seeds to try
      */
     public ZooHunt(LongFunction<Scenario> ofSeed, Runs good, long seedsMax) {
         this(ofSeed, good, seedsMax, RunLimit.DEFAULT);

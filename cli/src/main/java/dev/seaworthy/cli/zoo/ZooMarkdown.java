@@ -5,6 +5,7 @@ import dev.seaworthy.sim.scenario.Scenario;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** Prints hunts as the table of the track record. */
 final class ZooMarkdown {
@@ -43,18 +44,40 @@ final class ZooMarkdown {
                 .filter(row -> row.random() != null && row.found().isFound())
                 .toList();
         if (!compared.isEmpty()) {
-            double logs = compared.stream()
-                    .mapToDouble(row -> Math.log(
-                            (double) row.random().seeds() / (double) row.found().seeds()))
-                    .sum();
             out.println();
             out.println(String.format(
                     Locale.ROOT,
                     "Random faults take %.1f times as many seeds, in the geometric mean over %s; at least that, where"
                             + " they did not find one.",
-                    Math.exp(logs / compared.size()),
+                    meanRatio(compared, ZooRow::random, ZooRow::found),
                     Figures.count(compared.size(), "bug")));
         }
+    }
+
+    /** The seeds that each bug took with and without steering. A hunt that failed counts with the seeds it tried. */
+    void printSteering(List<ZooRow> rows) {
+        out.println();
+        out.println("| bug | seeds | steered |");
+        out.println("|---|---:|---:|");
+        for (ZooRow row : rows) {
+            out.println("| `" + row.found().patch().name() + "` | " + seeds(row.found()) + " | " + seeds(row.steered())
+                    + " |");
+        }
+        out.printf(
+                Locale.ROOT,
+                "%nThe default mixture takes %.1f times as many seeds as steering, in the geometric mean over %s.%n",
+                meanRatio(rows, ZooRow::found, ZooRow::steered),
+                Figures.count(rows.size(), "bug"));
+    }
+
+    /** The geometric mean of the seeds of one hunt divided by those of another. */
+    private static double meanRatio(
+            List<ZooRow> rows, Function<ZooRow, ZooResult> one, Function<ZooRow, ZooResult> other) {
+        return Math.exp(rows.stream()
+                .mapToDouble(row -> Math.log((double) one.apply(row).seeds()
+                        / (double) other.apply(row).seeds()))
+                .average()
+                .orElseThrow());
     }
 
     private static String seeds(ZooResult result) {

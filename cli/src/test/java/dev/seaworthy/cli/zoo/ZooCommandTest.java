@@ -13,6 +13,7 @@ import dev.seaworthy.sim.scenario.ScenarioJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,20 @@ class ZooCommandTest {
         assertEquals(
                 scenario.operations().size(), bug.at("/shrink/after/operations").asInt(), bug::toString);
         assertTrue(bug.at("/shrink/before/operations").asInt() > 50, bug::toString);
+    }
+
+    @Test
+    void steeringIsComparedFromTheSameSeedOn() throws IOException {
+        patch("001-anyone-is-a-majority.patch", QUORUM, "voters / 2 + 1", "1");
+
+        JsonNode bug =
+                run("--from", "500", "--steer", "--json").expect(0).json().at("/bugs/0");
+        String out = run("--from", "500", "--steer").expect(0).out();
+
+        for (JsonNode hunt : List.of(bug, bug.get("steered"))) {
+            assertEquals(499 + hunt.get("seeds").asInt(), hunt.get("seed").asInt(), bug::toString);
+        }
+        assertTrue(out.contains("` | " + bug.get("seeds") + " | " + bug.at("/steered/seeds") + " |"), out);
     }
 
     @Test

@@ -45,9 +45,11 @@ public enum Concern {
     /** What clients do with users, roles and permissions. */
     USER(21),
     /** Late copies of rare messages. */
-    ECHO(22);
+    ECHO(22),
+    /** Which earlier run a steered seed varies. */
+    STEERING(23);
 
-    static final int CODE_MAX = 22;
+    static final int CODE_MAX = 23;
 
     private final int code;
 

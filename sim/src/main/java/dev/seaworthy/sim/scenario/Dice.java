@@ -34,7 +34,8 @@ final class Dice {
         MUTATION(20),
         STORE(21),
         USERS(22),
-        PHASES(23);
+        PHASES(23),
+        RECIPE(24);
 
         private final int code;
 

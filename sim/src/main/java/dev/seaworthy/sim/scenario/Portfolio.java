@@ -11,8 +11,9 @@ import java.util.Locale;
  * @param nodes how many machines there are, from 1 to 9; 0 lets each seed decide
  * @param profile the profile of all seeds; null for the mixture
  * @param hazards what may go wrong
+ * @param recipe the recipe of all seeds, instead of {@code nodes} and {@code profile}; null lets each seed decide
  */
-public record Portfolio(int nodes, Profile profile, Hazards hazards) {
+public record Portfolio(int nodes, Profile profile, Hazards hazards, Recipe recipe) {
     /** The name of the mixture of profiles. */
     public static final String MIXTURE = "default";
 
@@ -33,6 +34,14 @@ public record Portfolio(int nodes, Profile profile, Hazards hazards) {
             throw new IllegalArgumentException(
                     "the scenarios of the corpus have the machines they have: leave their number out");
         }
+        if (recipe != null && (nodes != 0 || profile != null)) {
+            throw new IllegalArgumentException("a recipe determines profile and machines: leave them out");
+        }
+    }
+
+    /** A portfolio without a recipe. */
+    public Portfolio(int nodes, Profile profile, Hazards hazards) {
+        this(nodes, profile, hazards, null);
     }
 
     /** The mixture of profiles with this many machines; 0 lets each seed decide. */

@@ -42,6 +42,7 @@ public final class ScenarioGenerator {
     private final Draws draws;
     private final Profile profile;
     private final Hazards hazards;
+    private final Recipe recipe;
     private final List<Template> templates = new ArrayList<>();
     private final EnumSet<Wish> wishes = EnumSet.noneOf(Wish.class);
 
@@ -50,7 +51,10 @@ public final class ScenarioGenerator {
         this.draws = new Draws(seed);
         Dice dice = dice(Dice.Part.PROFILE);
         int percent = dice.between(0, 99);
-        if (portfolio.profile() != null) {
+        recipe = portfolio.recipe();
+        if (recipe != null) {
+            profile = recipe.profile();
+        } else if (portfolio.profile() != null) {
             profile = portfolio.profile();
         } else if (percent < EVERYTHING_PERCENT) {
             profile = Profile.EVERYTHING;
@@ -60,15 +64,14 @@ public final class ScenarioGenerator {
             profile = Profile.TRIGGERED;
         }
         hazards = profile == Profile.CALM ? Hazards.NONE : portfolio.hazards();
-        if (profile == Profile.TRIGGERED) {
-            Template[] all = Template.values();
-            int count = dice.between(1, 3);
-            for (int i = 0; i < count; i++) {
-                Template template = all[dice.between(0, all.length - 1)];
-                templates.add(template);
-                wishes.addAll(template.wishes());
+        if (recipe != null) {
+            templates.addAll(recipe.templates());
+        } else if (profile == Profile.TRIGGERED) {
+            for (int left = dice.between(1, 3); left > 0; left--) {
+                templates.add(dice.oneOf(Template.values()));
             }
         }
+        templates.forEach(template -> wishes.addAll(template.wishes()));
     }
 
     /**
@@ -89,7 +92,7 @@ public final class ScenarioGenerator {
 
     private Scenario scenario(int wantedNodes) {
         Knobs knobs = knobs();
-        int voters = knobs.voters(wantedNodes);
+        int voters = recipe == null ? knobs.voters(wantedNodes) : recipe.voters();
         int nodes = wantedNodes == 0 ? Math.min(NODES_MAX, voters + knobs.spares(voters)) : wantedNodes;
         Limits limits = knobs.limits();
         List<MachineSpec> machines = knobs.machines(nodes);
@@ -207,6 +210,8 @@ public final class ScenarioGenerator {
         Dice acting = dice(Dice.Part.ACTIONS);
         TimedFaults timed = new TimedFaults(dice, plan);
         TimedActions actions = new TimedActions(acting, plan);
+        Dice triggers = dice(Dice.Part.TRIGGERED_FAULTS);
+        templates.forEach(template -> template.add(triggers, plan));
         switch (profile) {
             case EVERYTHING -> {
                 List<FaultKind> all = hazards.briefKinds();
@@ -225,10 +230,6 @@ public final class ScenarioGenerator {
                 }
             }
             case TRIGGERED -> {
-                Dice triggers = dice(Dice.Part.TRIGGERED_FAULTS);
-                for (Template template : templates) {
-                    template.add(triggers, plan);
-                }
                 if (dice.chance(40) || plan.faults().isEmpty() && !hazards.areAll()) {
                     timed.add(dice.between(1, 3), someKinds(dice));
                 }

@@ -142,7 +142,8 @@ public final class Simulation {
     /** Sets the number of machines, from 1 to 9. By default, most clusters have 3 or 5 voters and some spares. */
     public Simulation nodes(int nodes) {
         Portfolio portfolio = settings.portfolio();
-        return with(settings.withPortfolio(new Portfolio(nodes, portfolio.profile(), portfolio.hazards())));
+        return with(settings.withPortfolio(
+                new Portfolio(nodes, portfolio.profile(), portfolio.hazards(), portfolio.recipe())));
     }
 
     /** Sets the portfolio: the number of machines, the profile and the hazards of the scenarios. */
