@@ -52,6 +52,20 @@ public record Merge(String code, String options, int files, CampaignResult resul
                 first.code(), first.options(), contents.size(), CampaignResult.sum(results), missing(contents));
     }
 
+    /**
+     * Whether shards have begun in these folders, and all of them are done.
+     *
+     * @throws ShardException where a file is damaged, or two do not go together
+     */
+    public static boolean isComplete(List<Path> folders) throws ShardException {
+        for (Path file : files(folders)) {
+            if (ShardContent.read(file) != null) {
+                return of(folders).missing().isEmpty();
+            }
+        }
+        return false;
+    }
+
     /** The files, each once, in an order that does not depend on that of the folders. */
     private static TreeSet<Path> files(List<Path> folders) throws ShardException {
         TreeSet<Path> files = new TreeSet<>();

@@ -1,13 +1,6 @@
 package dev.seaworthy.cli.shard;
 
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,14 +9,12 @@ import java.util.List;
  * To be closed. Not thread safe.
  */
 public final class ShardFile implements AutoCloseable {
-    private final Path file;
-    private final FileChannel channel;
+    private final Journal journal;
     private final List<Chunk> chunks;
 
-    private ShardFile(Path file, FileChannel channel, List<Chunk> chunks) {
-        this.file = file;
-        this.channel = channel;
-        this.chunks = new ArrayList<>(chunks);
+    private ShardFile(Journal journal, List<Chunk> chunks) {
+        this.journal = journal;
+        this.chunks = chunks;
     }
 
     /**
@@ -34,41 +25,16 @@ public final class ShardFile implements AutoCloseable {
      */
     public static ShardFile open(Path folder, ShardPlan plan) throws ShardException {
         Path file = folder.resolve(plan.fileName());
-        try {
-            boolean isNew = !Files.exists(file);
-            FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            try {
-                lock(channel, file);
-                ShardContent content = isNew ? null : ShardContent.read(file);
-                if (content != null && !content.plan().equals(plan)) {
-                    throw new ShardException(
-                            file + " belongs to another campaign: " + content.plan() + "; this is " + plan);
-                }
-                channel.truncate(content == null ? 0 : content.soundBytes());
-                channel.position(channel.size());
-                ShardFile opened = new ShardFile(file, channel, content == null ? List.of() : content.chunks());
-                if (content == null) {
-                    opened.write(ShardLines.of(plan));
-                }
-                return opened;
-            } catch (IOException | ShardException | RuntimeException failure) {
-                channel.close();
-                throw failure;
+        List<Chunk> chunks = new ArrayList<>();
+        Journal journal = Journal.open(file, ShardLines.of(plan), (number, line) -> {
+            if (number > 1) {
+                chunks.add(ShardContent.chunk(line, plan));
+            } else if (!ShardLines.plan(line).equals(plan)) {
+                throw new ShardException(
+                        file + " belongs to another campaign: " + ShardLines.plan(line) + "; this is " + plan);
             }
-        } catch (IOException failure) {
-            throw new ShardException("cannot write " + file + ": " + failure.getMessage(), failure);
-        }
-    }
-
-    private static void lock(FileChannel channel, Path file) throws IOException, ShardException {
-        try {
-            if (channel.tryLock() != null) {
-                return;
-            }
-        } catch (OverlappingFileLockException heldHere) {
-            throw new ShardException(file + " is being written by this process already", heldHere);
-        }
-        throw new ShardException(file + " is being written by another process");
+        });
+        return new ShardFile(journal, chunks);
     }
 
     /** The chunks that are done. */
@@ -82,29 +48,13 @@ public final class ShardFile implements AutoCloseable {
      * @throws ShardException where it cannot be written
      */
     public void add(Chunk chunk) throws ShardException {
-        try {
-            write(ShardLines.of(chunk));
-        } catch (IOException failure) {
-            throw new ShardException("cannot write " + file + ": " + failure.getMessage(), failure);
-        }
+        journal.append(ShardLines.of(chunk));
         chunks.add(chunk);
-    }
-
-    private void write(String line) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
-        }
-        channel.force(true);
     }
 
     /** Whoever waits for the file may have it. */
     @Override
     public void close() throws ShardException {
-        try {
-            channel.close();
-        } catch (IOException failure) {
-            throw new ShardException("cannot close " + file + ": " + failure.getMessage(), failure);
-        }
+        journal.close();
     }
 }

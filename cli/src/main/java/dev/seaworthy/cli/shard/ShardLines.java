@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The lines of a shard's file, each one JSON object; {@code docs/cli.md} lists their fields. */
-final class ShardLines {
+public final class ShardLines {
     /** The form this code reads and writes. */
     static final int FORMAT = 1;
 
@@ -38,7 +38,8 @@ final class ShardLines {
                 .toString();
     }
 
-    static String of(Chunk chunk) {
+    /** The line of a chunk. */
+    public static String of(Chunk chunk) {
         Totals totals = chunk.result().totals();
         ObjectNode line = MAPPER.createObjectNode()
                 .put("from", chunk.fromSeed())
@@ -93,7 +94,7 @@ final class ShardLines {
      *
      * @throws IllegalArgumentException where it is none; the message says what is wrong with it
      */
-    static Chunk chunk(String text) {
+    public static Chunk chunk(String text) {
         JsonNode line = parse(text);
         TreeMap<String, Long> faults = new TreeMap<>();
         for (Map.Entry<String, JsonNode> fault : field(line, "faults").properties()) {

@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.shard;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
@@ -12,6 +13,12 @@ import picocli.CommandLine.TypeConversionException;
  * @param shards how many there are
  */
 public record ShardNumber(int shard, int shards) {
+    /** This shard's part of a list that is cut into nearly equal parts. */
+    public <T> List<T> partOf(List<T> all) {
+        long size = all.size();
+        return all.subList((int) (size * (shard - 1) / shards), (int) (size * shard / shards));
+    }
+
     /** Reads {@code 2/8}. */
     public static final class Converter implements ITypeConverter<ShardNumber> {
         private static final Pattern FORM = Pattern.compile("(\\d{1,6})/(\\d{1,6})");
