@@ -5,7 +5,7 @@
 
     <groupId>dev.seaworthy</groupId>
     <artifactId>seaworthy</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
     <packaging>pom</packaging>
     <name>Seaworthy</name>
     <description>A Raft engine for the JVM, tested by deterministic simulation.</description>
@@ -23,6 +23,8 @@
         <module>etcd</module>
         <module>client</module>
         <module>service</module>
+        <!-- Before cli, whose tests and archive use what it builds, without depending on it. -->
+        <module>spark</module>
         <module>cli</module>
         <module>fuzz</module>
         <module>bench</module>
@@ -567,6 +569,8 @@
                         </executions>
                         <configuration>
                             <outputFormat>json</outputFormat>
+                            <!-- Spark is the cluster's, and not part of a release. -->
+                            <excludeArtifactId>seaworthy-spark</excludeArtifactId>
                         </configuration>
                     </plugin>
                 </plugins>

@@ -24,6 +24,10 @@
         <file>
             <source>../SECURITY.md</source>
         </file>
+        <file>
+            <source>../spark/target/seaworthy-spark.jar</source>
+            <outputDirectory>spark</outputDirectory>
+        </file>
         <!-- For those who build upon the libraries: with the jars below, a Maven repository. -->
         <file>
             <source>../pom.xml</source>

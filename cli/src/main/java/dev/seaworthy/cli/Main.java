@@ -1,5 +1,7 @@
 package dev.seaworthy.cli;
 
+import dev.seaworthy.cli.campaign.CampaignCommand;
+import dev.seaworthy.cli.campaign.Worker;
 import dev.seaworthy.cli.check.CheckCommand;
 import dev.seaworthy.cli.client.AuthCommand;
 import dev.seaworthy.cli.client.DeleteCommand;
@@ -91,7 +93,8 @@ public final class Main implements Runnable {
                 System::nanoTime,
                 () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime(),
                 Runtime.getRuntime().availableProcessors(),
-                Optional.ofNullable(System.getProperty("seaworthy.home")).map(Path::of),
+                Optional.ofNullable(System.getProperty("seaworthy.home"))
+                        .map(home -> Path.of(home).toAbsolutePath().normalize()),
                 Terminals.isTerminal(Terminals.ERROR),
                 colours);
         boolean isNode = arguments.length > 0 && arguments[0].equals(NodeCommand.NAME);
@@ -133,6 +136,8 @@ public final class Main implements Runnable {
         sim.addSubcommand(new MergeCommand(surroundings));
         sim.addSubcommand(new DoctorCommand(surroundings, Main.class));
         main.addSubcommand(sim);
+        main.addSubcommand(new CampaignCommand(surroundings));
+        main.addSubcommand(new Worker(surroundings));
         main.addSubcommand(new ReplayCommand(surroundings));
         main.addSubcommand(new ShrinkCommand(surroundings));
         main.addSubcommand(new ExploreCommand(surroundings));

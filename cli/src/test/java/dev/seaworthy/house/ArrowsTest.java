@@ -36,6 +36,7 @@ class ArrowsTest {
             entry("client", Set.of("retry", "etcd")),
             entry("service", Set.of("engine", "storage", "kv", "node", "etcd", "client")),
             entry("cli", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "client", "service")),
+            entry("spark", Set.of()),
             entry("fuzz", Set.of()),
             entry("bench", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "cli")));
 
@@ -55,15 +56,16 @@ class ArrowsTest {
             entry("client", Set.of("common", "node")),
             entry("check", Set.of("common")),
             entry("zoo", Set.of("common")),
-            entry("mutation", Set.of("common", "zoo")),
+            entry("mutation", Set.of("common", "zoo", "shard")),
             entry("disk", Set.of("common")),
             entry("shard", Set.of()),
             entry("sim", Set.of("common", "zoo", "disk", "shard")),
+            entry("campaign", Set.of("common", "sim", "zoo", "mutation", "shard")),
             entry("doctor", Set.of("common", "sim")),
             entry("torture", Set.of("common", "node", "check", "zoo")));
 
     /** Modules that this one does not stand on, whose classes are therefore not on its class path. */
-    private static final Set<String> ELSEWHERE = Set.of("bench", "fuzz");
+    private static final Set<String> ELSEWHERE = Set.of("bench", "fuzz", "spark");
 
     private static final String[] DETERMINISTIC = {
         House.BASE + ".engine..", House.BASE + ".kv..", House.BASE + ".sim..", House.BASE + ".checker.."

@@ -5,10 +5,12 @@ import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Figures;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.Surroundings;
+import dev.seaworthy.cli.shard.ShardNumber;
 import dev.seaworthy.cli.zoo.ZooPatchException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -40,6 +42,13 @@ public final class MutantsCommand implements Callable<Integer> {
 
     @Option(names = "--draw", paramLabel = "N", description = "Another number gives another sample; default: 1.")
     private long draw = 1;
+
+    @Option(
+            names = "--shard",
+            paramLabel = "I/N",
+            converter = ShardNumber.Converter.class,
+            description = "Only part I of N of the sample.")
+    private ShardNumber shard = new ShardNumber(1, 1);
 
     @Option(
             names = "--only",
@@ -91,7 +100,11 @@ public final class MutantsCommand implements Callable<Integer> {
                     "no mutant has '" + only + "' in its name, which begins like Elections.onPreVote, with a class of "
                             + String.join(", ", Mutant.PARTS));
         }
-        try (MutantBuild build = MutantBuild.of(mutants, home)) {
+        List<Mutant> part = shard.partOf(mutants);
+        if (part.isEmpty()) {
+            return new MutationScore(part, Map.of(), Set.of(), equivalents);
+        }
+        try (MutantBuild build = MutantBuild.of(part, home)) {
             MutantHunt hunt =
                     new MutantHunt(build, jobs == null ? surroundings.cores() : jobs, MutantHunt.PATIENCE, this::tell);
             hunt.run(Suite.seeds(seeds), mutant -> true);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that say which schedules to explore. */
-final class BoundsOptions {
+public final class BoundsOptions {
     @Option(names = "--nodes", paramLabel = "N", description = "Members of the cluster, 1 to 5; default: 3.")
     private int nodes = 3;
 
@@ -74,8 +74,12 @@ final class BoundsOptions {
             description = "A membership change to these voters, such as 2,3. May be repeated.")
     private List<String> changes = new ArrayList<>();
 
-    /** @throws IllegalArgumentException if an option is out of its range */
-    Bounds bounds() {
+    /**
+     * The bounds.
+     *
+     * @throws IllegalArgumentException if an option is out of its range
+     */
+    public Bounds bounds() {
         Map<Allowance, Integer> allowances = new EnumMap<>(Allowance.class);
         for (Allowance allowance : Allowance.values()) {
             allowances.put(allowance, count(allowance));

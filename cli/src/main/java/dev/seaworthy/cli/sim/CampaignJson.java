@@ -9,14 +9,14 @@ import dev.seaworthy.sim.campaign.Totals;
 import java.util.function.LongFunction;
 
 /** A campaign's result for programs. The names of fields are a promise; {@code docs/cli.md} lists them. */
-final class CampaignJson {
+public final class CampaignJson {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double TENTHS = 10;
 
     private CampaignJson() {}
 
-    /** @param replay the command that shows a seed's run again */
-    static ObjectNode of(CampaignResult result, LongFunction<String> replay) {
+    /** The fields of a result; {@code replay} gives the command that shows a seed's run again. */
+    public static ObjectNode of(CampaignResult result, LongFunction<String> replay) {
         Totals totals = result.totals();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("seeds", totals.seeds());

@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /** A campaign's result for people: two columns, then what broke. */
-final class CampaignSummary {
+public final class CampaignSummary {
     private static final int VIOLATIONS_SHOWN_MAX = 5;
     private static final String INDENT = "  ";
 
     private final PrintWriter out;
     private final Paint paint;
 
-    CampaignSummary(PrintWriter out, Paint paint) {
+    public CampaignSummary(PrintWriter out, Paint paint) {
         this.out = out;
         this.paint = paint;
     }
@@ -38,7 +38,7 @@ final class CampaignSummary {
     }
 
     /** Prints the totals of what ran at several times or on several machines. */
-    void sum(CampaignResult result) {
+    public void sum(CampaignResult result) {
         TwoColumns columns = counts(result.totals());
         columns.row("time at work", Figures.duration(result.busyNanos()));
         columns.row("events per second and core", Math.round(result.eventsPerSecondPerCore()));
@@ -83,7 +83,7 @@ final class CampaignSummary {
     }
 
     /** Prints the first findings, and how each is seen again. */
-    void findings(CampaignResult result, LongFunction<String> replay) {
+    public void findings(CampaignResult result, LongFunction<String> replay) {
         if (result.isClean()) {
             out.println();
             out.println(paint.green("No violation."));
@@ -98,7 +98,8 @@ final class CampaignSummary {
         }
     }
 
-    private void finding(Finding finding, LongFunction<String> replay) {
+    /** Prints one finding, and how it is seen again. */
+    public void finding(Finding finding, LongFunction<String> replay) {
         Shown shown = Shown.onOutput();
         out.println();
         out.println(

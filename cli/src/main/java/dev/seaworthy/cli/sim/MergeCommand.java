@@ -3,6 +3,7 @@ package dev.seaworthy.cli.sim;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.DurationConverter;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Figures;
 import dev.seaworthy.cli.common.Json;
@@ -13,6 +14,7 @@ import dev.seaworthy.cli.shard.ShardException;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.LongFunction;
@@ -30,6 +32,8 @@ import picocli.CommandLine.Spec;
         footer = "0 complete and no violation, 1 a property was violated, 2 the files do not belong "
                 + "together, 3 no violation, but seeds are missing.")
 public final class MergeCommand implements Callable<Integer> {
+    private static final long POLL_MILLIS = 2_000;
+
     private final Surroundings surroundings;
 
     @Spec
@@ -41,6 +45,13 @@ public final class MergeCommand implements Callable<Integer> {
             description = "Folders written by 'seaworthy sim --shard I/N --out DIR'.")
     private List<Path> folders;
 
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            description = "Wait at most this long, such as 12h, until all shards are done.")
+    private Duration patience = Duration.ZERO;
+
     @Option(names = "--json", description = "Print one JSON object and nothing else.")
     private boolean json;
 
@@ -49,9 +60,10 @@ public final class MergeCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         Merge merge;
         try {
+            awaitShards();
             merge = Merge.of(folders);
         } catch (ShardException unusable) {
             throw new BadInputException(unusable.getMessage(), unusable);
@@ -71,6 +83,15 @@ public final class MergeCommand implements Callable<Integer> {
             return ExitCode.FOUND;
         }
         return merge.missing().isEmpty() ? ExitCode.CLEAN : ExitCode.UNKNOWN;
+    }
+
+    /** Polls, because file systems that machines share do not announce changes. */
+    private void awaitShards() throws ShardException, InterruptedException {
+        long start = surroundings.nanoTime().getAsLong();
+        while (Duration.ofNanos(surroundings.nanoTime().getAsLong() - start).compareTo(patience) < 0
+                && !Merge.isComplete(folders)) {
+            Thread.sleep(POLL_MILLIS);
+        }
     }
 
     private void print(PrintWriter out, Merge merge, LongFunction<String> replay) {

@@ -49,6 +49,8 @@ final class Rehearsal implements AutoCloseable {
             Map.entry("torture --zoo read-without-quorum --faults pause,partition", "TortureCommandTest"),
             // A minute where others work, too; the replay below it shows that this seed fails.
             Map.entry("shrink 35 --zoo due-snapshot-forgotten", "ShrinkCommandTest"),
+            Map.entry(
+                    "campaign --master spark://spark.example:7077 --seeds 1..1000000 --out night", "SparkClusterTest"),
             // They need an etcd.
             Map.entry(IMPORT + " --dir moved --peers 1=10.0.0.1:2380 --clients 1=10.0.0.1:2379", "ImportCommandTest"),
             Map.entry(IMPORT + " --endpoints 10.0.0.1:2379 --until-caught-up", "ImportCommandTest"),

@@ -17,12 +17,20 @@ import java.util.stream.Stream;
 final class Tools {
     /** What is not run, and why. */
     private static final Map<String, String> NOT_RUN = Map.of(
-            "etcdctl", "seldom installed; EtcdctlTest runs it where it is",
-            "docker", "needs a daemon and pulls an image",
-            "export", "is for the commands after it; ClusterCommandTest sets what it sets",
-            "curl", "asks a node that is not there for this page; CurlTest and OpsTest ask one",
-            "jq", "seldom installed; what it is given is made",
-            "sudo", "changes the machine; InstallTest runs the installer in a folder");
+            "etcdctl",
+            "seldom installed; EtcdctlTest runs it where it is",
+            "kubectl",
+            "needs a cluster; KubernetesJobTest runs the commands of the pods",
+            "docker",
+            "needs a daemon and pulls an image",
+            "export",
+            "is for the commands after it; ClusterCommandTest sets what it sets",
+            "curl",
+            "asks a node that is not there for this page; CurlTest and OpsTest ask one",
+            "jq",
+            "seldom installed; what it is given is made",
+            "sudo",
+            "changes the machine; InstallTest runs the installer in a folder");
 
     private static final Pattern OPTION = Pattern.compile("(--[a-z-]+)(=.*)?");
     private static final Pattern OURS = Pattern.compile("(deploy|bench|zoo|docs)/[\\w./-]+");

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Real scenarios, whose runs are computed at once: seed 3 breaks a property, seed 5 crashes, all others are clean. */
-final class PlantedSimulator implements Simulator {
+public final class PlantedSimulator implements Simulator {
     static final long VIOLATING_SEED = 3;
     static final long CRASHING_SEED = 5;
     static final String STORY = "n1 and n2 both became leader in term 4";

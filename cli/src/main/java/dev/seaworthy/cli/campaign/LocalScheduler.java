@@ -1,0 +1,35 @@
+package dev.seaworthy.cli.campaign;
+
+import dev.seaworthy.cli.common.Surroundings;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** Runs tasks on the cores of this machine. */
+final class LocalScheduler implements Scheduler {
+    private final Worker worker;
+    private final ExecutorService threads;
+    private final BlockingQueue<TaskResult> results = new LinkedBlockingQueue<>();
+
+    LocalScheduler(Surroundings surroundings) {
+        worker = new Worker(surroundings);
+        threads = Executors.newFixedThreadPool(surroundings.cores());
+    }
+
+    @Override
+    public void submit(List<String> tasks) {
+        tasks.forEach(task -> threads.execute(() -> results.add(worker.run(task))));
+    }
+
+    @Override
+    public TaskResult take() throws InterruptedException {
+        return results.take();
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

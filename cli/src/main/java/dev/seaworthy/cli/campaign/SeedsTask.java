@@ -1,0 +1,83 @@
+package dev.seaworthy.cli.campaign;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.cli.common.Surroundings;
+import dev.seaworthy.cli.shard.Chunk;
+import dev.seaworthy.cli.shard.ShardLines;
+import dev.seaworthy.cli.sim.PortfolioOptions;
+import dev.seaworthy.cli.sim.SeedRange;
+import dev.seaworthy.sim.campaign.Campaign;
+import dev.seaworthy.sim.campaign.CampaignPlan;
+import dev.seaworthy.sim.campaign.CampaignProgress;
+import dev.seaworthy.sim.campaign.CampaignResult;
+import dev.seaworthy.sim.campaign.EndlessRunException;
+import dev.seaworthy.sim.campaign.Finding;
+import dev.seaworthy.sim.campaign.SteeredSimulator;
+import dev.seaworthy.sim.event.Violated;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * Runs a chunk of seeds. It prints the line that a shard would write, with two more fields in each finding:
+ * {@code scenario}, the arguments that name it for {@code replay}, and, if it can be shrunk, its {@code signature}.
+ */
+final class SeedsTask implements Callable<Integer> {
+    private final Surroundings surroundings;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(converter = SeedRange.Converter.class)
+    private SeedRange seeds;
+
+    @Mixin
+    private PortfolioOptions options;
+
+    @Option(names = "--steer")
+    private boolean steer;
+
+    SeedsTask(Surroundings surroundings) {
+        this.surroundings = surroundings;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        SteeredSimulator steering = new SteeredSimulator();
+        CampaignResult result = new Campaign(
+                        steer ? steering : surroundings.simulator(),
+                        new CampaignPlan(
+                                seeds.from(),
+                                seeds.to(),
+                                options.portfolio(spec.commandLine()),
+                                1,
+                                CampaignPlan.NO_END),
+                        surroundings.nanoTime(),
+                        surroundings.threadNanos(),
+                        CampaignProgress.NONE)
+                .run();
+        JsonNode chunk = Json.parse(ShardLines.of(new Chunk(seeds.from(), seeds.to(), result)));
+        for (int i = 0; i < result.findings().size(); i++) {
+            Finding finding = result.findings().get(i);
+            String recipe = steer ? " --recipe " + steering.recipe(finding.seed()) : "";
+            ObjectNode fields = (ObjectNode) chunk.get("findings").get(i);
+            fields.put("scenario", finding.seed() + recipe + options.asArguments());
+            Violated violated = finding.violation().violated();
+            if (!isEndless(violated)) {
+                fields.put("signature", violated.property() + " " + violated.code());
+            }
+        }
+        Json.print(spec.commandLine().getOut(), chunk);
+        return result.isClean() ? ExitCode.CLEAN : ExitCode.FOUND;
+    }
+
+    private static boolean isEndless(Violated violated) {
+        return violated.thrown() != null && violated.thrown().type().equals(EndlessRunException.class.getName());
+    }
+}

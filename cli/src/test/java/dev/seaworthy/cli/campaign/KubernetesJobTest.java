@@ -1,0 +1,83 @@
+package dev.seaworthy.cli.campaign;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.cli.Shell;
+import dev.seaworthy.cli.common.Surroundings;
+import dev.seaworthy.cli.sim.PlantedSimulator;
+import dev.seaworthy.sim.campaign.Simulator;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of the manifests, as a shell expands them in each pod. */
+@Timeout(120)
+class KubernetesJobTest {
+    private static final Path MANIFESTS =
+            Path.of(System.getProperty("seaworthy.home"), "deploy", "kubernetes", "campaign.yaml");
+    private static final Simulator PLANTED = new PlantedSimulator();
+
+    @TempDir
+    private Path volume;
+
+    @Test
+    void theResultWaitsForAllShardsAndIsThatOfOneMachine() throws Exception {
+        Semaphore looks = new Semaphore(0);
+        Surroundings watched = Shell.surroundings(PLANTED, () -> {
+            looks.release();
+            return 0;
+        });
+        String[] merge = arguments("sim merge", 0);
+        CompletableFuture<Shell.Outcome> result = CompletableFuture.supplyAsync(() -> Shell.run(watched, merge));
+        // It reads the clock when it starts, and before each look.
+        looks.acquire(3);
+        for (int index = 0; index < 3; index++) {
+            Shell.run(PLANTED, arguments("sim --seeds", index)).expect(0);
+        }
+
+        String hash = Shell.run(PLANTED, "sim", "--seeds", "11..1000", "--json")
+                .json()
+                .get("hash")
+                .asText();
+        assertTrue(result.get().expect(0).out().contains(hash), result.get().out());
+    }
+
+    @Test
+    void theResultNamesWhatIsMissingWhenItsPatienceEnds() throws Exception {
+        Shell.run(PLANTED, arguments("sim --seeds", 1)).expect(0);
+        AtomicLong clock = new AtomicLong();
+        Surroundings hasty = Shell.surroundings(PLANTED, () -> clock.getAndAdd(TimeUnit.MINUTES.toNanos(40)));
+
+        String out = Shell.run(hasty, arguments("sim merge", 0)).expect(3).out();
+
+        assertTrue(out.contains("shard 3 of seeds 11..1000 in 3 shards is missing"), out);
+        assertEquals(TimeUnit.MINUTES.toNanos(3 * 40), clock.get());
+    }
+
+    private String[] arguments(String start, int index) throws IOException {
+        Matcher command = Pattern.compile("exec /opt/seaworthy/seaworthy (" + start + ".*)")
+                .matcher(Files.readString(MANIFESTS));
+        assertTrue(command.find(), start);
+        ProcessBuilder shell = new ProcessBuilder("sh", "-uc", "printf '%s\\n' " + command.group(1));
+        shell.environment()
+                .putAll(Map.of(
+                        "SEEDS", "11..1000", "SHARDS", "3", "PATIENCE", "1h", "JOB_COMPLETION_INDEX", "" + index));
+        return shell.start()
+                .inputReader(StandardCharsets.UTF_8)
+                .lines()
+                .map(word -> word.equals("/campaign") ? volume.toString() : word)
+                .toArray(String[]::new);
+    }
+}
