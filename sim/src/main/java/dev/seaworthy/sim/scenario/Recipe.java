@@ -78,12 +78,14 @@ public final class Recipe {
     }
 
     private static Template template(String word) {
-        List<String> known = Stream.of(Template.values()).map(Recipe::word).toList();
-        if (!known.contains(word)) {
-            throw new IllegalArgumentException(
-                    "there is no template '" + word + "'; there are " + String.join(", ", known));
+        StringJoiner known = new StringJoiner(", ");
+        for (Template template : Template.values()) {
+            if (word(template).equals(word)) {
+                return template;
+            }
+            known.add(word(template));
         }
-        return Template.values()[known.indexOf(word)];
+        throw new IllegalArgumentException("there is no template '" + word + "'; there are " + known);
     }
 
     private static String word(Template template) {
