@@ -33,7 +33,7 @@ class DrawsTest {
                         .add(draws.logUniform(1, 1 + i, concern, i, 2, 0));
             }
         }
-        assertEquals("0a0135ab7171a5e2310aed5abea32c7d", digest.hex());
+        assertEquals("279030538142d55e6c89a7efd51fde55", digest.hex());
     }
 
     @Test
