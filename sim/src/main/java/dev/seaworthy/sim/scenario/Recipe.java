@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import java.util.stream.Stream;
 
 /**
  * The choices behind a scenario that steering makes instead of the seed: profile, number of voters, and templates. The
