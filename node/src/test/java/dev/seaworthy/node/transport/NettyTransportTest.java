@@ -474,8 +474,8 @@ class NettyTransportTest {
     @Test
     void nobodyIsCalledInPlaintextBeyondTheLoopbackInterface() throws Exception {
         NettyTransport one = transport(CLUSTER, ONE, HASTY);
-        // An address reserved for documentation, which no host has.
-        one.addresses(Map.of(2L, new HostPort("192.0.2.1", 7001)));
+        // Not the loopback interface, and yet no other machine if the guard should fail.
+        one.addresses(Map.of(2L, new HostPort("0.0.0.0", 7001)));
         one.send(TWO, frame(ONE, TWO));
         Patience.until(() -> !one.status().peers().isEmpty()
                 && !one.status().peers().get(0).trouble().isEmpty());
