@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * @param entryBytesMax the maximum payload bytes of one entry
  * @param chunkBytesMax the maximum snapshot bytes in one InstallSnapshot
  * @param trailingEntries how many of the newest entries that a snapshot covers stay in the log, for followers that lag
- *     slightly
+ *     slightly; fewer if their payloads take more than 32 MiB
  * @param diskStallNanos how long the replica's own disk may acknowledge nothing, although writes are pending, before
  *     the replica neither leads nor campaigns
  * @param commitDelayNanos how long after a commit the followers learn of it at the latest, even if there are no further

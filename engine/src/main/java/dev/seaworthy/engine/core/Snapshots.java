@@ -7,6 +7,9 @@ package dev.seaworthy.engine.core;
  * <p>A snapshot is kept as long as the durable beginning of the log depends on it, or it is being sent to a member.
  */
 final class Snapshots {
+    /** Bounds the payload of trailing entries, because a replica that starts reads them into memory. */
+    private static final long TRAILING_BYTES_MAX = 32L << 20;
+
     private final CoreState state;
     private final Transitions transitions;
     private final Commitment commitment;
@@ -162,7 +165,11 @@ final class Snapshots {
     }
 
     private void compactTo(SnapshotMeta saved) {
-        long keepFrom = saved.last().index() - state.limits().trailingEntries();
+        long last = saved.last().index();
+        long keepFrom = Math.max(state.log.base().index(), last - state.limits().trailingEntries());
+        while (state.log.bytesBetween(keepFrom, last) > TRAILING_BYTES_MAX) {
+            keepFrom++;
+        }
         if (keepFrom > state.log.base().index()) {
             state.log.compactTo(keepFrom);
             state.configurations.compactTo(keepFrom);

@@ -45,7 +45,7 @@ final class SnapshotSchedule {
 
     /** @param entries how many were applied since the last snapshot */
     boolean isDue(long entries) {
-        boolean isLong = entries >= entriesMin || logBytesMax > 0 && logBytes >= LARGE_LOG_BYTES;
+        boolean isLong = entries >= entriesMin || logBytesMax > 0 && logBytes >= Math.min(LARGE_LOG_BYTES, logBytesMax);
         return isLong && logBytes >= Math.min(EXPANSION * stateBytes, logBytesMax);
     }
 }

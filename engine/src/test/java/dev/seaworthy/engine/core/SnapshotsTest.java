@@ -24,6 +24,18 @@ class SnapshotsTest {
     }
 
     @Test
+    void fewerEntriesTrailIfTheyAreLarge() {
+        CoreHarness node = CoreHarness.started(1, 3);
+        TestEntries.Entry large = TestEntries.Entry.command(1, 16 << 20);
+        TestEntries four = TestEntries.of(large, large, large, large);
+        node.receive(new Message.AppendEntries(member(2), member(1), 1, EntryId.ZERO, 4, 0, Progress.UNKNOWN, four));
+        node.persistAll();
+        node.core.onSnapshotSaved(node.now, snapshot(1, 4));
+        node.drain();
+        assertEquals(new EntryId(1, 2), node.core.baseEntry());
+    }
+
+    @Test
     void anOlderSnapshotGoesWhenTheNewerOneIsDurableInTheLog() {
         CoreHarness node = follower(10);
         SnapshotMeta first = snapshot(1, 6);

@@ -30,7 +30,8 @@ class SnapshotScheduleTest {
 
     @Test
     void fewEntriesAreEnoughIfTheyAreLargeUnlessOnlyTheirNumberCounts() {
-        assertEquals(256, entriesOfAMebibyteUntilDue(1 << 20));
+        assertEquals(256, entriesOfAMebibyteUntilDue(1 << 30));
+        assertEquals(16, entriesOfAMebibyteUntilDue(16 << 20));
         assertEquals(1000, entriesOfAMebibyteUntilDue(0));
     }
 
