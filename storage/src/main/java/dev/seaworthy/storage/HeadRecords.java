@@ -25,7 +25,6 @@ final class HeadRecords implements OrderedStore.Visitor {
      */
     @Override
     public void pair(byte[] key, byte[] value) {
-
         if (KeyLayout.isHeaderKey(key)) {
             header(key, value);
             return;
@@ -41,6 +40,17 @@ final class HeadRecords implements OrderedStore.Visitor {
                 configuration = ConfigurationRecord.decode(value);
             }
             default -> throw Damage.of(key, "is none that this release writes");
+        }
+    }
+
+    /** @throws AmnesiaException if the configuration or the log start record is missing */
+    void requireComplete() {
+        if (configuration == null) {
+            throw new AmnesiaException(KeyLayout.describe(KeyLayout.CONFIGURATION) + " is missing");
+        }
+        BatchHeader newest = newest();
+        if (start == null && newest != null && newest.startChecksum() != 0) {
+            throw new AmnesiaException(KeyLayout.describe(KeyLayout.LOG_START) + " is missing");
         }
     }
 

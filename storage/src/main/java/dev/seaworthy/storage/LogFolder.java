@@ -1,6 +1,5 @@
 package dev.seaworthy.storage;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
@@ -37,10 +36,21 @@ record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOp
                 yield new Judged(files.store(), files.verdict());
             }
             case SEGMENTS -> {
-                SegmentStore store = SegmentStore.open(SegmentDirectory.open(path()), slots, segments);
+                SegmentStore store =
+                        SegmentStore.open(SegmentDirectory.open(path()), segments, scan -> judge(scan, slots));
                 yield new Judged(store, store.verdict());
             }
         };
+    }
+
+    /** Closing a hole rewrites the log. If that cannot save the replica, restoring the file still can. */
+    private static Verdict judge(SegmentScan scan, SlotStore slots) {
+        if (scan.hasHole()) {
+            HeadRecords head = new HeadRecords();
+            scan.index().records().forEach(head::pair);
+            head.requireComplete();
+        }
+        return scan.judge(slots);
     }
 
     /**
@@ -57,10 +67,10 @@ record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOp
 
     /** Tells any thread how many bytes can be written before the store refuses a batch. */
     LongSupplier leftBytes() {
-        File folder = path().toFile();
+        Path folder = path();
         return switch (kind) {
-            case LEVELDB -> new FreeSpace(path(), levelDb)::leftBytes;
-            case SEGMENTS -> () -> folder.getUsableSpace() - segments.reserveBytes();
+            case LEVELDB -> new FreeSpace(folder, levelDb)::leftBytes;
+            case SEGMENTS -> () -> SegmentDirectory.usableBytes(folder) - segments.reserveBytes();
         };
     }
 }

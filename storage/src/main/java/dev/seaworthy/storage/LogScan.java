@@ -68,13 +68,7 @@ final class LogScan implements OrderedStore.Visitor {
     static LogScan of(OrderedStore store, HardState hardState, Marks marks) {
         HeadRecords head = new HeadRecords();
         store.scan(KeyLayout.BEFORE_ALL, KeyLayout.BEFORE_ENTRIES, head);
-        if (head.configuration() == null) {
-            throw new AmnesiaException(KeyLayout.describe(KeyLayout.CONFIGURATION) + " is missing");
-        }
-        BatchHeader newest = head.newest();
-        if (head.start() == null && newest != null && newest.startChecksum() != 0) {
-            throw new AmnesiaException(KeyLayout.describe(KeyLayout.LOG_START) + " is missing");
-        }
+        head.requireComplete();
         LogScan scan = new LogScan(head, hardState);
         scan.requireKnown(head.covered().term(), "the snapshot's last entry");
         // Skips compacted entries that have not been deleted yet.

@@ -231,7 +231,17 @@ public final class SegmentDirectory implements SegmentFiles {
 
     @Override
     public long usableBytes() {
-        return directory.toFile().getUsableSpace();
+        return usableBytes(directory);
+    }
+
+    /** The free space beside a directory. Thread safe. */
+    static long usableBytes(Path directory) {
+        long usable = directory.toFile().getUsableSpace();
+        // The answer is 0 for every error, too, and waiting for space would then never end.
+        if (usable == 0 && !Files.isDirectory(directory)) {
+            throw failed(directory, "found", new IOException("it is gone, or its volume does not answer"));
+        }
+        return usable;
     }
 
     @Override

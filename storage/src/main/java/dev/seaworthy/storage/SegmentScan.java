@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import java.util.Arrays;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,6 +19,7 @@ final class SegmentScan {
     private final TreeSet<Long> damagedFiles = new TreeSet<>();
     private byte[] buffer = {};
     private SegmentBatch last;
+    private byte[] lastPages;
     private String hole;
     private String tornTail;
     private String damagedTail;
@@ -41,6 +43,9 @@ final class SegmentScan {
             Sectors sectors = read(segment);
             for (SegmentBatch batch = sectors.batchFrom(0); batch != null; batch = sectors.batchFrom(batch.end())) {
                 take(batch, first);
+            }
+            if (last != null && last.segment() == segment) {
+                lastPages = Arrays.copyOfRange(buffer, Sectors.pageStart(last.offset()), last.end());
             }
             if (segment >= newest.segment()) {
                 judgeTail(segment, sectors);
@@ -140,6 +145,11 @@ final class SegmentScan {
     /** The last sound batch. */
     SegmentBatch last() {
         return last;
+    }
+
+    /** The last sound batch as it was verified, behind what precedes it in its first page. */
+    byte[] lastPages() {
+        return lastPages;
     }
 
     /** The offset after the last sector that was written to the file of the last sound batch. */

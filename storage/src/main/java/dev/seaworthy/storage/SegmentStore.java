@@ -144,7 +144,6 @@ public final class SegmentStore implements OrderedStore {
     private void scanEntries(long first, long end, Visitor visitor) {
         Extent extent = first < end ? index.extentFrom(first) : null;
         for (; extent != null && extent.first() < end; extent = index.extentFrom(extent.end())) {
-
             for (long at = Math.max(first, extent.first()); at < Math.min(end, extent.end()); at++) {
                 visitor.pair(KeyLayout.entryKey(at), take(extent, (int) (at - extent.first())));
             }

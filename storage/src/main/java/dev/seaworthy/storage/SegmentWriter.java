@@ -55,8 +55,7 @@ final class SegmentWriter {
         lastDistrusted = scan.hasHole() ? segment : 0;
         // Written again, not just synced: after a failed sync, the kernel may serve pages that it will never write.
         int from = Sectors.pageStart(last.offset());
-        pages = Arrays.copyOf(
-                files.read(segment, from, new byte[last.end() - from]), Sectors.pageEnd(scan.tailEnd()) - from);
+        pages = Arrays.copyOf(scan.lastPages(), Sectors.pageEnd(scan.tailEnd()) - from);
         files.openForWriting(segment);
         store(last, pages.length);
         // Newest first and one at a time, so that a crash leaves no gap.

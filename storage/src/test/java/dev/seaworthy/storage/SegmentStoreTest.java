@@ -1,5 +1,9 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -172,6 +176,22 @@ class SegmentStoreTest {
     }
 
     @Test
+    void aHoleThatTookTheConfigurationChangesNothingSoThatItsFileCanBeRestored() throws IOException {
+        Path data = root.resolve("data");
+        StoreIdentity identity = new StoreIdentity(7, new Member(1, 1));
+        DataDirectory.init(data, identity, Configuration.ofVoters(List.of(identity.member())), LogStoreKind.SEGMENTS);
+        DataDirectory.open(data, identity).close();
+        root = LogStoreKind.SEGMENTS.in(data);
+        Consumer<byte[]> flip = bytes -> bytes[SECTOR + 9] ^= 1;
+        change(1, flip);
+        assertThrows(AmnesiaException.class, () -> DataDirectory.open(data, identity));
+        change(1, flip);
+        try (DataDirectory restored = DataDirectory.open(data, identity)) {
+            assertEquals("clean", restored.log().verdict().word());
+        }
+    }
+
+    @Test
     void damageAfterOpeningFailsTheRead() throws IOException {
         fill(2, 9);
         try (SegmentStore store = open()) {
@@ -179,6 +199,31 @@ class SegmentStoreTest {
             DamagedStoreException damage =
                     assertThrows(DamagedStoreException.class, () -> store.get(KeyLayout.entryKey(2)));
             assertEquals(4 * SECTOR, damage.offset());
+        }
+    }
+
+    @Test
+    void aWrongReadWhileOpeningIsNotWrittenBack() {
+        fill(2, 9);
+        SegmentFiles real = SegmentDirectory.open(root);
+        // Reads of whole files, which the scan verifies, are right; all others return zeros.
+        InvocationHandler flaky = (proxy, method, arguments) ->
+                method.getName().equals("read") && ((byte[]) arguments[2]).length < real.size((long) arguments[0])
+                        ? arguments[2]
+                        : method.invoke(real, arguments);
+        Class<?>[] type = {SegmentFiles.class};
+        SegmentStore.open((SegmentFiles) Proxy.newProxyInstance(getClass().getClassLoader(), type, flaky), slots, SMALL)
+                .close();
+        assertOpens("clean", 1, 2);
+    }
+
+    @Test
+    void aDirectoryThatIsGoneIsAFailureAndNotAFullDisk() throws IOException {
+        fill(1, 9);
+        try (SegmentStore store = open()) {
+            Directories.delete(root);
+            StoreException failure = assertThrows(StoreException.class, () -> store.write(put(2), true));
+            assertEquals(StoreException.class, failure.getClass());
         }
     }
 
