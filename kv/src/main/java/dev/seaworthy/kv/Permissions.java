@@ -74,7 +74,9 @@ record Permissions(StoreView store, String user) {
 
     /** Whether the user could delete all keys of a lease. Otherwise others' keys could be made to end with it. */
     private boolean writesAllOf(long lease) {
-        return store.keysOf(lease).stream().allMatch(key -> may(Access.WRITE, KeyRange.single(key)));
+        // A lease may have very many keys, so those who may write everything do not pay for each.
+        return may(Access.WRITE, KeyRange.all())
+                || store.keysOf(lease).stream().allMatch(key -> may(Access.WRITE, KeyRange.single(key)));
     }
 
     private boolean may(Access access, KeyRange keys) {
