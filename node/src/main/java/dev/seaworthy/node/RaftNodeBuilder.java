@@ -29,6 +29,9 @@ public final class RaftNodeBuilder {
      * allow for the network only. A JVM under load is silent for longer when it collects garbage, for which G1 by
      * default allows itself 200 ms, or waits for a processor. 500 ms outlast two such pauses and a heartbeat interval,
      * and still replace a lost leader within about a second.
+     *
+     * <p>With {@linkplain #leaseClock leases}, the default is {@link Limits#DEFAULT}. Start from that to change single
+     * limits: a leader whose shortest election timeout is longer than its followers' can answer stale reads.
      */
     public static final Limits DEFAULT_LIMITS =
             Limits.DEFAULT.withTimeoutsNanos(Limits.DEFAULT.heartbeatNanos(), 500_000_000L, 1_000_000_000L);
