@@ -52,6 +52,7 @@ final class StoreService {
             KvCommand decoded = KvCodec.decodeCommand(command);
             KvCommand meant = decoded instanceof UserCommand users ? users.command() : decoded;
             world.leases().executed(world.now(), index, meant, store.view());
+            world.fencing().executed(index, meant, store.view());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim;
 
+import dev.seaworthy.sim.oracle.FencingOracle;
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.engine.core.ClockBound;
 import dev.seaworthy.engine.core.Configuration;
@@ -54,6 +55,7 @@ final class World implements ViolationSink {
     private final KvReference store;
 
     private final LeaseOracle leases;
+    private final FencingOracle fencing = new FencingOracle(this);
     private final Proposals proposals;
     private final FaultInjector faults;
     private final CalmWatch calm;
@@ -166,6 +168,10 @@ final class World implements ViolationSink {
     /** The correct answers. */
     Specification specification() {
         return specification;
+    }
+
+    FencingOracle fencing() {
+        return fencing;
     }
 
     LeaseOracle leases() {

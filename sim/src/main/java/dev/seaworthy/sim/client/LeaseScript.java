@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The operations of one client that are about leases. Each client has one lease, named by its number, which it mostly
+ * The operations of one client that are about leases, or about the lock that is built on them. Each client has one lease, named by its number, which it mostly
  * keeps to itself. Not thread safe.
  */
 final class LeaseScript {
@@ -30,6 +30,7 @@ final class LeaseScript {
     private final int client;
     private final WorkloadSpec spec;
     private final Draws draws;
+    private final LockScript lock;
     /** Whether the store is known to refuse everything about leases, as it does until they are enabled. */
     private boolean refused;
 
@@ -37,21 +38,25 @@ final class LeaseScript {
         this.client = client;
         this.spec = spec;
         this.draws = draws;
+        lock = new LockScript(client, spec, draws);
     }
 
     /** Whether the operation with this number is about leases. */
     boolean isTurn(long number) {
-        return spec.hasLeases() && draws.chance(spec.leasePpm(), Concern.LEASE, client, number, TURN);
+        return lock.isTurn(number) || spec.hasLeases() && draws.chance(spec.leasePpm(), Concern.LEASE, client, number, TURN);
     }
 
     SpecialOperation operation(long number) {
-        KvCommand command = refused ? new LeaseCommand.Enable() : command(number);
+        KvCommand command = refused ? new LeaseCommand.Enable() : lock.isTurn(number) ? lock.command(number) : command(number);
         boolean ofMembers = command instanceof LeaseCommand.Enable || command instanceof LeaseCommand.Renew;
         return new SpecialOperation(
                 client, number, spec.hasUsers() && !ofMembers ? new UserCommand(AuthScript.ROOT, command) : command);
     }
 
-    void answered(KvReply answer) {
+    void answered(long number, KvReply answer) {
+        if (lock.isTurn(number)) {
+            lock.answered(answer);
+        }
         refused = answer instanceof Refusal refusal && refusal.reason() == Reason.MALFORMED;
     }
 

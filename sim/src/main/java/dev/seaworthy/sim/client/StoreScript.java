@@ -88,7 +88,7 @@ final class StoreScript implements Script {
         KvReply answer = KvCodec.decodeReply(result);
         if (operation instanceof SpecialOperation special) {
             if (leases.isTurn(special.number())) {
-                leases.answered(answer);
+                leases.answered(special.number(), answer);
             } else {
                 users.answered(special, answer);
             }

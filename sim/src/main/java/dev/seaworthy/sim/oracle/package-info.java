@@ -46,6 +46,8 @@
  *   <li>SessionsBounded: more sessions or answers are kept than allowed ({@code SessionOracle})
  *   <li>HeldLease: a lease of the key-value store ends while its holder may rely on it, or stays for good
  *       ({@code LeaseOracle})
+ *   <li>Fencing: two holders of a lock write with the same fencing revision, or an earlier one after a later one
+ *       ({@code FencingOracle})
  *   <li>Watches: a watcher misses an event, gets it twice or in part, or is told too early that it has got everything
  *       ({@code WatchOracle}, outside this package)
  *   <li>PeerContract: a replica sends a message that no correct replica sends ({@code EffectWatch})

@@ -30,6 +30,8 @@ final class Meanings {
             "a term has at most one leader",
             "ExactlyOnce",
             "a client's command changes the state at most once",
+            "Fencing",
+            "holders of a lock write one after the other, each with a greater fencing revision",
             "Flow",
             "a leader sends what a member lacks, once and within the limits, and leads only while a quorum answers",
             "Halt",

@@ -35,7 +35,8 @@ final class Dice {
         STORE(21),
         USERS(22),
         PHASES(23),
-        RECIPE(24);
+        RECIPE(24),
+        LOCKS(25);
 
         private final int code;
 

@@ -35,6 +35,7 @@ public final class ScenarioGenerator {
 
     private static final int LEASED_PERCENT = 35;
     private static final int WATCHED_PERCENT = 30;
+    private static final int LOCKED_PERCENT = 30;
     private static final int USERS_PERCENT = 20;
     private static final long LEASED_STORM_NANOS_MIN = 3_000_000_000L;
 
@@ -186,6 +187,7 @@ public final class ScenarioGenerator {
         boolean watched = store.chance(WATCHED_PERCENT);
         Dice users = dice(Dice.Part.USERS);
         boolean withUsers = users.chance(USERS_PERCENT);
+        Dice locks = dice(Dice.Part.LOCKS);
         return new WorkloadSpec(
                 clients,
                 operations,
@@ -198,7 +200,8 @@ public final class ScenarioGenerator {
                 giveUpNanos,
                 leased ? store.logUniform(30_000, 200_000) : null,
                 watched ? store.between(1, 3) : null,
-                withUsers ? users.logUniform(50_000, 400_000) : null);
+                withUsers ? users.logUniform(50_000, 400_000) : null,
+ leased && locks.chance(LOCKED_PERCENT) ? locks.logUniform(100_000, 400_000) : null);
     }
 
     private void addFaults(FaultPlan plan) {

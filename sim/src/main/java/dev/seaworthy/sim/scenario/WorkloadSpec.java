@@ -20,6 +20,8 @@ package dev.seaworthy.sim.scenario;
  * @param watchers how many others watch what happens to the keys; null for none
  * @param userPpm the share of operations that are about users and their keys, in parts per million; null for none, and
  *     for no users at all
+ * @param lockPpm where there are leases, the share of operations that take a lock, write under it or release it, in
+ *     parts per million; null for none
  */
 public record WorkloadSpec(
         int clients,
@@ -33,11 +35,12 @@ public record WorkloadSpec(
         long giveUpNanos,
         Integer leasePpm,
         Integer watchers,
-        Integer userPpm) {
+        Integer userPpm,
+        Integer lockPpm) {
     private static final int CERTAIN_PPM = 1_000_000;
     private static final int WATCHERS_MAX = 1_000;
 
-    /** A workload without leases, watchers and users. */
+    /** A workload without leases, watchers, users and locks. */
     public WorkloadSpec(
             int clients,
             int operationsPerClient,
@@ -60,6 +63,7 @@ public record WorkloadSpec(
                 giveUpNanos,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -68,7 +72,7 @@ public record WorkloadSpec(
             throw new IllegalArgumentException(
                     "a workload has at least one client, one operation of each, and one key");
         }
-        for (int ppm : new int[] {getPpm, anywherePpm, localPpm, orZero(leasePpm), orZero(userPpm)}) {
+        for (int ppm : new int[] {getPpm, anywherePpm, localPpm, orZero(leasePpm), orZero(userPpm), orZero(lockPpm)}) {
             if (ppm < 0 || ppm > CERTAIN_PPM) {
                 throw new IllegalArgumentException(
                         "a workload's probabilities lie between 0 and 1000000 ppm, not at " + ppm);
@@ -89,6 +93,11 @@ public record WorkloadSpec(
 
     /** The same workload with these shares of operations about leases and users, and this many watchers. */
     public WorkloadSpec with(Integer leases, Integer watching, Integer users) {
+        return with(leases, watching, users, leases == null ? null : lockPpm);
+    }
+
+    /** The same, with this share of operations about a lock. */
+    public WorkloadSpec with(Integer leases, Integer watching, Integer users, Integer locks) {
         return new WorkloadSpec(
                 clients,
                 operationsPerClient,
@@ -101,12 +110,18 @@ public record WorkloadSpec(
                 giveUpNanos,
                 leases,
                 watching,
-                users);
+                users,
+                locks);
     }
 
     /** Whether some operations are about leases. */
     public boolean hasLeases() {
         return orZero(leasePpm) > 0;
+    }
+
+    /** Whether some operations are about a lock. */
+    public boolean hasLocks() {
+        return hasLeases() && orZero(lockPpm) > 0;
     }
 
     /** Whether there are users, and some operations are about them. */

@@ -72,6 +72,7 @@ final class Calmer {
         forms.add(draft -> draft.workload = spec.with(null, spec.watchers(), null));
         forms.add(draft -> draft.workload = spec.with(null, null, spec.userPpm()));
         forms.add(draft -> draft.workload = spec.with(spec.leasePpm(), spec.watchers(), null));
+        forms.add(draft -> draft.workload = spec.with(spec.leasePpm(), spec.watchers(), spec.userPpm(), null));
         for (int watchers = 1; watchers < spec.watcherCount(); watchers++) {
             int fewer = watchers;
             forms.add(draft -> draft.workload = spec.with(spec.leasePpm(), fewer, spec.userPpm()));
@@ -93,7 +94,8 @@ final class Calmer {
                 spec.giveUpNanos(),
                 spec.leasePpm(),
                 spec.watchers(),
-                spec.userPpm());
+                spec.userPpm(),
+ spec.lockPpm());
     }
 
     static List<Scenario> network(Scenario scenario) {

@@ -72,7 +72,8 @@ record Settings(
                 spec.giveUpNanos(),
                 store ? spec.leasePpm() : null,
                 store ? spec.watchers() : null,
-                store ? spec.userPpm() : null);
+                store ? spec.userPpm() : null,
+ store ? spec.lockPpm() : null);
         List<ClientStep> operations = drawn.operations() == null || clients != 0 || callsPerClient != 0
                 ? null
                 : drawn.operations().stream()

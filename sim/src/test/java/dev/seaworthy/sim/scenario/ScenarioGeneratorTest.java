@@ -225,6 +225,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("99cb37916645f597d5cd657d3d09093b", digest.hex());
+        assertEquals("0870abc6a6823dc90a10f37425880c96", digest.hex());
     }
 }

@@ -35,7 +35,8 @@ class ScenarioSchemaTest {
             "commitDelayNanos",
             "leasePpm",
             "watchers",
-            "userPpm");
+            "userPpm",
+            "lockPpm");
 
     /** The definitions of the schema and the records that they describe; "" is the scenario itself. */
     private static final Map<String, Class<?>> RECORDS = Map.ofEntries(
@@ -137,6 +138,7 @@ class ScenarioSchemaTest {
                 "/workload/leasePpm:1000001",
                 "/workload/watchers:-1",
                 "/workload/userPpm:-1",
+                "/workload/lockPpm:-1",
                 "/network/inOrder:1",
                 "/replica/leaseDriftPpm:-2",
                 "/operations/0/client:0",
