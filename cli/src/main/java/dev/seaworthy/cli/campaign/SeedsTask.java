@@ -70,7 +70,7 @@ final class SeedsTask implements Callable<Integer> {
             fields.put("scenario", finding.seed() + recipe + options.asArguments());
             Violated violated = finding.violation().violated();
             if (!isEndless(violated)) {
-                fields.put("signature", violated.property() + " " + violated.code());
+                fields.put("signature", finding.violation().signature().toString());
             }
         }
         Json.print(spec.commandLine().getOut(), chunk);
