@@ -141,6 +141,33 @@ class WatchingTest {
     }
 
     @Test
+    void onlyAnIdleWatchThatAsksForItIsNotifiedOfProgress() {
+        Slow client = new Slow();
+        Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
+        WatchStream stream = new WatchStream(watching, client, headers, null, () -> {}, events -> {});
+        WatchCreateRequest.Builder wish = WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("idle"));
+        stream.handle(WatchRequest.newBuilder().setCreateRequest(wish).build());
+        wish.setProgressNotify(true).setKey(ByteString.copyFrom(KEY));
+        stream.handle(WatchRequest.newBuilder().setCreateRequest(wish).build());
+        wish.setKey(ByteString.copyFromUtf8("idle"));
+        stream.handle(WatchRequest.newBuilder().setCreateRequest(wish).build());
+        apply(new Put(KEY, KEY, false)).run();
+        for (int i = 0; i < 5; i++) {
+            client.room = true;
+            work();
+            stream.send();
+        }
+        client.responses.clear();
+        client.room = true;
+        stream.notifyOfProgress();
+        WatchResponse progress = WatchResponse.newBuilder()
+                .setHeader(headers.at(machine.revision()))
+                .setWatchId(2)
+                .build();
+        assertEquals(List.of(progress), client.responses);
+    }
+
+    @Test
     void whoeverWaitsOrComesWhileTheMemberStopsIsToldToAskAnother() {
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
         WatchService service = new WatchService(watching, headers, () -> true, new Meters(), Context.key("any"));
