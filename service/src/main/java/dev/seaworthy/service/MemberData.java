@@ -11,6 +11,7 @@ import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
@@ -38,13 +39,24 @@ public final class MemberData {
      */
     public static void make(
             Path data, StoreIdentity identity, Configuration configuration, EntryId last, ServedStateMachine state) {
+        make(data, LogStoreKind.LEVELDB, identity, configuration, last, state);
+    }
+
+    /** The same with this store for the log. */
+    public static void make(
+            Path data,
+            LogStoreKind logStore,
+            StoreIdentity identity,
+            Configuration configuration,
+            EntryId last,
+            ServedStateMachine state) {
         if (Files.exists(data)) {
             throw new StoreException("no data directory is made at " + data + ", because something is there already");
         }
         Path draft = data.resolveSibling(data.getFileName() + DRAFT);
         try {
             Directories.delete(draft);
-            DataDirectory.init(draft, identity, configuration);
+            DataDirectory.init(draft, identity, configuration, logStore);
             try (DataDirectory directory = DataDirectory.open(draft, identity)) {
                 SnapshotMeta snapshot = directory
                         .snapshots()

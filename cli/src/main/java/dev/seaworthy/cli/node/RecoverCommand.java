@@ -14,7 +14,6 @@ import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DataReplacement;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.FileOwner;
-import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
@@ -177,8 +176,7 @@ public final class RecoverCommand implements Callable<Integer> {
         Directories.delete(replacement.made());
         Configuration alone = Configuration.ofVoters(List.of(self));
         StoreIdentity identity = new StoreIdentity(NewCluster.positive(random), self);
-        MemberData.make(replacement.made(), identity, alone, last, state);
-        LogMigration.migrate(replacement.made(), DataDirectory.logStoreOf(data));
+        MemberData.make(replacement.made(), DataDirectory.logStoreOf(data), identity, alone, last, state);
         Directories.replace(keptConfig, Files.readAllBytes(config));
         return state;
     }
