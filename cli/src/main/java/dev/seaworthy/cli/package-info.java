@@ -5,8 +5,8 @@
  *
  * <p>Commands stand with their parts, by what they are about: {@code node} runs nodes, {@code client} talks to a
  * cluster, {@code sim} simulates, {@code campaign} does so on many machines, {@code check} judges histories,
- * {@code zoo} breaks the engine, {@code doctor} compares JVMs, {@code torture} injects faults into a real cluster.
- * {@code shard} and {@code disk} are parts of simulations, and all use {@code common}.
+ * {@code zoo} and {@code mutation} break the engine, {@code doctor} compares JVMs, {@code torture} injects faults into
+ * a real cluster. {@code shard} and {@code disk} are parts of simulations, and all use {@code common}.
  *
  * <p>All that a command finds around itself, such as the terminal, the clock and the simulator, comes in through
  * {@link dev.seaworthy.cli.common.Surroundings}, so that tests can run it in their own. Results go to standard output,

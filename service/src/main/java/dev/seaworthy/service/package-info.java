@@ -23,7 +23,11 @@
  *
  * <p>Watches are served by every member from its own state, beside the replica
  * ({@link dev.seaworthy.service.Watching}). Locks and elections are lines of keys with leases
- * ({@link dev.seaworthy.service.WaitingLine}). Users are not supported; their methods fail with UNIMPLEMENTED.
+ * ({@link dev.seaworthy.service.WaitingLine}). Users and roles are part of the replicated state
+ * ({@link dev.seaworthy.service.AuthService}).
+ *
+ * <p>A user's own state machine can be served beside the store: see {@link dev.seaworthy.service.StateMachineService}.
+ * {@link dev.seaworthy.service.KvClient} is the store's client.
  *
  * <p>Start reading at {@link dev.seaworthy.service.KvServer}.
  */

@@ -8,8 +8,10 @@
  *
  * <p>The packages: {@code kernel} (time and randomness), {@code network}, {@code disk}, {@code scenario} (a run as
  * data, and the generator that derives one from a seed), {@code client} (workload and history), {@code operator}
- * (changes the membership and transfers leadership), {@code oracle} (what must hold), {@code campaign} (many seeds),
- * {@code testing} (the entry point for users' state machines).
+ * (changes the membership and transfers leadership), {@code watch} (watchers of the store), {@code oracle} (what must
+ * hold), {@code event} (what happens, as data), {@code story} and {@code report} (the same for people),
+ * {@code campaign} (many seeds), {@code shrink} (the smallest scenario that fails), {@code explore} and
+ * {@code schedule} (every order of events of a few cores), {@code testing} (the entry point for users' state machines).
  *
  * <p>Invariant: the same scenario gives the same events and the same hash on every JVM. Nothing here reads the real
  * clock, starts a thread or iterates over a hash map.
