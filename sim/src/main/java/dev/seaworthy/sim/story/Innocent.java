@@ -10,6 +10,7 @@ import dev.seaworthy.sim.event.ProtocolEvent.LogCompacted;
 import dev.seaworthy.sim.event.ProtocolEvent.RoleChanged;
 import dev.seaworthy.sim.event.ProtocolEvent.SnapshotTaken;
 import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.event.Violated;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -34,6 +35,10 @@ final class Innocent {
     /** An exception: this promise is a vote. */
     private static final String ABOUT_A_VOTE = "VOTE_NOT_DURABLE";
 
+    /** Parts of the codes of failures in which snapshots have a part. */
+    private static final List<String> ABOUT_SNAPSHOTS =
+            List.of("SNAPSHOT", "COMPACT", "CHUNK", "BASE_MOVED", "LAGGARD");
+
     private final TreeSet<Integer> innocent = new TreeSet<>();
 
     Innocent(List<TracedRun.Timed> all, Violation violation) {
@@ -53,15 +58,23 @@ final class Innocent {
         if (NOT_ABOUT_VOTES.contains(violation.property())) {
             leaveContestsOut(all, violation.violated().code().equals(ABOUT_A_VOTE));
         }
-        boolean isAboutSnapshots = violation.property().startsWith("Snapshot")
-                || violation.story().contains("snapshot")
-                || violation.story().contains("compact");
+        boolean isAboutSnapshots = isAboutSnapshots(violation.violated());
         for (int i = 0; i < all.size(); i++) {
             String own = ownSnapshot(all.get(i).event());
             if (own != null && !isAboutSnapshots && !used.contains(own)) {
                 innocent.add(i);
             }
         }
+    }
+
+    private static boolean isAboutSnapshots(Violated violated) {
+        if (violated.code().isEmpty() || violated.thrown() != null) {
+            // Code that halts or throws says why only in its own words.
+            return violated.story().words().contains("snapshot")
+                    || violated.story().words().contains("compact");
+        }
+        return violated.property().startsWith("Snapshot")
+                || ABOUT_SNAPSHOTS.stream().anyMatch(violated.code()::contains);
     }
 
     /** The node and index of a snapshot that a node took for itself; null for other events. */
