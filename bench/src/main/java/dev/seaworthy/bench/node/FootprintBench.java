@@ -1,8 +1,7 @@
 package dev.seaworthy.bench.node;
 
-import dev.seaworthy.bench.machine.Folders;
-import dev.seaworthy.bench.machine.Reading;
 import dev.seaworthy.cli.node.LogStoreOption;
+import dev.seaworthy.storage.Directories;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +13,6 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -64,18 +62,18 @@ public final class FootprintBench implements Callable<Integer> {
         try {
             if (keys > 0) {
                 memory(root.resolve("three"));
-                Folders.delete(root.resolve("three"));
+                Directories.delete(root.resolve("three"));
             }
             if (entries > 0) {
                 longLog(root.resolve("log"));
-                Folders.delete(root.resolve("log"));
+                Directories.delete(root.resolve("log"));
             }
             if (stateMebibytes > 0) {
                 largeState(root.resolve("large"));
             }
             return 0;
         } finally {
-            Folders.delete(root);
+            Directories.delete(root);
         }
     }
 
@@ -84,10 +82,10 @@ public final class FootprintBench implements Callable<Integer> {
         try (Servers servers = made.start()) {
             servers.awaitLeader();
             settle();
-            System.out.printf(Locale.ROOT, "resident, idle:                  %s%n", residentOf(servers));
+            System.out.printf(Locale.ROOT, "resident, idle:                  %s%n", servers.resident());
             fill(servers, keys, 100);
             settle();
-            System.out.printf(Locale.ROOT, "resident, %,d keys of 100 B: %s%n", keys, residentOf(servers));
+            System.out.printf(Locale.ROOT, "resident, %,d keys of 100 B: %s%n", keys, servers.resident());
         }
         System.out.printf(Locale.ROOT, "restart of all, %,d keys of 100 B: %s%n", keys, restarts(made));
     }
@@ -132,10 +130,7 @@ public final class FootprintBench implements Callable<Integer> {
             fill(servers, stateMebibytes << 10, LARGE_VALUE_BYTES);
             settle();
             System.out.printf(
-                    Locale.ROOT,
-                    "resident, one node with a state of %d MiB: %s%n",
-                    stateMebibytes,
-                    residentOf(servers));
+                    Locale.ROOT, "resident, one node with a state of %d MiB: %s%n", stateMebibytes, servers.resident());
         }
         System.out.printf(
                 Locale.ROOT, "restart, one node with a state of %d MiB: %s%n", stateMebibytes, restarts(made));
@@ -169,13 +164,5 @@ public final class FootprintBench implements Callable<Integer> {
 
     private static void settle() {
         LockSupport.parkNanos(SETTLE_NANOS);
-    }
-
-    private static String residentOf(Servers servers) throws IOException {
-        List<String> all = new ArrayList<>();
-        for (long pid : servers.pids()) {
-            all.add((Reading.of(List.of(pid)).residentBytes() >> 20) + " MiB");
-        }
-        return all.stream().collect(Collectors.joining(", "));
     }
 }

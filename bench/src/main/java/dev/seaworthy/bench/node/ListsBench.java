@@ -1,13 +1,12 @@
 package dev.seaworthy.bench.node;
 
-import dev.seaworthy.bench.machine.Folders;
-import dev.seaworthy.bench.machine.Reading;
 import dev.seaworthy.cli.node.LogStoreOption;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.StatusRequest;
+import dev.seaworthy.storage.Directories;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -24,7 +23,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -91,7 +89,7 @@ public final class ListsBench implements Callable<Integer> {
             }
             return 0;
         } finally {
-            Folders.delete(root);
+            Directories.delete(root);
         }
     }
 
@@ -122,7 +120,7 @@ public final class ListsBench implements Callable<Integer> {
                     turn.nanos().getTotalCount() / turn.seconds(),
                     turn.nanos().getValueAtPercentile(P99) / NANOS_PER_MILLI,
                     term(servers) - termBefore,
-                    residentOf(servers));
+                    servers.resident());
         } finally {
             stopped = true;
             puts.shutdownNow();
@@ -134,14 +132,6 @@ public final class ListsBench implements Callable<Integer> {
         return MaintenanceGrpc.newBlockingStub(servers.channels().get(servers.awaitLeader()))
                 .status(StatusRequest.getDefaultInstance())
                 .getRaftTerm();
-    }
-
-    private static String residentOf(Servers servers) throws IOException {
-        List<String> all = new ArrayList<>();
-        for (long pid : servers.pids()) {
-            all.add((Reading.of(List.of(pid)).residentBytes() >> 20) + " MiB");
-        }
-        return all.stream().collect(Collectors.joining(", "));
     }
 
     /** Lists the keys, and again as soon as there is an answer. */

@@ -1,7 +1,7 @@
 package dev.seaworthy.bench.node;
 
-import dev.seaworthy.bench.machine.Folders;
 import dev.seaworthy.cli.node.LogStoreOption;
+import dev.seaworthy.storage.Directories;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,7 +116,7 @@ public final class NodeBench implements Callable<Integer> {
             return 0;
         } finally {
             systems.forEach(Servers::close);
-            Folders.delete(root);
+            Directories.delete(root);
         }
     }
 

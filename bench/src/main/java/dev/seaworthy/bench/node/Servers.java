@@ -1,6 +1,7 @@
 package dev.seaworthy.bench.node;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.bench.machine.Reading;
 import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
@@ -39,6 +40,15 @@ record Servers(String name, List<ServerProcess> processes, List<ManagedChannel> 
                 name,
                 List.copyOf(processes),
                 processes.stream().map(it -> connect(it.port())).toList());
+    }
+
+    /** The resident memory of each server, in words. */
+    String resident() throws IOException {
+        List<String> all = new ArrayList<>();
+        for (long pid : pids()) {
+            all.add((Reading.of(List.of(pid)).residentBytes() >> 20) + " MiB");
+        }
+        return String.join(", ", all);
     }
 
     /** Finds unused ports on the loopback interface. */

@@ -1,7 +1,6 @@
 package dev.seaworthy.bench.node;
 
 import com.google.protobuf.ByteString;
-import dev.seaworthy.bench.machine.Folders;
 import dev.seaworthy.cli.node.LogStoreOption;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
@@ -9,6 +8,7 @@ import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchGrpc;
 import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
+import dev.seaworthy.storage.Directories;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ public final class WatchBench implements Callable<Integer> {
             }
             return 0;
         } finally {
-            Folders.delete(root);
+            Directories.delete(root);
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.seaworthy.bench.storage;
 
 import dev.seaworthy.bench.machine.DiskWrites;
-import dev.seaworthy.bench.machine.Folders;
 import dev.seaworthy.cli.node.LogStoreOption;
+import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.EntryRecord;
 import dev.seaworthy.storage.FileSlotStore;
 import dev.seaworthy.storage.KeyLayout;
@@ -90,7 +90,7 @@ public final class StorageBench implements Callable<Integer> {
             }
             return 0;
         } finally {
-            Folders.delete(root);
+            Directories.delete(root);
         }
     }
 
@@ -132,7 +132,7 @@ public final class StorageBench implements Callable<Integer> {
                     written(storeLog(place.resolve("alone.store"), payload, true), payload, group),
                     storePace.perSecond() / plainPace.perSecond());
         } finally {
-            Folders.delete(place);
+            Directories.delete(place);
         }
     }
 
@@ -185,7 +185,7 @@ public final class StorageBench implements Callable<Integer> {
                         (System.nanoTime() - opened) / NANOS_PER_MILLI);
             }
         }
-        Folders.delete(place);
+        Directories.delete(place);
     }
 
     private void printGrowing() throws IOException {

@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.common;
 
 import dev.seaworthy.client.Credentials;
+import dev.seaworthy.client.Login;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
@@ -100,7 +101,7 @@ public final class ClientOptions {
     }
 
     private static String hint(KvClientException failure) {
-        return failure.getMessage().contains("user name is empty")
+        return failure.getMessage().contains(Login.USER_EMPTY.getDescription())
                 ? ": the cluster wants users to log in; set SEAWORTHY_USER=NAME:PASSWORD"
                 : "";
     }

@@ -1,11 +1,10 @@
 package dev.seaworthy.cli.disk;
 
+import dev.seaworthy.storage.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
@@ -69,7 +68,7 @@ final class RunDirectories implements AutoCloseable {
         Path directory = of(seed);
         try {
             kept.remove(seed);
-            delete(directory);
+            Directories.delete(directory);
             return Files.createDirectory(directory);
         } catch (IOException e) {
             throw new UncheckedIOException("no directory could be made for seed " + seed, e);
@@ -83,7 +82,7 @@ final class RunDirectories implements AutoCloseable {
             return;
         }
         try {
-            delete(of(seed));
+            Directories.delete(of(seed));
         } catch (IOException e) {
             throw new UncheckedIOException("the directory of seed " + seed + " could not be removed", e);
         }
@@ -120,7 +119,7 @@ final class RunDirectories implements AutoCloseable {
         try (Stream<Path> entries = Files.list(root)) {
             List<Path> kept = kept();
             for (Path entry : entries.filter(entry -> !kept.contains(entry)).toList()) {
-                delete(entry);
+                Directories.delete(entry);
             }
             if (made && kept.isEmpty()) {
                 Files.delete(root);
@@ -128,19 +127,6 @@ final class RunDirectories implements AutoCloseable {
         } catch (IOException | UncheckedIOException e) {
             // Runs that a signal has cut short still write.
             System.err.println("could not remove all of " + root + ": " + e.getMessage());
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-            return;
-        }
-        List<Path> deepestFirst;
-        try (Stream<Path> files = Files.walk(directory)) {
-            deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path file : deepestFirst) {
-            Files.deleteIfExists(file);
         }
     }
 }

@@ -22,7 +22,6 @@ import java.util.Optional;
  * rest from data in the same file. The file also contains the scenario, so that it can be replayed.
  */
 public final class ReportPage {
-    private static final double NANOS_PER_MILLI = 1e6;
     private static final String SCENARIO = "<script type=\"application/json\" id=\"scenario\">";
     private static final String END = "</script>";
     private static final List<String> SCRIPTS = List.of("model.js", "layout.js", "diagram.js", "panels.js", "page.js");
@@ -115,7 +114,7 @@ public final class ReportPage {
     private static String verdict(Findings findings, Recording recording) {
         String name = findings.violation()
                 .map(violation -> "<b>VIOLATION</b> of <b>" + PageTemplate.escape(violation.property()) + "</b> at "
-                        + millis(violation.atNanos()) + " ms")
+                        + Story.millis(violation.atNanos()) + " ms")
                 .orElse("<b class=\"good\">NO VIOLATION</b>");
         String hash =
                 recording.figures().map(figures -> " · hash " + figures.hash()).orElse("");
@@ -138,8 +137,8 @@ public final class ReportPage {
     }
 
     private static String step(int number, long atNanos, String words, String attributes) {
-        return "<li" + attributes + "><button type=\"button\" data-step=\"" + number + "\"><span>" + millis(atNanos)
-                + " ms</span> " + PageTemplate.escape(words) + "</button></li>\n";
+        return "<li" + attributes + "><button type=\"button\" data-step=\"" + number + "\"><span>"
+                + Story.millis(atNanos) + " ms</span> " + PageTemplate.escape(words) + "</button></li>\n";
     }
 
     private static String faults(Findings findings) {
@@ -160,7 +159,7 @@ public final class ReportPage {
                     .append("</td><td>")
                     .append(PageTemplate.escape(when(fault)))
                     .append("</td><td>")
-                    .append(millis(fault.forNanos()))
+                    .append(Story.millis(fault.forNanos()))
                     .append(" ms</td><td class=\"struck\"></td><td>")
                     .append(need)
                     .append("</td></tr>\n");
@@ -191,10 +190,11 @@ public final class ReportPage {
     private static String when(Fault fault) {
         Trigger trigger = fault.trigger();
         if (trigger == null) {
-            return "at " + millis(fault.atNanos()) + " ms";
+            return "at " + Story.millis(fault.atNanos()) + " ms";
         }
         String event = trigger.event().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return (trigger.delayNanos() == 0 ? "" : millis(trigger.delayNanos()) + " ms after ") + "“" + event + "” on "
+        return (trigger.delayNanos() == 0 ? "" : Story.millis(trigger.delayNanos()) + " ms after ") + "“" + event
+                + "” on "
                 + (trigger.node() == 0 ? "any node" : "n" + trigger.node())
                 + (trigger.nth() == 1 ? "" : ", occurrence " + trigger.nth());
     }
@@ -214,7 +214,7 @@ public final class ReportPage {
                         + " virtual time. Elections: %,d. Commits: %,d. Client operations checked: %s.",
                 told,
                 figures.events(),
-                millis(figures.virtualNanos()),
+                Story.millis(figures.virtualNanos()),
                 figures.elections(),
                 figures.commits(),
                 figures.operations() == 0
@@ -224,9 +224,5 @@ public final class ReportPage {
                                 "%,d, of which %,d have an unknown outcome",
                                 figures.operations(),
                                 figures.unknown()));
-    }
-
-    private static String millis(long nanos) {
-        return String.format(Locale.ROOT, "%.1f", nanos / NANOS_PER_MILLI);
     }
 }

@@ -6,12 +6,12 @@ import dev.seaworthy.sim.campaign.Crash;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.story.Story;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Presents the verdict of a page as facts, in the same rows for every kind of failure. Stateless. */
 final class VerdictFacts {
-    private static final double NANOS_PER_MILLI = 1e6;
 
     private VerdictFacts() {}
 
@@ -25,10 +25,10 @@ final class VerdictFacts {
         if (violation.property().equals(Crash.PROPERTY)) {
             String who = failure.place().isEmpty() ? "The run" : failure.place();
             String when = failure.step() == null ? "" : past(failure.step());
-            return who + " crashed at " + millis(violation.atNanos()) + " ms" + when + ": " + failure.rule();
+            return who + " crashed at " + Story.millis(violation.atNanos()) + " ms" + when + ": " + failure.rule();
         }
         if (!failure.rule().isEmpty()) {
-            return failure.place() + " halted at " + millis(violation.atNanos()) + " ms: " + failure.rule();
+            return failure.place() + " halted at " + Story.millis(violation.atNanos()) + " ms: " + failure.rule();
         }
         String story = violation.story();
         return story.matches("[nc]\\d.*") || story.isEmpty()
@@ -57,7 +57,7 @@ final class VerdictFacts {
                 "<b>" + PageTemplate.escape(violation.property()) + "</b>"
                         + PageTemplate.escape(meaning.isEmpty() ? "" : ": " + meaning));
         String who = failure.place().isEmpty() ? "" : "<b>" + failure.place() + "</b> ";
-        row(rows, "where and when", who + "at " + millis(violation.atNanos()) + " ms");
+        row(rows, "where and when", who + "at " + Story.millis(violation.atNanos()) + " ms");
         if (failure.step() != null) {
             row(rows, "while processing", PageTemplate.escape(failure.step().what()));
         }
@@ -120,9 +120,5 @@ final class VerdictFacts {
     private static String brief(String words) {
         int to = words.indexOf(", ");
         return to < 0 ? words : words.substring(0, to);
-    }
-
-    private static String millis(long nanos) {
-        return String.format(Locale.ROOT, "%.1f", nanos / NANOS_PER_MILLI);
     }
 }

@@ -230,7 +230,8 @@ public final class Story {
         return worth;
     }
 
-    private static String millis(long nanos) {
+    /** A time as stories and reports tell it: in milliseconds, without the unit. */
+    public static String millis(long nanos) {
         return String.format(Locale.ROOT, "%.1f", nanos / NANOS_PER_MILLI);
     }
 }
