@@ -1,6 +1,5 @@
 package dev.seaworthy.sim;
 
-import dev.seaworthy.sim.oracle.FencingOracle;
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.engine.core.ClockBound;
 import dev.seaworthy.engine.core.Configuration;
@@ -24,6 +23,7 @@ import dev.seaworthy.sim.kernel.EventQueue;
 import dev.seaworthy.sim.network.SimNetwork;
 import dev.seaworthy.sim.oracle.Conduct;
 import dev.seaworthy.sim.oracle.DurableView;
+import dev.seaworthy.sim.oracle.FencingOracle;
 import dev.seaworthy.sim.oracle.LeaseOracle;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.OutcomeOracle;

@@ -1,16 +1,16 @@
 package dev.seaworthy.storage;
 
-import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.Member;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Member;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;

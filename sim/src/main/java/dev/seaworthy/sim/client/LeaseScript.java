@@ -16,8 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The operations of one client that are about leases, or about the lock that is built on them. Each client has one lease, named by its number, which it mostly
- * keeps to itself. Not thread safe.
+ * The operations of one client that are about leases, or about the lock that is built on them. Each client has one
+ * lease, named by its number, which it mostly keeps to itself. Not thread safe.
  */
 final class LeaseScript {
     private static final int TURN = 0;
@@ -43,11 +43,13 @@ final class LeaseScript {
 
     /** Whether the operation with this number is about leases. */
     boolean isTurn(long number) {
-        return lock.isTurn(number) || spec.hasLeases() && draws.chance(spec.leasePpm(), Concern.LEASE, client, number, TURN);
+        return lock.isTurn(number)
+                || spec.hasLeases() && draws.chance(spec.leasePpm(), Concern.LEASE, client, number, TURN);
     }
 
     SpecialOperation operation(long number) {
-        KvCommand command = refused ? new LeaseCommand.Enable() : lock.isTurn(number) ? lock.command(number) : command(number);
+        KvCommand command =
+                refused ? new LeaseCommand.Enable() : lock.isTurn(number) ? lock.command(number) : command(number);
         boolean ofMembers = command instanceof LeaseCommand.Enable || command instanceof LeaseCommand.Renew;
         return new SpecialOperation(
                 client, number, spec.hasUsers() && !ofMembers ? new UserCommand(AuthScript.ROOT, command) : command);

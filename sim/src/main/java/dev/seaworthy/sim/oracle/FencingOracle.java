@@ -14,9 +14,9 @@ import dev.seaworthy.kv.Transaction;
 import java.util.List;
 
 /**
- * Checks what a lock is for: among the writes under it, two holders never have the same fencing revision, and an earlier
- * holder never writes after a later one. Each such write is a transaction whose one condition names the holder's key
- * and its create revision. Not thread safe.
+ * Checks what a lock is for: among the writes under it, two holders never have the same fencing revision, and an
+ * earlier holder never writes after a later one. Each such write is a transaction whose one condition names the
+ * holder's key and its create revision. Not thread safe.
  */
 public final class FencingOracle {
     /** The key that only holders of the lock write. */

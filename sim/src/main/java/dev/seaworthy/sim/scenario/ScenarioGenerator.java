@@ -201,7 +201,7 @@ public final class ScenarioGenerator {
                 leased ? store.logUniform(30_000, 200_000) : null,
                 watched ? store.between(1, 3) : null,
                 withUsers ? users.logUniform(50_000, 400_000) : null,
- leased && locks.chance(LOCKED_PERCENT) ? locks.logUniform(100_000, 400_000) : null);
+                leased && locks.chance(LOCKED_PERCENT) ? locks.logUniform(100_000, 400_000) : null);
     }
 
     private void addFaults(FaultPlan plan) {

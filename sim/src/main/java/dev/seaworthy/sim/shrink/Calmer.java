@@ -95,7 +95,7 @@ final class Calmer {
                 spec.leasePpm(),
                 spec.watchers(),
                 spec.userPpm(),
- spec.lockPpm());
+                spec.lockPpm());
     }
 
     static List<Scenario> network(Scenario scenario) {

@@ -73,7 +73,7 @@ record Settings(
                 store ? spec.leasePpm() : null,
                 store ? spec.watchers() : null,
                 store ? spec.userPpm() : null,
- store ? spec.lockPpm() : null);
+                store ? spec.lockPpm() : null);
         List<ClientStep> operations = drawn.operations() == null || clients != 0 || callsPerClient != 0
                 ? null
                 : drawn.operations().stream()
