@@ -22,7 +22,7 @@ final class NodeProcess {
     private final World world;
     private final int id;
     private final int incarnation;
-    private final WatchedMachine machine;
+    private final MonitoredMachine machine;
     private final SessionedStateMachine stateMachine;
     private final StoreService service;
     private final SlowTurns turns;
@@ -44,7 +44,7 @@ final class NodeProcess {
         Integer slowPpm = world.scenario().replica().slowTurnsPpm();
         turns = new SlowTurns(id, slowPpm == null ? 0 : slowPpm, world.draws());
         StateMachine tested = world.subject().stateMachine();
-        machine = new WatchedMachine(tested, node.place(), world);
+        machine = new MonitoredMachine(tested, node.place(), world);
         service = StoreService.of(node, tested, world);
         SessionLimits sessions = world.scenario().sessions();
         stateMachine = sessions == null ? null : new SessionedStateMachine(machine, sessions);
@@ -58,13 +58,13 @@ final class NodeProcess {
     void restore(Restored restored) {
         world.oracles().onStarted(id, restored, node.capabilities());
         ReplicaOptions options = world.options(node.member(), incarnation, node.capabilities());
-        node.watch().started(restored, options.core());
+        node.monitor().started(restored, options.core());
         Ports ports = new Ports(
                 node.storage().logStore(),
                 node.storage().snapshotStore(),
-                new NodeTransport(id, world, node.watch()),
+                new NodeTransport(id, world, node.monitor()),
                 stateMachine == null ? machine : stateMachine,
-                node.watch());
+                node.monitor());
         replica = new Replica(options, ports, restored);
     }
 
@@ -88,7 +88,7 @@ final class NodeProcess {
     }
 
     /** The state machine under test, without the sessions around it. */
-    WatchedMachine machine() {
+    MonitoredMachine machine() {
         return machine;
     }
 
@@ -116,7 +116,7 @@ final class NodeProcess {
             world.network().counts().metDamage();
             world.tell(() -> new MessageEvent.DamageReceived(id));
         }
-        node.watch().arrives(number);
+        node.monitor().arrives(number);
         replica.receive(frame);
         run();
         if (replica.refusedFrames() > damagedFrames) {
@@ -146,9 +146,9 @@ final class NodeProcess {
     void run() {
         if (!paused) {
             long localNanos = node.localNow();
-            node.watch().turnBegins(localNanos);
+            node.monitor().turnBegins(localNanos);
             replica.run(localNanos, turns.begin(replica.appliedIndex()));
-            node.watch().turnEnded();
+            node.monitor().turnEnded();
             world.outcomes().ran(id, world.now());
             node.noteConfiguration();
             noteLease();

@@ -12,19 +12,19 @@ final class NodeTransport implements Transport {
     private final int node;
     private final World world;
     private final SimNetwork network;
-    private final NodeWatch watch;
+    private final NodeMonitor monitor;
 
-    NodeTransport(int node, World world, NodeWatch watch) {
+    NodeTransport(int node, World world, NodeMonitor monitor) {
         this.node = node;
         this.world = world;
-        this.watch = watch;
+        this.monitor = monitor;
         network = world.network();
     }
 
     @Override
     public void send(Member to, ByteBuffer[] frame) {
         ByteBuffer whole = frame.length == 1 ? frame[0] : joined(frame);
-        sendFrame((int) to.nodeId(), whole, watch.lastSentIdentity());
+        sendFrame((int) to.nodeId(), whole, monitor.lastSentIdentity());
     }
 
     private static ByteBuffer joined(ByteBuffer[] parts) {
@@ -41,7 +41,7 @@ final class NodeTransport implements Transport {
 
     /** Hands a frame to the network. */
     private void sendFrame(int to, ByteBuffer frame, long identity) {
-        int copies = network.route(world.now(), node, to, identity, frame.remaining(), watch.wasRare());
+        int copies = network.route(world.now(), node, to, identity, frame.remaining(), monitor.wasRare());
         world.calm().busyUntil(network.lastInOrderNanos(node, to));
         long number = world.nextFrame();
         if (world.isTraced()) {

@@ -32,7 +32,7 @@ final class SeenStates {
     }
 
     /** A replica shows this state as that of {@code index}. */
-    void state(long index, WatchedMachine machine) {
+    void state(long index, MonitoredMachine machine) {
         if (isRead) {
             compare(states, index, machine.words());
         }

@@ -28,7 +28,7 @@ final class SimNode {
     private final int id;
     private final World world;
     private final MachineClock clock;
-    private final NodeWatch watch;
+    private final NodeMonitor monitor;
     private final NodeStorage storage;
     private final DiskDamage damage;
 
@@ -52,7 +52,7 @@ final class SimNode {
         clock = new MachineClock(id, world);
         capabilities = spec.capabilities();
         member = firstMember(id);
-        watch = new NodeWatch(this, world);
+        monitor = new NodeMonitor(this, world);
         storage = new NodeStorage(this, world);
         damage = new DiskDamage(this, world);
     }
@@ -79,8 +79,8 @@ final class SimNode {
         return damage;
     }
 
-    NodeWatch watch() {
-        return watch;
+    NodeMonitor monitor() {
+        return monitor;
     }
 
     /** The capabilities of the machine's release. */

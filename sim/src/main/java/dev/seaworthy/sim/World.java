@@ -24,7 +24,7 @@ import dev.seaworthy.sim.network.SimNetwork;
 import dev.seaworthy.sim.oracle.Conduct;
 import dev.seaworthy.sim.oracle.DurableView;
 import dev.seaworthy.sim.oracle.FencingOracle;
-import dev.seaworthy.sim.oracle.LeaseOracle;
+import dev.seaworthy.sim.oracle.HeldLeaseOracle;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.oracle.ViolationSink;
@@ -54,11 +54,11 @@ final class World implements ViolationSink {
     /** Null if another state machine is tested. */
     private final KvReference store;
 
-    private final LeaseOracle leases;
+    private final HeldLeaseOracle leases;
     private final FencingOracle fencing = new FencingOracle(this);
     private final Proposals proposals;
     private final FaultInjector faults;
-    private final CalmWatch calm;
+    private final CalmMonitor calm;
     private final OperatorDesk desk;
     private final WatchDesk watching;
     private final List<SimNode> nodes = new ArrayList<>();
@@ -82,10 +82,10 @@ final class World implements ViolationSink {
         outcomes = new OutcomeOracle(scenario.nodes(), electionTimeoutMaxNanos, this);
         specification = subject.specification(this);
         store = specification.store();
-        leases = new LeaseOracle(scenario, this);
+        leases = new HeldLeaseOracle(scenario, this);
         history = new HistoryRecorder(specification, draws, Budget.SMALL, this);
         faults = new FaultInjector(this);
-        calm = new CalmWatch(this);
+        calm = new CalmMonitor(this);
         desk = new OperatorDesk(this);
         watching = new WatchDesk(this);
         for (int id = 1; id <= scenario.nodes(); id++) {
@@ -174,7 +174,7 @@ final class World implements ViolationSink {
         return fencing;
     }
 
-    LeaseOracle leases() {
+    HeldLeaseOracle leases() {
         return leases;
     }
 
@@ -186,7 +186,7 @@ final class World implements ViolationSink {
         return faults;
     }
 
-    CalmWatch calm() {
+    CalmMonitor calm() {
         return calm;
     }
 

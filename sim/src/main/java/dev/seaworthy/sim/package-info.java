@@ -21,9 +21,9 @@
  *
  * <ol>
  *   <li>{@code scenario.TimedFaults} or {@code scenario.Template} puts a {@code Fault} into the scenario.
- *   <li>{@code FaultInjector.begin} strikes at its time, or when {@code NodeWatch} has fired its trigger.
+ *   <li>{@code FaultInjector.begin} strikes at its time, or when {@code NodeMonitor} has fired its trigger.
  *   <li>The victim, {@code SimNode.crash} for one, hands a record of {@code event} to {@code World.tell}.
- *   <li>{@code NodeWatch} shows the oracles what replicas do next; a finding reaches {@code World.found}, and is an
+ *   <li>{@code NodeMonitor} shows the oracles what replicas do next; a finding reaches {@code World.found}, and is an
  *       event too.
  *   <li>The events become the timeline ({@code RunEvent.line}), the story ({@code story.Story}) and the page
  *       ({@code report.RunRecorder}).

@@ -24,8 +24,8 @@ import dev.seaworthy.engine.session.SessionLimits;
 public final class Oracles {
     private final Ghost ghost;
     private final OracleFamily family;
-    private final EffectWatch effects;
-    private final MessageWatch messages;
+    private final EffectMonitor effects;
+    private final MessageMonitor messages;
 
     /**
      * Creates the oracles of a cluster whose machines have not started yet.
@@ -36,8 +36,8 @@ public final class Oracles {
     public Oracles(DurableView disks, Configuration initial, long electionTimeoutMaxNanos, ViolationSink sink) {
         ghost = new Ghost(disks, initial, sink);
         family = new OracleFamily(ghost, electionTimeoutMaxNanos);
-        effects = new EffectWatch(ghost, family);
-        messages = new MessageWatch(ghost, family);
+        effects = new EffectMonitor(ghost, family);
+        messages = new MessageMonitor(ghost, family);
     }
 
     /**
@@ -83,7 +83,7 @@ public final class Oracles {
     /** The node's core emitted an effect, which is about to be carried out. */
     public void onEffect(int node, Effect effect) {
         if (!ghost.reported()) {
-            effects.watch(node, effect);
+            effects.inspect(node, effect);
         }
     }
 

@@ -45,13 +45,13 @@
  *   <li>ExactlyOnce: a client's command changes the state twice ({@code SessionOracle})
  *   <li>SessionsBounded: more sessions or answers are kept than allowed ({@code SessionOracle})
  *   <li>HeldLease: a lease of the key-value store ends while its holder may rely on it, or stays for good
- *       ({@code LeaseOracle})
+ *       ({@code HeldLeaseOracle})
  *   <li>Fencing: two holders of a lock write with the same fencing revision, or an earlier one after a later one
  *       ({@code FencingOracle})
  *   <li>Watches: a watcher misses an event, gets it twice or in part, or is told too early that it has got everything
  *       ({@code WatchOracle}, outside this package)
- *   <li>PeerContract: a replica sends a message that no correct replica sends ({@code EffectWatch})
- *   <li>Halt: a replica finds one of its own invariants broken ({@code EffectWatch})
+ *   <li>PeerContract: a replica sends a message that no correct replica sends ({@code EffectMonitor})
+ *   <li>Halt: a replica finds one of its own invariants broken ({@code EffectMonitor})
  *   <li>Outcome: a request to a running replica has two outcomes, or a linearizable read has none in time
  *       ({@code OutcomeOracle})
  *   <li>Disk: a replica's disk has an error that no fault caused, such as a file that the replica itself deleted

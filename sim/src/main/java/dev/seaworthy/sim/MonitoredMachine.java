@@ -19,7 +19,7 @@ import java.util.Arrays;
  * replies of the session layer around it. If the state machine throws, this is reported as a violation before any
  * consequence of it. Not thread safe.
  */
-final class WatchedMachine implements StateMachine, Digested {
+final class MonitoredMachine implements StateMachine, Digested {
     /** The property that a state machine answers every command and query. */
     static final String ANSWERS = "StateMachineAnswers";
 
@@ -31,7 +31,7 @@ final class WatchedMachine implements StateMachine, Digested {
     private final ViolationSink sink;
     private long lastExecuted;
 
-    WatchedMachine(StateMachine inner, String place, ViolationSink sink) {
+    MonitoredMachine(StateMachine inner, String place, ViolationSink sink) {
         this.inner = inner;
         this.place = place;
         this.sink = sink;

@@ -23,7 +23,7 @@ import dev.seaworthy.sim.scenario.TriggerEvent;
 import java.util.ArrayDeque;
 
 /** Observes one node's replica: informs the oracles, fires the triggers of faults, and tells the listener. */
-final class NodeWatch implements ReplicaObserver {
+final class NodeMonitor implements ReplicaObserver {
     private final SimNode node;
     private final World world;
     private final MessageIdentity identity = new MessageIdentity();
@@ -43,7 +43,7 @@ final class NodeWatch implements ReplicaObserver {
     private long configurationIndex;
     private long committedConfigurationIndex;
 
-    NodeWatch(SimNode node, World world) {
+    NodeMonitor(SimNode node, World world) {
         this.node = node;
         this.world = world;
         narrator = new Narrator(node.id());

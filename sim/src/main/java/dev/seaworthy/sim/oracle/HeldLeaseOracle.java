@@ -21,7 +21,7 @@ import java.util.TreeMap;
  *
  * <p>Times are virtual nanoseconds. Not thread safe.
  */
-public final class LeaseOracle {
+public final class HeldLeaseOracle {
     static final String HELD_LEASE = "HeldLease";
 
     /** How much faster than true time a clock may run, in parts per million: a lease lasts longer by this part. */
@@ -61,7 +61,7 @@ public final class LeaseOracle {
     }
 
     /** Creates the oracle of one run. */
-    public LeaseOracle(Scenario scenario, ViolationSink sink) {
+    public HeldLeaseOracle(Scenario scenario, ViolationSink sink) {
         areClocksGood =
                 scenario.machines().stream().mapToInt(MachineSpec::driftPpm).allMatch(ppm -> ppm <= DRIFT_MAX_PPM);
         endsWithinNanos = ENDS_WITHIN_TIMEOUTS * scenario.limits().electionTimeoutMaxNanos();

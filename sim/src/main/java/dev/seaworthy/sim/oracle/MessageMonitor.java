@@ -4,12 +4,12 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Message;
 
 /** Passes the messages that nodes send, and what they promise, to the oracles. */
-final class MessageWatch implements Message.Handler {
+final class MessageMonitor implements Message.Handler {
     private final Ghost ghost;
     private final OracleFamily family;
     private int node;
 
-    MessageWatch(Ghost ghost, OracleFamily family) {
+    MessageMonitor(Ghost ghost, OracleFamily family) {
         this.ghost = ghost;
         this.family = family;
     }

@@ -16,16 +16,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The lease of these tests lasts for a second, and is granted at 0. */
-class LeaseOracleTest {
+class HeldLeaseOracleTest {
     private static final long MILLI = 1_000_000;
 
     private final List<String> violations = new ArrayList<>();
-    private final LeaseOracle oracle = new LeaseOracle(
+    private final HeldLeaseOracle oracle = new HeldLeaseOracle(
             QuietScenario.of(3, 1, NetworkSpec.PLAIN, DiskSpec.PLAIN), found -> violations.add(found.code()));
     private final KvStateMachine store = new KvStateMachine();
     private long index;
 
-    LeaseOracleTest() {
+    HeldLeaseOracleTest() {
         execute(0, 0, new LeaseCommand.Enable());
         execute(0, 0, new LeaseCommand.Grant(7, 1));
     }

@@ -8,7 +8,7 @@ import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Message;
 
 /** Passes the effects of the nodes' cores to the oracles. */
-final class EffectWatch implements Effect.Handler {
+final class EffectMonitor implements Effect.Handler {
     static final String HALT = "Halt";
     static final String PEER_CONTRACT = "PeerContract";
 
@@ -16,12 +16,12 @@ final class EffectWatch implements Effect.Handler {
     private final OracleFamily family;
     private int node;
 
-    EffectWatch(Ghost ghost, OracleFamily family) {
+    EffectMonitor(Ghost ghost, OracleFamily family) {
         this.ghost = ghost;
         this.family = family;
     }
 
-    void watch(int itsNode, Effect effect) {
+    void inspect(int itsNode, Effect effect) {
         node = itsNode;
         effect.applyTo(this);
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Knows when a run is calm, and shows the cluster to the {@link CalmOracle} then. Not thread safe. */
-final class CalmWatch {
+final class CalmMonitor {
     private final World world;
     private final CalmOracle oracle;
     private int activeFaults;
@@ -13,7 +13,7 @@ final class CalmWatch {
     /** When the last frame arrives, or the last work of a disk ends, that a fault may have delayed. */
     private long aftermathNanos;
 
-    CalmWatch(World world) {
+    CalmMonitor(World world) {
         this.world = world;
         oracle = new CalmOracle(world.scenario(), world);
     }
@@ -59,7 +59,7 @@ final class CalmWatch {
                 node.id(),
                 node.appliedIndex(),
                 node.core().lastEntry(),
-                node.watch().chunks(),
+                node.monitor().chunks(),
                 node.isRecovering(),
                 world.outcomes().owesSince(node.id()));
     }

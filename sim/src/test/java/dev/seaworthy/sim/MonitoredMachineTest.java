@@ -11,10 +11,10 @@ import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.Put;
 import org.junit.jupiter.api.Test;
 
-class WatchedMachineTest {
+class MonitoredMachineTest {
     @Test
     void onlyWhatSessionsLetThroughCountsAsExecuted() {
-        WatchedMachine store = new WatchedMachine(new KvStateMachine(), "n1", found -> fail(found.toString()));
+        MonitoredMachine store = new MonitoredMachine(new KvStateMachine(), "n1", found -> fail(found.toString()));
         SessionedStateMachine sessions = new SessionedStateMachine(store, SessionLimits.DEFAULT);
         byte[] put = KvCodec.encode(new Put(new byte[] {1}, new byte[] {2}, false));
         sessions.apply(2, 0, new SessionCommand.Open(9).encode());
