@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
@@ -29,6 +30,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.move.Follower;
 import dev.seaworthy.service.move.MoveException;
 import dev.seaworthy.storage.StoreIdentity;
+import io.grpc.Status;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -194,6 +196,68 @@ class FollowerTest {
         put("b", "1", 0);
         String told = assertThrows(MoveException.class, this::follow).getMessage();
         assertTrue(told.startsWith("revision 5 is not the same in both clusters"), told);
+    }
+
+    @Test
+    void aWriteOfOthersBetweenTwoRevisionsIsNoticed() {
+        put("a", "1", 0);
+        put("b", "1", 0);
+        Relay.Passage strangerFirst = (request, member) -> {
+            if (puts(request, "a")) {
+                target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
+            }
+            return member.get();
+        };
+        String told =
+                assertThrows(MoveException.class, () -> follow(strangerFirst)).getMessage();
+        assertTrue(told.startsWith("revision 5 is not the same in both clusters"), told);
+    }
+
+    @Test
+    void aWriteOfOthersIsNotTakenForARevisionWhoseAnswerIsLost() {
+        put("a", "1", 0);
+        Relay.Passage strangerInstead = (request, member) -> {
+            if (puts(request, "a")) {
+                target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
+                throw Status.UNAVAILABLE.asRuntimeException();
+            }
+            return member.get();
+        };
+        String told =
+                assertThrows(MoveException.class, () -> follow(strangerInstead)).getMessage();
+        assertTrue(told.startsWith("revision 5 is not the same in both clusters"), told);
+    }
+
+    @Test
+    void aWriteOfOthersAfterTheLastRevisionIsNoticed() {
+        put("a", "1", 0);
+        Relay.Passage strangerLast = (request, member) -> {
+            Message answer = member.get();
+            if (puts(request, "a")) {
+                target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
+            }
+            return answer;
+        };
+        String told =
+                assertThrows(MoveException.class, () -> follow(strangerLast)).getMessage();
+        assertTrue(told.startsWith("revision 6 is not the same in both clusters"), told);
+    }
+
+    private static boolean puts(Message request, String key) {
+        return request instanceof TxnRequest transaction
+                && transaction
+                        .getSuccess(0)
+                        .getRequestPut()
+                        .getKey()
+                        .toStringUtf8()
+                        .equals(key);
+    }
+
+    private long follow(Relay.Passage passage) throws Exception {
+        try (Relay relay = new Relay(standby.clientAddress(), passage);
+                KvClient relayed = client(relay.address())) {
+            return new Follower(source, relayed, NOBODY).follow(0, false);
+        }
     }
 
     @Test

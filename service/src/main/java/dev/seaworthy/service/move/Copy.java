@@ -32,11 +32,18 @@ final class Copy {
     private Revision before;
 
     private record Sent(Revision revision, long bytes, CompletableFuture<TxnResponse> answer) {
-        /** Waits for the answer. Returns whether the revision has been made by this transaction. */
+        /**
+         * Waits for the answer. Returns whether the revision is known to have been made by this transaction.
+         *
+         * @throws MoveException if it has been made with another number
+         */
         boolean isMade() {
             try {
                 TxnResponse response = answer.join();
-                return response.getSucceeded() && response.getHeader().getRevision() == revision.number();
+                if (response.getSucceeded() && response.getHeader().getRevision() != revision.number()) {
+                    throw MoveException.divided(revision.number());
+                }
+                return response.getSucceeded();
             } catch (CompletionException failed) {
                 return false;
             }
@@ -95,10 +102,15 @@ final class Copy {
         sent.clear();
         sentBytes = 0;
         // None of them may be on its way any more, as far as that can be known.
-        all.forEach(Sent::isMade);
+        List<Sent> doubtful = all.stream().filter(one -> !one.isMade()).toList();
         reached = target.revision();
         if (reached > all.get(all.size() - 1).revision.number()) {
             throw MoveException.divided(reached);
+        }
+        for (Sent one : doubtful) {
+            if (one.revision.number() <= reached) {
+                requireSame(one.revision);
+            }
         }
         if (all.get(0).revision.number() > reached) {
             // It has overtaken the one before. If there is another reason, it is found in this way.
@@ -141,7 +153,22 @@ final class Copy {
         if (there != revision.number()) {
             throw MoveException.divided(revision.number());
         }
+        requireSame(revision);
         reached = there;
+    }
+
+    /**
+     * Looks at a revision that the new cluster has, without an answer that says who has made it.
+     *
+     * @throws MoveException if it is another one than that of the old cluster
+     */
+    void requireSame(Revision revision) {
+        Event event = revision.events().get(0);
+        var here = target.pair(event.getKv().getKey(), revision.number());
+        boolean same = Revision.isPut(event) ? event.getKv().equals(here) : here == null;
+        if (!same) {
+            throw MoveException.divided(revision.number());
+        }
     }
 
     /**
@@ -154,7 +181,7 @@ final class Copy {
         if (!Transactions.isWide(revision) || events.stream().anyMatch(Revision::isPut)) {
             return 0;
         }
-        var first = target.pair(events.get(0).getKv().getKey());
+        var first = target.pair(events.get(0).getKv().getKey(), 0);
         if (first == null || first.getLease() == 0) {
             return 0;
         }

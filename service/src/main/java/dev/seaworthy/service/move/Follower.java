@@ -1,6 +1,5 @@
 package dev.seaworthy.service.move;
 
-import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.Standby;
@@ -70,7 +69,7 @@ public final class Follower {
                 if (next != null && next.number() > reached) {
                     copy.make(next);
                 } else if (next != null && next.number() == reached) {
-                    compare(next);
+                    copy.requireSame(next);
                 }
                 if (next == null || System.nanoTime() - askedNanos > PAUSE_NANOS) {
                     long made = copy.complete();
@@ -86,10 +85,20 @@ public final class Follower {
         }
     }
 
-    /** Makes the leases equal. Returns whether nothing has changed meanwhile. */
+    /**
+     * Makes the leases equal. Returns whether the old cluster has not changed meanwhile.
+     *
+     * @throws MoveException if the new one has more than the old one
+     */
     private boolean isEqual(LeaseMirror leases, long reached) {
         leases.compare();
-        return source.revision() == reached;
+        if (source.revision() != reached) {
+            return false;
+        }
+        if (target.revision() != reached) {
+            throw MoveException.divided(reached + 1);
+        }
+        return true;
     }
 
     /** The revision of the new cluster. */
@@ -109,15 +118,6 @@ public final class Follower {
                     "the changes after revision " + copy.complete() + " cannot be read: " + e.getMessage()
                             + MoveException.ANEW,
                     e);
-        }
-    }
-
-    private void compare(Revision revision) {
-        Event event = revision.events().get(0);
-        var here = target.pair(event.getKv().getKey());
-        boolean same = Revision.isPut(event) ? event.getKv().equals(here) : here == null;
-        if (!same) {
-            throw MoveException.divided(revision.number());
         }
     }
 }

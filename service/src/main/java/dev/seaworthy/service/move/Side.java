@@ -47,17 +47,17 @@ record Side(KvClient client, Consumer<String> waiting) {
 
     /** The revision, including everything acknowledged so far. */
     long revision() {
-        return ask(KVGrpc.getRangeMethod(), key(SOME_KEY)).getHeader().getRevision();
+        return ask(KVGrpc.getRangeMethod(), key(SOME_KEY, 0)).getHeader().getRevision();
     }
 
-    /** The pair of a key; null if it is absent. */
-    KeyValue pair(ByteString key) {
-        var found = ask(KVGrpc.getRangeMethod(), key(key));
+    /** The pair of a key at a revision, or now if that is 0; null if it is absent. */
+    KeyValue pair(ByteString key, long revision) {
+        var found = ask(KVGrpc.getRangeMethod(), key(key, revision));
         return found.getKvsCount() == 0 ? null : found.getKvs(0);
     }
 
-    private static RangeRequest key(ByteString key) {
-        return RangeRequest.newBuilder().setKey(key).build();
+    private static RangeRequest key(ByteString key, long revision) {
+        return RangeRequest.newBuilder().setKey(key).setRevision(revision).build();
     }
 
     /** A lease with its keys. If there is none, its {@code TTL} is negative. */
