@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -258,6 +259,38 @@ class FollowerTest {
                 KvClient relayed = client(relay.address())) {
             return new Follower(source, relayed, NOBODY).follow(0, false);
         }
+    }
+
+    @Test
+    void aRevisionAfterARemovalDoesNotOvertakeThePutOfTheRemovedKey() throws Exception {
+        put("slow", "1", 0);
+        delete("slow", "");
+        put("fast", "1", 0);
+        assertEquals(7, follow(overtaking()));
+        assertEquals(pairs(source, 0), pairs(target, 0));
+    }
+
+    @Test
+    void aRevisionTooLargeForItsGuardOvertakesNothing() throws Exception {
+        put("slow", "1", 0);
+        put("fast", "x".repeat(KvService.REQUEST_BYTES_MAX - 20), 0);
+        assertEquals(6, follow(overtaking()));
+        assertTrue(pairs(source, 0).equals(pairs(target, 0)), "the same pairs");
+    }
+
+    /** Holds the put of "slow" back until that of "fast" has been answered, if that is sent meanwhile. */
+    private static Relay.Passage overtaking() {
+        CompletableFuture<Void> overtaken = new CompletableFuture<>();
+        return (request, member) -> {
+            if (puts(request, "slow")) {
+                overtaken.completeOnTimeout(null, 700, TimeUnit.MILLISECONDS).get();
+            }
+            Message answer = member.get();
+            if (puts(request, "fast")) {
+                overtaken.complete(null);
+            }
+            return answer;
+        };
     }
 
     @Test

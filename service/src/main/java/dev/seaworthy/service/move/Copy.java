@@ -64,20 +64,35 @@ final class Copy {
      */
     void make(Revision revision) {
         revision.events().forEach(event -> leases.require(event.getKv().getLease()));
-        if (Transactions.isWide(revision)) {
+        TxnRequest request = Transactions.isWide(revision) ? null : Transactions.of(revision, before, target);
+        if (request == null || request.getCompareCount() == 0) {
             long unused = complete();
             makeAlone(revision);
         } else {
-            while (sent.size() >= SENT_MAX || sentBytes >= SENT_BYTES_MAX) {
+            while (sent.size() >= SENT_MAX || sentBytes >= SENT_BYTES_MAX || isAbsentTooEarly()) {
                 awaitFirst();
             }
-            send(revision, before);
+            send(revision, request);
         }
         before = revision;
     }
 
-    private void send(Revision revision, Revision previous) {
-        TxnRequest request = Transactions.of(revision, previous, target);
+    /**
+     * Whether the revision before is a removal of a key whose put is still on its way. The guard takes the absence of
+     * that key for the removal, and would hold before the put, too.
+     */
+    private boolean isAbsentTooEarly() {
+        if (before == null || Revision.isPut(before.events().get(0))) {
+            return false;
+        }
+        ByteString key = before.events().get(0).getKv().getKey();
+        return sent.stream()
+                .flatMap(one -> one.revision.events().stream())
+                .anyMatch(
+                        event -> Revision.isPut(event) && event.getKv().getKey().equals(key));
+    }
+
+    private void send(Revision revision, TxnRequest request) {
         long bytes = request.getSerializedSize();
         sent.add(new Sent(revision, bytes, target.client().send(KVGrpc.getTxnMethod(), request)));
         sentBytes += bytes;
@@ -119,7 +134,7 @@ final class Copy {
         Revision previous = null;
         for (Sent one : all) {
             if (one.revision.number() > reached) {
-                send(one.revision, previous);
+                send(one.revision, Transactions.of(one.revision, previous, target));
                 previous = one.revision;
             }
         }

@@ -35,9 +35,10 @@ final class Transactions {
     private Transactions() {}
 
     /**
-     * Makes the transaction.
+     * Makes the transaction. It has no conditions if it would be too large with them, and must then be sent alone.
      *
-     * @param before the revision before; null if it is known to have been made
+     * @param before the revision before; null if it is known to have been made. If it begins with a removal, the put of
+     *     that key must have been made
      * @param target where it is to be executed. If the revision {@linkplain #isWide is wide}, the one before must have
      *     been made
      */
