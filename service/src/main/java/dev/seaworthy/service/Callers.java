@@ -114,6 +114,11 @@ final class Callers implements ServerInterceptor {
         return IDENTITY.get(call);
     }
 
+    /** The user as whom a member acts on its own behalf; null if permissions do not matter. */
+    static Identity root(AuthState auth) {
+        return auth.enabled() ? new Identity(User.ROOT, auth.user(User.ROOT).since()) : null;
+    }
+
     /** Says in a command who sends the current call. */
     static KvCommand signed(KvCommand command) {
         return signed(current(), command);

@@ -9,6 +9,7 @@ import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.MemberPromoteRequest;
 import dev.seaworthy.etcd.MemberUpdateRequest;
 import dev.seaworthy.etcd.MemberUpdateResponse;
+import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
@@ -17,6 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,13 +36,20 @@ final class Housekeeping {
     private final Requests requests;
     private final MembershipChanges changes;
     private final MemberAddresses addresses;
+    private final Supplier<StoreView> store;
     private final AtomicBoolean busy = new AtomicBoolean();
     /** When to try again to change the address. */
     private volatile long moveAgainNanos = System.nanoTime();
 
     private volatile boolean toldOfMove;
 
-    Housekeeping(RaftNode node, Requests requests, MembershipChanges changes, MemberAddresses addresses) {
+    Housekeeping(
+            RaftNode node,
+            Requests requests,
+            MembershipChanges changes,
+            MemberAddresses addresses,
+            Supplier<StoreView> store) {
+        this.store = store;
         this.node = node;
         this.requests = requests;
         this.changes = changes;
@@ -120,13 +129,15 @@ final class Housekeeping {
         });
     }
 
+    /** The leader takes this only from root, for whom a member can make a token: it has the key that signs them. */
     private CompletableFuture<MemberUpdateResponse> update(MemberUpdateRequest request) {
-        return requests.carryOut(new Mutation<>(
+        var mutation = new Mutation<>(
                 ClusterGrpc.getMemberUpdateMethod(),
                 request,
                 () -> changes.update(request),
                 bytes -> ClusterService.parsed(MemberUpdateResponse.parser(), bytes),
-                false));
+                false);
+        return Callers.as(Callers.root(store.get().auth()), () -> requests.carryOut(mutation));
     }
 
     private boolean someoneIsToVote() {
@@ -153,7 +164,7 @@ final class Housekeeping {
     }
 
     /** Runs one task at a time. A failed task is tried again at the next check. */
-    private void alone(java.util.function.Supplier<? extends CompletableFuture<?>> work) {
+    private void alone(Supplier<? extends CompletableFuture<?>> work) {
         if (!busy.compareAndSet(false, true)) {
             return;
         }

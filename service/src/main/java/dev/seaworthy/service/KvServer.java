@@ -167,7 +167,7 @@ public final class KvServer implements AutoCloseable {
             ends.push(server::shutdownNow);
             CompletableFuture<Void> unused = node.status()
                     .thenAccept(now -> addresses.listen(now.replica().configuration(), node::addresses));
-            new Housekeeping(node, requests, changes, addresses).start(threads.timer());
+            new Housekeeping(node, requests, changes, addresses, store::view).start(threads.timer());
             services.start(threads.timer());
             caughtUp.start(threads.timer(), services::caughtUp);
             addresses.keepSaved(threads.files());

@@ -1,13 +1,11 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
-import dev.seaworthy.kv.User;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,9 +50,7 @@ public final class Standby {
 
     private static EntryId apply(ServedStateMachine state, EntryId last, List<LeaseCommand> commands) {
         long index = last.index();
-        AuthState auth = state.store().view().auth();
-        Identity root =
-                auth.enabled() ? new Identity(User.ROOT, auth.user(User.ROOT).since()) : null;
+        Identity root = Callers.root(state.store().view().auth());
         for (LeaseCommand command : commands) {
             byte[] unused = state.apply(++index, state.timeNanos(), KvCodec.encode(Callers.signed(root, command)));
         }

@@ -1,0 +1,165 @@
+package dev.seaworthy.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.client.Login;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.etcd.AuthEnableRequest;
+import dev.seaworthy.etcd.AuthGrpc;
+import dev.seaworthy.etcd.AuthRoleAddRequest;
+import dev.seaworthy.etcd.AuthUserAddRequest;
+import dev.seaworthy.etcd.AuthUserGrantRoleRequest;
+import dev.seaworthy.etcd.AuthUserRevokeRoleRequest;
+import dev.seaworthy.etcd.AuthenticateRequest;
+import dev.seaworthy.etcd.ClusterGrpc;
+import dev.seaworthy.etcd.Member;
+import dev.seaworthy.etcd.MemberAddRequest;
+import dev.seaworthy.etcd.MemberListRequest;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.stub.MetadataUtils;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Authentication at members that join, move, lag or are away. The user ann may use the state machine. */
+@Timeout(40)
+class AuthAtMembersTest {
+    private static final String ROLE = "state-machine";
+    private static final AuthEnableRequest ENABLE = AuthEnableRequest.getDefaultInstance();
+    private static final AuthUserRevokeRoleRequest REVOKE =
+            AuthUserRevokeRoleRequest.newBuilder().setName("ann").setRole(ROLE).build();
+
+    @TempDir
+    Path home;
+
+    private final CompletableFuture<Void> stuck = new CompletableFuture<>();
+    private final CompletableFuture<Void> freed = new CompletableFuture<>();
+    private Servers servers;
+    private long leader;
+    private long follower;
+
+    @BeforeEach
+    void start() throws Exception {
+        servers = new Servers(home, 3, Duration.ofSeconds(20), Optional.empty(), false, () -> new Idle(() -> {}));
+        follower = servers.awaitFollower();
+        leader = servers.awaitLeader();
+        var auth = AuthGrpc.newBlockingStub(servers.channel(leader));
+        auth.roleAdd(AuthRoleAddRequest.newBuilder().setName(ROLE).build());
+        Map.of("root", "root", "ann", ROLE).forEach((user, role) -> {
+            auth.userAdd(AuthUserAddRequest.newBuilder()
+                    .setName(user)
+                    .setPassword("pw")
+                    .build());
+            auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                    .setUser(user)
+                    .setRole(role)
+                    .build());
+        });
+    }
+
+    @AfterEach
+    void stop() {
+        freed.complete(null);
+        servers.close();
+    }
+
+    @Test
+    void membersThatJoinOrMoveAnnounceThemselvesAndAreHealthy() throws Exception {
+        enable();
+        MemberAddRequest add = MemberAddRequest.newBuilder()
+                .addPeerURLs("http://" + servers.freePeer(4))
+                .build();
+        servers.join(
+                ClusterGrpc.newBlockingStub(as("root", leader)).memberAdd(add).getMember());
+        awaitVoterAtItsAddresses(4);
+        servers.stop(follower);
+        servers.move(follower);
+        servers.start(follower);
+        awaitVoterAtItsAddresses(follower);
+
+        assertEquals(HealthCheckResponse.ServingStatus.SERVING, health(4));
+        try (InputStream in = URI.create("http://" + servers.opsAddress(4) + "/health")
+                .toURL()
+                .openStream()) {
+            String said = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            assertTrue(said.contains("\"true\""), said);
+        }
+    }
+
+    private void awaitVoterAtItsAddresses(long node) throws InterruptedException {
+        while (servers.cluster(leader).memberList(MemberListRequest.getDefaultInstance()).getMembersList().stream()
+                .noneMatch(it -> it.getID() == node && isVoterAtItsAddresses(it))) {
+            Servers.pause();
+        }
+    }
+
+    private boolean isVoterAtItsAddresses(Member member) {
+        return !member.getIsLearner()
+                && !member.getName().isEmpty()
+                && member.getPeerURLsList().equals(List.of("http://" + servers.peer(member.getID())))
+                && member.getClientURLsList().equals(List.of("http://" + servers.address(member.getID())));
+    }
+
+    private void enable() {
+        AuthGrpc.newBlockingStub(servers.channel(leader)).authEnable(ENABLE);
+    }
+
+    private Channel as(String user, long node) {
+        AuthenticateRequest login =
+                AuthenticateRequest.newBuilder().setName(user).setPassword("pw").build();
+        Metadata token = new Metadata();
+        token.put(
+                Login.TOKEN,
+                AuthGrpc.newBlockingStub(servers.channel(node))
+                        .withWaitForReady()
+                        .authenticate(login)
+                        .getToken());
+        return ClientInterceptors.intercept(servers.channel(node), MetadataUtils.newAttachHeadersInterceptor(token));
+    }
+
+    private HealthCheckResponse.ServingStatus health(long node) {
+        return HealthGrpc.newBlockingStub(servers.channel(node))
+                .check(HealthCheckRequest.getDefaultInstance())
+                .getStatus();
+    }
+
+    /** A state machine without state. */
+    private record Idle(Runnable onCommand) implements StateMachine {
+        @Override
+        public byte[] apply(long index, long timeNanos, byte[] command) {
+            onCommand.run();
+            return command;
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            return query;
+        }
+
+        @Override
+        public SnapshotView snapshot() {
+            return out -> {};
+        }
+
+        @Override
+        public void restore(InputStream in) {}
+    }
+}
