@@ -52,12 +52,14 @@ final class CapabilityGate {
     }
 
     /**
-     * Proposes a command about users and roles on this member, as {@link Requests#propose} does.
+     * Proposes a command about users and roles on this member, as {@link Requests#propose} does. After the first one,
+     * they are allowed for good.
      *
      * @param command makes the command; called only if this member leads
      */
     CompletableFuture<ProposalOutcome> proposeAboutUsers(Supplier<CompletableFuture<byte[]>> command) {
-        return ifAllKnow(Capabilities.STORE_USERS, ATTEMPTS, () -> command.get().thenCompose(requests::propose));
+        int needed = store.get().auth().revision() > 1 ? Capabilities.NONE : Capabilities.STORE_USERS;
+        return ifAllKnow(needed, ATTEMPTS, () -> command.get().thenCompose(requests::propose));
     }
 
     /** Proposes the first command for the application on this member, as {@link Requests#propose} does. */

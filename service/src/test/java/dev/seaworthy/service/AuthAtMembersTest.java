@@ -118,6 +118,17 @@ class AuthAtMembersTest {
                 && member.getClientURLsList().equals(List.of("http://" + servers.address(member.getID())));
     }
 
+    @Test
+    void aRoleIsRevokedWhileTheLeaderHasNeverHeardFromOneMember() throws Exception {
+        enable();
+        for (long node = 1; node <= 3; node++) {
+            servers.stop(node);
+        }
+        servers.start(1);
+        servers.start(2);
+        AuthGrpc.newBlockingStub(as("root", servers.awaitFollower())).userRevokeRole(REVOKE);
+    }
+
     private void enable() {
         AuthGrpc.newBlockingStub(servers.channel(leader)).authEnable(ENABLE);
     }
