@@ -14,6 +14,7 @@ import dev.seaworthy.etcd.DeleteRangeRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrantRequest;
 import dev.seaworthy.etcd.LeaseGrpc;
+import dev.seaworthy.etcd.LeaseLeasesRequest;
 import dev.seaworthy.etcd.LeaseRevokeRequest;
 import dev.seaworthy.etcd.LeaseTimeToLiveRequest;
 import dev.seaworthy.etcd.MaintenanceGrpc;
@@ -40,8 +41,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -291,6 +295,47 @@ class FollowerTest {
             }
             return answer;
         };
+    }
+
+    @Test
+    void leasesAreNotListedForEachOneThatHasEnded() throws Exception {
+        for (long id = 100; id < 120; id++) {
+            target.change(
+                    LeaseGrpc.getLeaseGrantMethod(),
+                    LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build());
+        }
+        AtomicInteger lists = new AtomicInteger();
+        assertEquals(4, follow((request, member) -> {
+            lists.addAndGet(request instanceof LeaseLeasesRequest ? 1 : 0);
+            return member.get();
+        }));
+        assertEquals(-1, timeToLive(target, 119));
+        assertTrue(lists.get() < 10, lists + " lists");
+    }
+
+    @Test
+    @Timeout(20)
+    void leasesEndWhileTheFollowerGoesOn() {
+        source.change(
+                LeaseGrpc.getLeaseRevokeMethod(),
+                LeaseRevokeRequest.newBuilder().setID(3).build());
+        followUntil(() -> timeToLive(target, 3) < 0);
+        assertEquals(5, revision(target));
+    }
+
+    private void followUntil(BooleanSupplier enough) {
+        Follower.Listener ending = new Follower.Listener() {
+            @Override
+            public void reached(long revision, long newest) {
+                if (enough.getAsBoolean()) {
+                    throw new CancellationException();
+                }
+            }
+
+            @Override
+            public void waiting(String reason) {}
+        };
+        assertThrows(CancellationException.class, () -> new Follower(source, target, ending).follow(0, true));
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 public final class Follower {
     private static final long PAUSE_MILLIS = 500;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
+    /** The time between two looks at what has no revisions. */
+    private static final long TIDY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Side source;
     private final Side target;
@@ -64,6 +66,7 @@ public final class Follower {
             LeaseMirror leases = new LeaseMirror(source, target);
             Copy copy = new Copy(target, leases, reached);
             long askedNanos = System.nanoTime();
+            long tidiedNanos = askedNanos - TIDY_NANOS;
             while (true) {
                 Revision next = next(revisions, copy);
                 if (next != null && next.number() > reached) {
@@ -73,6 +76,10 @@ public final class Follower {
                 }
                 if (next == null || System.nanoTime() - askedNanos > PAUSE_NANOS) {
                     long made = copy.complete();
+                    if (System.nanoTime() - tidiedNanos >= TIDY_NANOS) {
+                        leases.endOld();
+                        tidiedNanos = System.nanoTime();
+                    }
                     long newest = source.revision();
                     askedNanos = System.nanoTime();
                     listener.reached(made, newest);
@@ -103,7 +110,7 @@ public final class Follower {
 
     /** The revision of the new cluster. */
     private long requireStandby() {
-        if (target.lease(Standby.LEASE).getTTL() < 0) {
+        if (!target.hasLease(Standby.LEASE)) {
             throw new MoveException("the new cluster does not follow another one: its content is its own. Only a"
                     + " cluster that 'seaworthy import --dir' has created can follow, until the import is finished");
         }

@@ -39,8 +39,7 @@ final class LeaseMirror {
             try {
                 var unused = target.client().change(LeaseGrpc.getLeaseGrantMethod(), grant);
             } catch (KvClientException e) {
-                if (e.kind() != KvClientException.Kind.REFUSED
-                        || !target.leases().contains(id)) {
+                if (e.kind() != KvClientException.Kind.REFUSED || !target.hasLease(id)) {
                     known.remove(id);
                     target.waitsAfter(e);
                 }
@@ -52,7 +51,16 @@ final class LeaseMirror {
     void compare() {
         Set<Long> wanted = source.leases();
         wanted.forEach(this::require);
-        for (long id : target.leases()) {
+        endOthers(target.leases(), wanted);
+    }
+
+    /** Ends the leases that have ended in the old cluster. No revision may be on its way. */
+    void endOld() {
+        endOthers(Set.copyOf(known), source.leases());
+    }
+
+    private void endOthers(Set<Long> here, Set<Long> wanted) {
+        for (long id : here) {
             // One that still has keys ends when the old cluster's removal of these arrives, or else by itself.
             if (id != Standby.LEASE && !wanted.contains(id) && target.lease(id).getKeysCount() == 0) {
                 revoke(id);
@@ -62,13 +70,12 @@ final class LeaseMirror {
 
     void revoke(long id) {
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
-        while (target.leases().contains(id)) {
-            try {
-                var unused = target.client().change(LeaseGrpc.getLeaseRevokeMethod(), request);
-            } catch (KvClientException e) {
-                if (target.leases().contains(id)) {
-                    target.waitsAfter(e);
-                }
+        try {
+            var unused = target.ask(LeaseGrpc.getLeaseRevokeMethod(), request);
+        } catch (KvClientException refused) {
+            // An attempt whose answer was lost may have ended it.
+            if (target.hasLease(id)) {
+                throw refused;
             }
         }
         known.remove(id);

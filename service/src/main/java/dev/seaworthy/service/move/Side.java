@@ -67,6 +67,10 @@ record Side(KvClient client, Consumer<String> waiting) {
         return ask(LeaseGrpc.getLeaseTimeToLiveMethod(), request);
     }
 
+    boolean hasLease(long id) {
+        return lease(id).getTTL() >= 0;
+    }
+
     Set<Long> leases() {
         return ask(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance()).getLeasesList().stream()
                 .map(LeaseStatus::getID)
