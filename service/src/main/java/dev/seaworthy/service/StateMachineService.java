@@ -17,6 +17,7 @@ import dev.seaworthy.etcd.machine.OpenResponse;
 import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.etcd.machine.QueryResponse;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
+import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.service.ops.MeteredStateMachine;
 import io.grpc.MethodDescriptor;
@@ -110,7 +111,10 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
         serve(client, () -> {
             AnswerMemory.Place room = UnreadAnswers.place();
             byte[] query = ServedStateMachine.forApplication(bounded(request.getQuery()));
+            Identity caller = Callers.current();
             return requests.query(query, request.getSerializable()).thenApply(result -> {
+                // The state that has answered may be newer than the one that has admitted the call.
+                requireRole(caller);
                 if (!room.take(result.length)) {
                     throw Certainty.notExecuted(EtcdErrors.TOO_MANY);
                 }
@@ -124,8 +128,7 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
 
     private <R> void serve(StreamObserver<R> client, Supplier<CompletableFuture<R>> call) {
         CallResults.give(client, () -> {
-            Callers.require(
-                    store.view().auth(), Callers.current(), user -> user.roles().contains(ROLE));
+            requireRole(Callers.current());
             if (!store.hasApplication()) {
                 throw Certainty.notExecuted(EtcdErrors.NO_STATE_MACHINE);
             }
@@ -133,13 +136,23 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
         });
     }
 
+    private void requireRole(Identity caller) {
+        Callers.require(store.view().auth(), caller, user -> user.roles().contains(ROLE));
+    }
+
     private <Q extends Message, R extends Message> CompletableFuture<R> propose(
             MethodDescriptor<Q, R> method, Q request, SessionCommand command, Function<SessionReply, R> response) {
         byte[] bytes = ServedStateMachine.forApplication(command.encode());
+        Identity caller = Callers.current();
         return requests.carryOut(new Mutation<>(
                 method,
                 request,
-                () -> store.hasApplicationState() ? requests.propose(bytes) : gate.proposeFirstForApplication(bytes),
+                () -> {
+                    requireRole(caller);
+                    return store.hasApplicationState()
+                            ? requests.propose(bytes)
+                            : gate.proposeFirstForApplication(bytes);
+                },
                 result -> response.apply(SessionReply.decode(result)),
                 Boolean.TRUE.equals(Services.FORWARDED.get())));
     }

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.Login;
@@ -17,13 +18,19 @@ import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.Member;
 import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberListRequest;
+import dev.seaworthy.etcd.machine.ExecuteRequest;
+import dev.seaworthy.etcd.machine.OpenRequest;
+import dev.seaworthy.etcd.machine.QueryRequest;
+import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.MetadataUtils;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +137,24 @@ class AuthAtMembersTest {
         AuthGrpc.newBlockingStub(as("root", servers.awaitFollower())).userRevokeRole(REVOKE);
     }
 
+    @Test
+    void aQueryAtALaggingFollowerIsJudgedByThePermissionsThatItWaitedFor() throws Exception {
+        restartFollowerToGetStuck(ServiceTuning.DEFAULT);
+        enable();
+        var ann = StateMachineGrpc.newFutureStub(as("ann", follower));
+        ann.query(QueryRequest.getDefaultInstance()).get();
+        Channel root = as("root", leader);
+        makeFollowerLag(root);
+        AuthGrpc.newBlockingStub(root).userRevokeRole(REVOKE);
+
+        var answer = ann.query(QueryRequest.getDefaultInstance());
+        var unused = health(follower); // on the same connection, so the query has been admitted
+        freed.complete(null);
+        Throwable refusal = assertThrows(ExecutionException.class, answer::get);
+        assertEquals(
+                Status.Code.PERMISSION_DENIED, Status.fromThrowable(refusal).getCode());
+    }
+
     private void enable() {
         AuthGrpc.newBlockingStub(servers.channel(leader)).authEnable(ENABLE);
     }
@@ -150,6 +176,28 @@ class AuthAtMembersTest {
         return HealthGrpc.newBlockingStub(servers.channel(node))
                 .check(HealthCheckRequest.getDefaultInstance())
                 .getStatus();
+    }
+
+    private void restartFollowerToGetStuck(ServiceTuning tuning) throws IOException {
+        servers.stop(follower);
+        servers.start(
+                follower,
+                tuning,
+                () -> new Idle(() -> {
+                    stuck.complete(null);
+                    freed.join();
+                }));
+    }
+
+    private void makeFollowerLag(Channel atLeader) {
+        var machine = StateMachineGrpc.newBlockingStub(atLeader);
+        machine.execute(ExecuteRequest.newBuilder()
+                .setClusterId(Servers.CLUSTER)
+                .setSession(machine.open(OpenRequest.getDefaultInstance()).getSession())
+                .setSequence(1)
+                .setFirstUnanswered(1)
+                .build());
+        stuck.join();
     }
 
     /** A state machine without state. */

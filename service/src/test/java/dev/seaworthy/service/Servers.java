@@ -118,10 +118,12 @@ final class Servers implements AutoCloseable {
     }
 
     void start(long node, Supplier<StateMachine> machine) throws IOException {
+        start(node, ServiceTuning.DEFAULT, machine);
+    }
+
+    void start(long node, ServiceTuning tuning, Supplier<StateMachine> machine) throws IOException {
         ServiceOptions options = options(node, tls, clients.get(node), false);
-        running.put(
-                node,
-                machine == null ? KvServer.start(options) : KvServer.start(options, ServiceTuning.DEFAULT, machine));
+        running.put(node, machine == null ? KvServer.start(options, tuning) : KvServer.start(options, tuning, machine));
     }
 
     KvServer server(long node) {
