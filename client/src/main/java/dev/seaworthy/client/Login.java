@@ -8,6 +8,7 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.Context;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
@@ -15,7 +16,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -47,6 +51,10 @@ public final class Login implements ClientInterceptor {
     private final AuthenticateRequest request;
     /** Null if there is none; empty if the cluster has no use for one. */
     private final AtomicReference<Optional<String>> token = new AtomicReference<>();
+    /**
+     * The logins under way, which calls share. One for each member, so that one that hangs delays no call to another.
+     */
+    private final Map<Channel, CompletableFuture<Optional<String>>> logins = new ConcurrentHashMap<>();
 
     public Login(Credentials credentials) {
         request = AuthenticateRequest.newBuilder()
@@ -63,7 +71,9 @@ public final class Login implements ClientInterceptor {
 
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel member) {
-        return new SimpleForwardingClientCall<>(member.newCall(method, options.withCallCredentials(at(member)))) {
+        AtomicReference<Optional<String>> sent = new AtomicReference<>();
+        CallOptions signed = options.withCallCredentials(at(member, sent));
+        return new SimpleForwardingClientCall<>(member.newCall(method, signed)) {
             @Override
             public void start(Listener<R> answer, Metadata headers) {
                 super.start(
@@ -75,7 +85,8 @@ public final class Login implements ClientInterceptor {
                                         && USER_EMPTY.getDescription().equals(status.getDescription());
                                 Status told = wanted ? INVALID_TOKEN : status;
                                 if (isOutdated(told)) {
-                                    token.set(null);
+                                    // Another call may have got a new one since.
+                                    token.compareAndSet(sent.get(), null);
                                 }
                                 super.onClose(told, trailers);
                             }
@@ -85,21 +96,39 @@ public final class Login implements ClientInterceptor {
         };
     }
 
-    private CallCredentials at(Channel member) {
+    /** @param sent takes the token with which the call is sent */
+    private CallCredentials at(Channel member, AtomicReference<Optional<String>> sent) {
         return new CallCredentials() {
             @Override
             public void applyRequestMetadata(RequestInfo call, Executor executor, MetadataApplier applier) {
-                Optional<String> known = token.get();
-                if (known != null) {
-                    applier.apply(headers(known));
-                } else {
-                    ask(member, applier);
-                }
+                var unused = tokenFor(member).whenComplete((given, failure) -> {
+                    if (failure == null) {
+                        sent.set(given);
+                        applier.apply(headers(given));
+                    } else {
+                        applier.fail(Status.fromThrowable(failure));
+                    }
+                });
             }
         };
     }
 
-    private void ask(Channel member, CallCredentials.MetadataApplier applier) {
+    private CompletableFuture<Optional<String>> tokenFor(Channel member) {
+        Optional<String> known = token.get();
+        if (known != null) {
+            return CompletableFuture.completedFuture(known);
+        }
+        CompletableFuture<Optional<String>> login = new CompletableFuture<>();
+        CompletableFuture<Optional<String>> earlier = logins.putIfAbsent(member, login);
+        if (earlier != null) {
+            return earlier;
+        }
+        // The login must go on when the call that began it is cancelled.
+        Context.ROOT.run(() -> ask(member, login));
+        return login;
+    }
+
+    private void ask(Channel member, CompletableFuture<Optional<String>> login) {
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(SECONDS_MAX, TimeUnit.SECONDS);
         ClientCalls.asyncUnaryCall(
                 member.newCall(AuthGrpc.getAuthenticateMethod(), options), request, new StreamObserver<>() {
@@ -117,9 +146,9 @@ public final class Login implements ClientInterceptor {
                             apply(Optional.empty());
                         } else if (AUTH_FAILED.getCode() == status.getCode()) {
                             // gRPC would take the original code for a mistake of its own.
-                            applier.fail(Status.UNAUTHENTICATED.withDescription(status.getDescription()));
+                            fail(Status.UNAUTHENTICATED.withDescription(status.getDescription()));
                         } else {
-                            applier.fail(status);
+                            fail(status);
                         }
                     }
 
@@ -130,7 +159,13 @@ public final class Login implements ClientInterceptor {
 
                     private void apply(Optional<String> given) {
                         token.set(given);
-                        applier.apply(headers(given));
+                        logins.remove(member, login);
+                        login.complete(given);
+                    }
+
+                    private void fail(Status status) {
+                        logins.remove(member, login);
+                        login.completeExceptionally(status.asRuntimeException());
                     }
                 });
     }
