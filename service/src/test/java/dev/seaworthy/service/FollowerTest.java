@@ -339,6 +339,18 @@ class FollowerTest {
     }
 
     @Test
+    void theNewClusterIsCompactedAsFarAsTheOldOne() throws Exception {
+        put("a", "1", 0);
+        source.change(
+                KVGrpc.getCompactMethod(),
+                CompactionRequest.newBuilder().setRevision(3).build());
+        followUntil(() -> true);
+        assertThrows(KvClientException.class, () -> pairs(target, 2));
+        assertEquals(5, follow(), "it goes on, although that compaction has been made");
+        assertEquals(pairs(source, 3), pairs(target, 3));
+    }
+
+    @Test
     void compactedRevisionsCannotBeFollowed() {
         put("a", "1", 0);
         put("a", "2", 0);

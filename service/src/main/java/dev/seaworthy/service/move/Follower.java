@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 public final class Follower {
     private static final long PAUSE_MILLIS = 500;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
-    /** The time between two looks at what has no revisions. */
+    /** The time between two looks at what has no revisions: leases and compactions. */
     private static final long TIDY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Side source;
@@ -78,6 +78,7 @@ public final class Follower {
                     long made = copy.complete();
                     if (System.nanoTime() - tidiedNanos >= TIDY_NANOS) {
                         leases.endOld();
+                        target.compact(source.oldestUpTo(made));
                         tidiedNanos = System.nanoTime();
                     }
                     long newest = source.revision();

@@ -2,6 +2,7 @@ package dev.seaworthy.service.move;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.LeaseLeasesRequest;
@@ -58,6 +59,44 @@ record Side(KvClient client, Consumer<String> waiting) {
 
     private static RangeRequest key(ByteString key, long revision) {
         return RangeRequest.newBuilder().setKey(key).setRevision(revision).build();
+    }
+
+    /** The oldest revision that has not been compacted, or {@code newest} if that is older. */
+    long oldestUpTo(long newest) {
+        // No cheap request tells it, but reads below it are refused.
+        long low = 1;
+        long high = newest;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (askUnlessCompacted(KVGrpc.getRangeMethod(), key(SOME_KEY, middle))) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    /** Forgets the history before a revision, if there is any. */
+    void compact(long revision) {
+        if (oldestUpTo(revision) < revision) {
+            CompactionRequest request =
+                    CompactionRequest.newBuilder().setRevision(revision).build();
+            boolean unused = askUnlessCompacted(KVGrpc.getCompactMethod(), request);
+        }
+    }
+
+    /** Returns false if the request is refused because its revision has been compacted. */
+    private <Q extends Message> boolean askUnlessCompacted(MethodDescriptor<Q, ? extends Message> method, Q request) {
+        try {
+            var unused = ask(method, request);
+            return true;
+        } catch (KvClientException refused) {
+            if (!refused.getMessage().endsWith("required revision has been compacted")) {
+                throw refused;
+            }
+            return false;
+        }
     }
 
     /** A lease with its keys. If there is none, its {@code TTL} is negative. */
