@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import com.google.protobuf.Message;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrpc;
 import io.grpc.MethodDescriptor;
@@ -37,6 +38,11 @@ record Mutation<Q extends Message, R extends Message>(
     /** The revision that a member must have applied before it passes on this answer of the leader. */
     long seenAt(R answer) {
         return OF_STORE.contains(method.getServiceName()) ? Headers.revision(answer) : 0;
+    }
+
+    /** Whether this changes users or roles, of which no revision tells. */
+    boolean isAboutUsers() {
+        return AuthGrpc.SERVICE_NAME.equals(method.getServiceName());
     }
 
     /** A mutation with a small answer. */

@@ -209,14 +209,29 @@ final class Requests {
                 .send(leaderId, mutation.method(), mutation.request(), attempt.call, attempt.leftNanos())
                 .whenComplete((response, failure) -> {
                     if (failure == null) {
-                        R answer = Headers.answeredBy(node.self().nodeId(), response);
-                        applied.whenReached(mutation.seenAt(answer), attempt.answer, () -> attempt.succeed(answer));
+                        passOn(mutation, attempt, Headers.answeredBy(node.self().nodeId(), response));
                     } else if (isWorthAnotherAttempt(failure)) {
                         attempt.again(ifLate(failure), () -> tryMutation(mutation, attempt));
                     } else {
                         attempt.fail(failure);
                     }
                 });
+    }
+
+    /** Gives the client the leader's answer when this member has applied the mutation, too. */
+    private <R extends Message> void passOn(Mutation<?, R> mutation, Attempt<R> attempt, R answer) {
+        if (!mutation.isAboutUsers()) {
+            applied.whenReached(mutation.seenAt(answer), attempt.answer, () -> attempt.succeed(answer));
+            return;
+        }
+        CompletableFuture<byte[]> unused = query(NOTHING, false).whenComplete((nothing, failure) -> {
+            if (failure == null) {
+                attempt.succeed(answer);
+            } else {
+                // The failure of the read may say "not executed", which is not true of the mutation.
+                attempt.fail(EtcdErrors.OUTCOME_UNKNOWN.asRuntimeException());
+            }
+        });
     }
 
     /** What the client is told of this failure if there is no time for another attempt. */

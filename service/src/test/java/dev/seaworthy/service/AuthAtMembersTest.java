@@ -41,6 +41,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -153,6 +155,31 @@ class AuthAtMembersTest {
         Throwable refusal = assertThrows(ExecutionException.class, answer::get);
         assertEquals(
                 Status.Code.PERMISSION_DENIED, Status.fromThrowable(refusal).getCode());
+    }
+
+    @Test
+    void aFollowerAnswersAChangeOfPermissionsOnlyWhenItHasAppliedIt() throws Exception {
+        CompletableFuture<Void> committed = new CompletableFuture<>();
+        try (Relay toLeader = new Relay(servers.address(leader), (request, member) -> {
+            if (!(request instanceof AuthEnableRequest)) {
+                return member.get();
+            }
+            makeFollowerLag(servers.channel(leader));
+            var answer = member.get();
+            committed.complete(null);
+            return answer;
+        })) {
+            restartFollowerToGetStuck(new ServiceTuning(
+                    Map.of(),
+                    Map.of(leader, toLeader.address()),
+                    ServiceTuning.SNAPSHOT_ENTRIES,
+                    ServiceTuning.ELECTION_TIMEOUT));
+            var answer = AuthGrpc.newFutureStub(servers.channel(follower)).authEnable(ENABLE);
+            committed.get();
+            assertThrows(TimeoutException.class, () -> answer.get(300, TimeUnit.MILLISECONDS));
+            freed.complete(null);
+            answer.get();
+        }
     }
 
     private void enable() {
