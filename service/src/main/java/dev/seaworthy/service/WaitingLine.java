@@ -79,7 +79,7 @@ final class WaitingLine {
                             LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build())
                     .thenComposeAsync(
                             granted -> enter(name, granted.getID(), value),
-                            Context.currentContextExecutor(Runnable::run));
+                            Context.current().fixedContextExecutor(Runnable::run));
         }
         ByteString key = name.concat(ByteString.copyFromUtf8("/" + Long.toHexString(lease)));
         RequestOp put = put(key, value, lease);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.client.Credentials;
@@ -18,11 +19,20 @@ import dev.seaworthy.etcd.AuthUserChangePasswordRequest;
 import dev.seaworthy.etcd.AuthUserGrantRoleRequest;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.KVGrpc;
+import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.MemberRemoveRequest;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
+import dev.seaworthy.etcd.SeaworthyRenewRequest;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.authpb.Permission;
+import dev.seaworthy.etcd.election.ElectionGrpc;
+import dev.seaworthy.etcd.election.LeaderKey;
+import dev.seaworthy.etcd.election.LeaderRequest;
+import dev.seaworthy.etcd.election.ProclaimRequest;
+import dev.seaworthy.etcd.lock.LockGrpc;
+import dev.seaworthy.etcd.lock.LockRequest;
+import dev.seaworthy.etcd.lock.UnlockRequest;
 import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Identity;
@@ -217,6 +227,46 @@ class AuthTest {
                     assertThrows(ExecutionException.class, () -> watch.end().get(60, TimeUnit.SECONDS));
             assertTrue(end.getMessage().contains("permission denied"), end::getMessage);
         }
+    }
+
+    @Test
+    void locksAndElectionsNeedThePermissionForTheKeysUnderTheirName() throws Exception {
+        ByteString own = ByteString.copyFromUtf8("a/line");
+        ByteString other = ByteString.copyFromUtf8("line");
+        List<HostPort> follower = List.of(servers.address(servers.awaitFollower()));
+        try (KvClient ann = client(follower, TlsFiles.trusting(files.authorities()), new Credentials("ann", "pw"));
+                KvSession anns = ann.session(TIMEOUT);
+                KvSession roots = root.session(TIMEOUT)) {
+            anns.release(anns.lock(own));
+            anns.release(anns.campaign(own, own));
+            LockRequest withoutLease = LockRequest.newBuilder().setName(own).build();
+            unlock(ann, ann.change(LockGrpc.getLockMethod(), withoutLease).getKey());
+            SeaworthyRenewRequest renewal =
+                    SeaworthyRenewRequest.newBuilder().addIDs(anns.lease()).build();
+            assertTrue(ann.ask(LeaseGrpc.getSeaworthyRenewMethod(), renewal).getTTLs(0) > 0);
+
+            KvSession.Held held = roots.campaign(other, other);
+            LeaderRequest who = LeaderRequest.newBuilder().setName(other).build();
+            ProclaimRequest proclamation = ProclaimRequest.newBuilder()
+                    .setLeader(LeaderKey.newBuilder().setKey(held.key()).setRev(held.revision()))
+                    .build();
+            refused("permission denied", () -> anns.lock(other));
+            refused("permission denied", () -> anns.campaign(other, other));
+            refused("permission denied", () -> anns.release(held));
+            refused("permission denied", () -> unlock(ann, held.key()));
+            refused("permission denied", () -> ann.change(ElectionGrpc.getProclaimMethod(), proclamation));
+            refused("permission denied", () -> ann.ask(ElectionGrpc.getLeaderMethod(), who));
+            KvClientException unobserved = assertThrows(
+                    KvClientException.class,
+                    () -> ann.read(ElectionGrpc.getObserveMethod(), who, told -> fail("ann is told " + told)));
+            assertTrue(unobserved.getMessage().contains("permission denied"), unobserved::getMessage);
+        }
+    }
+
+    private static void unlock(KvClient client, ByteString key) {
+        client.change(
+                LockGrpc.getUnlockMethod(),
+                UnlockRequest.newBuilder().setKey(key).build());
     }
 
     @Test
