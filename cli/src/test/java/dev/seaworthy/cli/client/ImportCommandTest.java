@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.Nodes;
 import dev.seaworthy.etcd.KVGrpc;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +62,61 @@ class ImportCommandTest {
                     nodes,
                     () -> run("put", "a", "2", "--endpoints", old.endpoints(), "--timeout", "60s"));
         }
+    }
+
+    @Test
+    void anEtcdThatRequiresUsersIsFollowedAndTheyLogInAfterwards() throws Exception {
+        requireEtcd();
+        try (OwnEtcd etcd = new OwnEtcd(home, null);
+                Nodes nodes = new Nodes()) {
+            etcd.run("user", "add", "root:secret");
+            etcd.run("user", "grant-role", "root", "root");
+            etcd.run("role", "add", "web");
+            etcd.run("role", "grant-permission", "--prefix", "web", "readwrite", "web/");
+            etcd.run("user", "add", "ann:pw");
+            etcd.run("user", "grant-role", "ann", "web");
+            etcd.run("auth", "enable");
+            List<String> free = Nodes.freeAddresses(2);
+            Process moving = startImportAs(
+                    "root:secret",
+                    List.of("--from", etcd.endpoint(), "--peers", "1=" + free.get(0), "--clients", "1=" + free.get(1)));
+            try {
+                Path config = home.resolve("new/node-1/node.properties");
+                while (moving.isAlive() && !Files.exists(config)) {
+                    LockSupport.parkNanos(OwnEtcd.PAUSE_NANOS);
+                }
+                assertTrue(moving.isAlive(), Files.readString(home.resolve("import.log")));
+                String lease =
+                        etcd.run("--user=ann:pw", "lease", "grant", "600").split(" ")[1];
+                etcd.run("--user=ann:pw", "put", "--lease=" + lease, "web/later", "followed");
+                nodes.start(config);
+                assertEquals(0, moving.waitFor(), Files.readString(home.resolve("import.log")));
+            } finally {
+                moving.destroyForcibly();
+            }
+            String at = "--endpoints=" + nodes.endpoints();
+            String read =
+                    Shell.run("get", "web/later", at, "--user=ann:pw").expect(0).out();
+            assertTrue(read.contains("followed"), read);
+            Shell.run("put", "other", "1", at, "--user=ann:pw").expect(2);
+            Shell.run("get", "web/later", at, "--user=ann:wrong").expect(2);
+            Shell.run("get", "web/later", at).expect(2);
+        }
+    }
+
+    /** In a process of its own, which gets the user of both clusters from its environment. */
+    private Process startImportAs(String user, List<String> addresses) throws IOException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        List<String> command =
+                new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
+        command.addAll(List.of(Main.class.getName(), "import", "--until-caught-up", "--dir", at("new")));
+        command.addAll(addresses);
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(home.resolve("import.log").toFile());
+        builder.environment().put("SEAWORTHY_FROM_USER", user);
+        builder.environment().put("SEAWORTHY_USER", user);
+        return builder.start();
     }
 
     private interface Change {
