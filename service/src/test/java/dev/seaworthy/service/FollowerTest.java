@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
@@ -13,6 +14,7 @@ import dev.seaworthy.etcd.DeleteRangeRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrantRequest;
 import dev.seaworthy.etcd.LeaseGrpc;
+import dev.seaworthy.etcd.LeaseLeasesRequest;
 import dev.seaworthy.etcd.LeaseRevokeRequest;
 import dev.seaworthy.etcd.LeaseTimeToLiveRequest;
 import dev.seaworthy.etcd.MaintenanceGrpc;
@@ -29,6 +31,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.move.Follower;
 import dev.seaworthy.service.move.MoveException;
 import dev.seaworthy.storage.StoreIdentity;
+import io.grpc.Status;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -38,7 +41,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -194,6 +201,153 @@ class FollowerTest {
         put("b", "1", 0);
         String told = assertThrows(MoveException.class, this::follow).getMessage();
         assertTrue(told.startsWith("revision 5 is not the same in both clusters"), told);
+    }
+
+    @Test
+    void aWriteOfOthersBetweenTwoRevisionsIsNoticed() {
+        put("a", "1", 0);
+        put("b", "1", 0);
+        Relay.Passage strangerFirst = (request, member) -> {
+            if (puts(request, "a")) {
+                target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
+            }
+            return member.get();
+        };
+        String told =
+                assertThrows(MoveException.class, () -> follow(strangerFirst)).getMessage();
+        assertTrue(told.startsWith("revision 5 is not the same in both clusters"), told);
+    }
+
+    @Test
+    void aWriteOfOthersIsNotTakenForARevisionWhoseAnswerIsLost() {
+        put("a", "1", 0);
+        Relay.Passage strangerInstead = (request, member) -> {
+            if (puts(request, "a")) {
+                target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
+                throw Status.UNAVAILABLE.asRuntimeException();
+            }
+            return member.get();
+        };
+        String told =
+                assertThrows(MoveException.class, () -> follow(strangerInstead)).getMessage();
+        assertTrue(told.startsWith("revision 5 is not the same in both clusters"), told);
+    }
+
+    @Test
+    void aWriteOfOthersAfterTheLastRevisionIsNoticed() {
+        put("a", "1", 0);
+        Relay.Passage strangerLast = (request, member) -> {
+            Message answer = member.get();
+            if (puts(request, "a")) {
+                target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
+            }
+            return answer;
+        };
+        String told =
+                assertThrows(MoveException.class, () -> follow(strangerLast)).getMessage();
+        assertTrue(told.startsWith("revision 6 is not the same in both clusters"), told);
+    }
+
+    private static boolean puts(Message request, String key) {
+        return request instanceof TxnRequest transaction
+                && transaction
+                        .getSuccess(0)
+                        .getRequestPut()
+                        .getKey()
+                        .toStringUtf8()
+                        .equals(key);
+    }
+
+    private long follow(Relay.Passage passage) throws Exception {
+        try (Relay relay = new Relay(standby.clientAddress(), passage);
+                KvClient relayed = client(relay.address())) {
+            return new Follower(source, relayed, NOBODY).follow(0, false);
+        }
+    }
+
+    @Test
+    void aRevisionAfterARemovalDoesNotOvertakeThePutOfTheRemovedKey() throws Exception {
+        put("slow", "1", 0);
+        delete("slow", "");
+        put("fast", "1", 0);
+        assertEquals(7, follow(overtaking()));
+        assertEquals(pairs(source, 0), pairs(target, 0));
+    }
+
+    @Test
+    void aRevisionTooLargeForItsGuardOvertakesNothing() throws Exception {
+        put("slow", "1", 0);
+        put("fast", "x".repeat(KvService.REQUEST_BYTES_MAX - 20), 0);
+        assertEquals(6, follow(overtaking()));
+        assertTrue(pairs(source, 0).equals(pairs(target, 0)), "the same pairs");
+    }
+
+    /** Holds the put of "slow" back until that of "fast" has been answered, if that is sent meanwhile. */
+    private static Relay.Passage overtaking() {
+        CompletableFuture<Void> overtaken = new CompletableFuture<>();
+        return (request, member) -> {
+            if (puts(request, "slow")) {
+                overtaken.completeOnTimeout(null, 700, TimeUnit.MILLISECONDS).get();
+            }
+            Message answer = member.get();
+            if (puts(request, "fast")) {
+                overtaken.complete(null);
+            }
+            return answer;
+        };
+    }
+
+    @Test
+    void leasesAreNotListedForEachOneThatHasEnded() throws Exception {
+        for (long id = 100; id < 120; id++) {
+            target.change(
+                    LeaseGrpc.getLeaseGrantMethod(),
+                    LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build());
+        }
+        AtomicInteger lists = new AtomicInteger();
+        assertEquals(4, follow((request, member) -> {
+            lists.addAndGet(request instanceof LeaseLeasesRequest ? 1 : 0);
+            return member.get();
+        }));
+        assertEquals(-1, timeToLive(target, 119));
+        assertTrue(lists.get() < 10, lists + " lists");
+    }
+
+    @Test
+    @Timeout(20)
+    void leasesEndWhileTheFollowerGoesOn() {
+        source.change(
+                LeaseGrpc.getLeaseRevokeMethod(),
+                LeaseRevokeRequest.newBuilder().setID(3).build());
+        followUntil(() -> timeToLive(target, 3) < 0);
+        assertEquals(5, revision(target));
+    }
+
+    private void followUntil(BooleanSupplier enough) {
+        Follower.Listener ending = new Follower.Listener() {
+            @Override
+            public void reached(long revision, long newest) {
+                if (enough.getAsBoolean()) {
+                    throw new CancellationException();
+                }
+            }
+
+            @Override
+            public void waiting(String reason) {}
+        };
+        assertThrows(CancellationException.class, () -> new Follower(source, target, ending).follow(0, true));
+    }
+
+    @Test
+    void theNewClusterIsCompactedAsFarAsTheOldOne() throws Exception {
+        put("a", "1", 0);
+        source.change(
+                KVGrpc.getCompactMethod(),
+                CompactionRequest.newBuilder().setRevision(3).build());
+        followUntil(() -> true);
+        assertThrows(KvClientException.class, () -> pairs(target, 2));
+        assertEquals(5, follow(), "it goes on, although that compaction has been made");
+        assertEquals(pairs(source, 3), pairs(target, 3));
     }
 
     @Test

@@ -32,11 +32,18 @@ final class Copy {
     private Revision before;
 
     private record Sent(Revision revision, long bytes, CompletableFuture<TxnResponse> answer) {
-        /** Waits for the answer. Returns whether the revision has been made by this transaction. */
+        /**
+         * Waits for the answer. Returns whether the revision is known to have been made by this transaction.
+         *
+         * @throws MoveException if it has been made with another number
+         */
         boolean isMade() {
             try {
                 TxnResponse response = answer.join();
-                return response.getSucceeded() && response.getHeader().getRevision() == revision.number();
+                if (response.getSucceeded() && response.getHeader().getRevision() != revision.number()) {
+                    throw MoveException.divided(revision.number());
+                }
+                return response.getSucceeded();
             } catch (CompletionException failed) {
                 return false;
             }
@@ -57,20 +64,35 @@ final class Copy {
      */
     void make(Revision revision) {
         revision.events().forEach(event -> leases.require(event.getKv().getLease()));
-        if (Transactions.isWide(revision)) {
+        TxnRequest request = Transactions.isWide(revision) ? null : Transactions.of(revision, before, target);
+        if (request == null || request.getCompareCount() == 0) {
             long unused = complete();
             makeAlone(revision);
         } else {
-            while (sent.size() >= SENT_MAX || sentBytes >= SENT_BYTES_MAX) {
+            while (sent.size() >= SENT_MAX || sentBytes >= SENT_BYTES_MAX || isAbsentTooEarly()) {
                 awaitFirst();
             }
-            send(revision, before);
+            send(revision, request);
         }
         before = revision;
     }
 
-    private void send(Revision revision, Revision previous) {
-        TxnRequest request = Transactions.of(revision, previous, target);
+    /**
+     * Whether the revision before is a removal of a key whose put is still on its way. The guard takes the absence of
+     * that key for the removal, and would hold before the put, too.
+     */
+    private boolean isAbsentTooEarly() {
+        if (before == null || Revision.isPut(before.events().get(0))) {
+            return false;
+        }
+        ByteString key = before.events().get(0).getKv().getKey();
+        return sent.stream()
+                .flatMap(one -> one.revision.events().stream())
+                .anyMatch(
+                        event -> Revision.isPut(event) && event.getKv().getKey().equals(key));
+    }
+
+    private void send(Revision revision, TxnRequest request) {
         long bytes = request.getSerializedSize();
         sent.add(new Sent(revision, bytes, target.client().send(KVGrpc.getTxnMethod(), request)));
         sentBytes += bytes;
@@ -95,10 +117,15 @@ final class Copy {
         sent.clear();
         sentBytes = 0;
         // None of them may be on its way any more, as far as that can be known.
-        all.forEach(Sent::isMade);
+        List<Sent> doubtful = all.stream().filter(one -> !one.isMade()).toList();
         reached = target.revision();
         if (reached > all.get(all.size() - 1).revision.number()) {
             throw MoveException.divided(reached);
+        }
+        for (Sent one : doubtful) {
+            if (one.revision.number() <= reached) {
+                requireSame(one.revision);
+            }
         }
         if (all.get(0).revision.number() > reached) {
             // It has overtaken the one before. If there is another reason, it is found in this way.
@@ -107,7 +134,7 @@ final class Copy {
         Revision previous = null;
         for (Sent one : all) {
             if (one.revision.number() > reached) {
-                send(one.revision, previous);
+                send(one.revision, Transactions.of(one.revision, previous, target));
                 previous = one.revision;
             }
         }
@@ -141,7 +168,22 @@ final class Copy {
         if (there != revision.number()) {
             throw MoveException.divided(revision.number());
         }
+        requireSame(revision);
         reached = there;
+    }
+
+    /**
+     * Looks at a revision that the new cluster has, without an answer that says who has made it.
+     *
+     * @throws MoveException if it is another one than that of the old cluster
+     */
+    void requireSame(Revision revision) {
+        Event event = revision.events().get(0);
+        var here = target.pair(event.getKv().getKey(), revision.number());
+        boolean same = Revision.isPut(event) ? event.getKv().equals(here) : here == null;
+        if (!same) {
+            throw MoveException.divided(revision.number());
+        }
     }
 
     /**
@@ -154,7 +196,7 @@ final class Copy {
         if (!Transactions.isWide(revision) || events.stream().anyMatch(Revision::isPut)) {
             return 0;
         }
-        var first = target.pair(events.get(0).getKv().getKey());
+        var first = target.pair(events.get(0).getKv().getKey(), 0);
         if (first == null || first.getLease() == 0) {
             return 0;
         }

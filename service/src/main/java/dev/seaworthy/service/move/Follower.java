@@ -1,6 +1,5 @@
 package dev.seaworthy.service.move;
 
-import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.Standby;
@@ -14,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 public final class Follower {
     private static final long PAUSE_MILLIS = 500;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
+    /** The time between two looks at what has no revisions: leases and compactions. */
+    private static final long TIDY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Side source;
     private final Side target;
@@ -65,15 +66,21 @@ public final class Follower {
             LeaseMirror leases = new LeaseMirror(source, target);
             Copy copy = new Copy(target, leases, reached);
             long askedNanos = System.nanoTime();
+            long tidiedNanos = askedNanos - TIDY_NANOS;
             while (true) {
                 Revision next = next(revisions, copy);
                 if (next != null && next.number() > reached) {
                     copy.make(next);
                 } else if (next != null && next.number() == reached) {
-                    compare(next);
+                    copy.requireSame(next);
                 }
                 if (next == null || System.nanoTime() - askedNanos > PAUSE_NANOS) {
                     long made = copy.complete();
+                    if (System.nanoTime() - tidiedNanos >= TIDY_NANOS) {
+                        leases.endOld();
+                        target.compact(source.oldestUpTo(made));
+                        tidiedNanos = System.nanoTime();
+                    }
                     long newest = source.revision();
                     askedNanos = System.nanoTime();
                     listener.reached(made, newest);
@@ -86,15 +93,25 @@ public final class Follower {
         }
     }
 
-    /** Makes the leases equal. Returns whether nothing has changed meanwhile. */
+    /**
+     * Makes the leases equal. Returns whether the old cluster has not changed meanwhile.
+     *
+     * @throws MoveException if the new one has more than the old one
+     */
     private boolean isEqual(LeaseMirror leases, long reached) {
         leases.compare();
-        return source.revision() == reached;
+        if (source.revision() != reached) {
+            return false;
+        }
+        if (target.revision() != reached) {
+            throw MoveException.divided(reached + 1);
+        }
+        return true;
     }
 
     /** The revision of the new cluster. */
     private long requireStandby() {
-        if (target.lease(Standby.LEASE).getTTL() < 0) {
+        if (!target.hasLease(Standby.LEASE)) {
             throw new MoveException("the new cluster does not follow another one: its content is its own. Only a"
                     + " cluster that 'seaworthy import --dir' has created can follow, until the import is finished");
         }
@@ -109,15 +126,6 @@ public final class Follower {
                     "the changes after revision " + copy.complete() + " cannot be read: " + e.getMessage()
                             + MoveException.ANEW,
                     e);
-        }
-    }
-
-    private void compare(Revision revision) {
-        Event event = revision.events().get(0);
-        var here = target.pair(event.getKv().getKey());
-        boolean same = Revision.isPut(event) ? event.getKv().equals(here) : here == null;
-        if (!same) {
-            throw MoveException.divided(revision.number());
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.service.move;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.LeaseLeasesRequest;
@@ -47,17 +48,55 @@ record Side(KvClient client, Consumer<String> waiting) {
 
     /** The revision, including everything acknowledged so far. */
     long revision() {
-        return ask(KVGrpc.getRangeMethod(), key(SOME_KEY)).getHeader().getRevision();
+        return ask(KVGrpc.getRangeMethod(), key(SOME_KEY, 0)).getHeader().getRevision();
     }
 
-    /** The pair of a key; null if it is absent. */
-    KeyValue pair(ByteString key) {
-        var found = ask(KVGrpc.getRangeMethod(), key(key));
+    /** The pair of a key at a revision, or now if that is 0; null if it is absent. */
+    KeyValue pair(ByteString key, long revision) {
+        var found = ask(KVGrpc.getRangeMethod(), key(key, revision));
         return found.getKvsCount() == 0 ? null : found.getKvs(0);
     }
 
-    private static RangeRequest key(ByteString key) {
-        return RangeRequest.newBuilder().setKey(key).build();
+    private static RangeRequest key(ByteString key, long revision) {
+        return RangeRequest.newBuilder().setKey(key).setRevision(revision).build();
+    }
+
+    /** The oldest revision that has not been compacted, or {@code newest} if that is older. */
+    long oldestUpTo(long newest) {
+        // No cheap request tells it, but reads below it are refused.
+        long low = 1;
+        long high = newest;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (askUnlessCompacted(KVGrpc.getRangeMethod(), key(SOME_KEY, middle))) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    /** Forgets the history before a revision, if there is any. */
+    void compact(long revision) {
+        if (oldestUpTo(revision) < revision) {
+            CompactionRequest request =
+                    CompactionRequest.newBuilder().setRevision(revision).build();
+            boolean unused = askUnlessCompacted(KVGrpc.getCompactMethod(), request);
+        }
+    }
+
+    /** Returns false if the request is refused because its revision has been compacted. */
+    private <Q extends Message> boolean askUnlessCompacted(MethodDescriptor<Q, ? extends Message> method, Q request) {
+        try {
+            var unused = ask(method, request);
+            return true;
+        } catch (KvClientException refused) {
+            if (!refused.getMessage().endsWith("required revision has been compacted")) {
+                throw refused;
+            }
+            return false;
+        }
     }
 
     /** A lease with its keys. If there is none, its {@code TTL} is negative. */
@@ -65,6 +104,10 @@ record Side(KvClient client, Consumer<String> waiting) {
         LeaseTimeToLiveRequest request =
                 LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true).build();
         return ask(LeaseGrpc.getLeaseTimeToLiveMethod(), request);
+    }
+
+    boolean hasLease(long id) {
+        return lease(id).getTTL() >= 0;
     }
 
     Set<Long> leases() {
