@@ -43,7 +43,7 @@ final class CapabilityGate {
             return requests.propose(command);
         }
         return ifAllKnow(
-                Capabilities.STORE_LEASES,
+                unlessThereWereUsers(Capabilities.STORE_LEASES),
                 ATTEMPTS,
                 () -> requests.propose(ENABLE_LEASES)
                         .thenCompose(outcome -> outcome instanceof ProposalOutcome.Committed
@@ -58,8 +58,13 @@ final class CapabilityGate {
      * @param command makes the command; called only if this member leads
      */
     CompletableFuture<ProposalOutcome> proposeAboutUsers(Supplier<CompletableFuture<byte[]>> command) {
-        int needed = store.get().auth().revision() > 1 ? Capabilities.NONE : Capabilities.STORE_USERS;
+        int needed = unlessThereWereUsers(Capabilities.STORE_USERS);
         return ifAllKnow(needed, ATTEMPTS, () -> command.get().thenCompose(requests::propose));
+    }
+
+    /** All members had to know users before the first one was added, and whoever knows users knows leases. */
+    private int unlessThereWereUsers(int capability) {
+        return store.get().auth().revision() > 1 ? Capabilities.NONE : capability;
     }
 
     /** Proposes the first command for the application on this member, as {@link Requests#propose} does. */

@@ -15,6 +15,8 @@ import dev.seaworthy.etcd.AuthUserGrantRoleRequest;
 import dev.seaworthy.etcd.AuthUserRevokeRoleRequest;
 import dev.seaworthy.etcd.AuthenticateRequest;
 import dev.seaworthy.etcd.ClusterGrpc;
+import dev.seaworthy.etcd.LeaseGrantRequest;
+import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.Member;
 import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberListRequest;
@@ -129,14 +131,17 @@ class AuthAtMembersTest {
     }
 
     @Test
-    void aRoleIsRevokedWhileTheLeaderHasNeverHeardFromOneMember() throws Exception {
+    void aRoleIsRevokedAndTheFirstLeaseGrantedWhileTheLeaderHasNeverHeardFromOneMember() throws Exception {
         enable();
         for (long node = 1; node <= 3; node++) {
             servers.stop(node);
         }
         servers.start(1);
         servers.start(2);
-        AuthGrpc.newBlockingStub(as("root", servers.awaitFollower())).userRevokeRole(REVOKE);
+        Channel root = as("root", servers.awaitFollower());
+        AuthGrpc.newBlockingStub(root).userRevokeRole(REVOKE);
+        LeaseGrantRequest minute = LeaseGrantRequest.newBuilder().setTTL(60).build();
+        assertEquals(60, LeaseGrpc.newBlockingStub(root).leaseGrant(minute).getTTL());
     }
 
     @Test
