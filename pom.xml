@@ -89,6 +89,9 @@
         <errorprone.checks>${errorprone.errors} ${errorprone.off} ${errorprone.off.newer}</errorprone.checks>
 
         <javac.lint>all,-processing,-serial</javac.lint>
+
+        <!-- Tests end before the JVM's second compiler has paid for itself. Profiles with long runs leave this empty. -->
+        <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     </properties>
 
     <dependencyManagement>
@@ -308,7 +311,8 @@
                     <configuration>
                         <enableAssertions>true</enableAssertions>
                         <!-- LevelDB comes through JNI, which newer JDKs announce on stderr unless told. -->
-                        <argLine>-Dfile.encoding=UTF-8 -Xshare:auto --enable-native-access=ALL-UNNAMED</argLine>
+                        <argLine>-Dfile.encoding=UTF-8 -Xshare:auto --enable-native-access=ALL-UNNAMED
+                            -XX:+UseSerialGC ${test.compiler}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <!-- Test classes share no file and no port, and half of them wait for processes and sockets. -->
                         <forkCount>1C</forkCount>

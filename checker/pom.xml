@@ -57,6 +57,7 @@
             <properties>
                 <seaworthy.checker.histories>1000000</seaworthy.checker.histories>
                 <test>ManyHistoriesTest</test>
+                <test.compiler/>
             </properties>
             <build>
                 <plugins>

@@ -150,6 +150,9 @@
         <!-- -Prelease: beside what the parent makes, the command as an archive for deploy/install.sh. -->
         <profile>
             <id>release</id>
+            <properties>
+                <test.compiler/>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
