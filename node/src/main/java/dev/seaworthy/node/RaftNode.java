@@ -146,6 +146,7 @@ public final class RaftNode implements AutoCloseable {
                     wanted.transport,
                     inbox::addFrame,
                     founding);
+            transport.require(wanted.required);
             transport.addresses(wanted.addresses);
             RaftNode node = new RaftNode(wanted, disk, new NodeLinks(wanted, transport, founding), inbox, use);
             node.loop.start(wanted.leaseClock == null);

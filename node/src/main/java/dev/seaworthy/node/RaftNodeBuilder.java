@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 
 /**
  * Configures and starts a {@link RaftNode}. Identity, directory and state machine are required; everything else has a
@@ -48,6 +49,7 @@ public final class RaftNodeBuilder {
     ClockBound leaseClock;
     int electionPriority;
     private int ofStateMachine;
+    IntSupplier required = () -> Capabilities.NONE;
     int snapshotEntries = 100_000;
     long snapshotLogBytesMax = Runtime.getRuntime().maxMemory() / 16;
     long logCacheBytesMax = 64L << 20;
@@ -240,6 +242,17 @@ public final class RaftNodeBuilder {
             throw new IllegalArgumentException("the engine itself announces some of these: " + capabilities);
         }
         ofStateMachine = capabilities;
+        return this;
+    }
+
+    /**
+     * What other members must have {@linkplain #announcing announced} to apply this node's log; nothing by default. The
+     * node exchanges no message with those that lack some of it, so that they fall behind instead of diverging.
+     *
+     * @param capabilities may give more as commands are applied; called for every message, and must not block
+     */
+    public RaftNodeBuilder requiring(IntSupplier capabilities) {
+        required = Objects.requireNonNull(capabilities, "capabilities");
         return this;
     }
 

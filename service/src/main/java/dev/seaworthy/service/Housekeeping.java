@@ -9,10 +9,11 @@ import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.MemberPromoteRequest;
 import dev.seaworthy.etcd.MemberUpdateRequest;
 import dev.seaworthy.etcd.MemberUpdateResponse;
-import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
+import dev.seaworthy.service.ops.MeteredStateMachine;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -24,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A member's periodic tasks: it keeps its name and client URLs in its record up to date, and its peer URL if it has
- * moved. While it leads, it promotes learners that are to vote as soon as they have caught up. Every task may safely
- * run twice.
+ * moved. While it leads, it promotes learners that are to vote as soon as they have caught up. It takes a snapshot when
+ * the store outgrows the first release. Every task may safely run twice.
  */
 final class Housekeeping {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
@@ -36,7 +37,7 @@ final class Housekeeping {
     private final Requests requests;
     private final MembershipChanges changes;
     private final MemberAddresses addresses;
-    private final Supplier<StoreView> store;
+    private final MeteredStateMachine store;
     private final AtomicBoolean busy = new AtomicBoolean();
     /** When to try again to change the address. */
     private volatile long moveAgainNanos = System.nanoTime();
@@ -48,7 +49,7 @@ final class Housekeeping {
             Requests requests,
             MembershipChanges changes,
             MemberAddresses addresses,
-            Supplier<StoreView> store) {
+            MeteredStateMachine store) {
         this.store = store;
         this.node = node;
         this.requests = requests;
@@ -75,6 +76,10 @@ final class Housekeeping {
     }
 
     private void look() {
+        if (store.takeJustOutgrown()) {
+            // Release 0.1.0 refuses to start with such a snapshot, whereas it would skip the same commands in the log.
+            CompletableFuture<OptionalLong> unused = node.takeSnapshot();
+        }
         if (node.leaderId() == 0) {
             return;
         }
@@ -137,7 +142,7 @@ final class Housekeeping {
                 () -> changes.update(request),
                 bytes -> ClusterService.parsed(MemberUpdateResponse.parser(), bytes),
                 false);
-        return Callers.as(Callers.root(store.get().auth()), () -> requests.carryOut(mutation));
+        return Callers.as(Callers.root(store.view().auth()), () -> requests.carryOut(mutation));
     }
 
     private boolean someoneIsToVote() {

@@ -167,7 +167,7 @@ public final class KvServer implements AutoCloseable {
             ends.push(server::shutdownNow);
             CompletableFuture<Void> unused = node.status()
                     .thenAccept(now -> addresses.listen(now.replica().configuration(), node::addresses));
-            new Housekeeping(node, requests, changes, addresses, store::view).start(threads.timer());
+            new Housekeeping(node, requests, changes, addresses, store).start(threads.timer());
             services.start(threads.timer());
             caughtUp.start(threads.timer(), services::caughtUp);
             addresses.keepSaved(threads.files());
@@ -211,13 +211,13 @@ public final class KvServer implements AutoCloseable {
             MeteredStateMachine store,
             Meters meters)
             throws IOException {
+        int ofStore = Capabilities.STORE_LEASES | Capabilities.STORE_USERS;
         RaftNodeBuilder builder = RaftNode.builder()
                 .identity(identity.clusterId(), identity.member())
                 .directory(options.data())
                 .stateMachine(store)
-                .announcing(Capabilities.STORE_LEASES
-                        | Capabilities.STORE_USERS
-                        | (store.hasApplication() ? Capabilities.STATE_MACHINE : 0))
+                .announcing(ofStore | (store.hasApplication() ? Capabilities.STATE_MACHINE : 0))
+                .requiring(() -> store.hasOutgrownFirstRelease() ? ofStore : Capabilities.NONE)
                 .observer(meters.replica())
                 .syncObserver(meters.log())
                 .listen(options.listenPeer())

@@ -109,7 +109,7 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    private Path data(long node) {
+    Path data(long node) {
         return home.resolve("node-" + node);
     }
 

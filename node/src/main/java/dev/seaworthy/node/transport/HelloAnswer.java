@@ -14,6 +14,7 @@ enum HelloAnswer {
             "the two were formatted with different initial members, so they do not form one cluster. Decide whose data"
                     + " is right; format the other node again, in an empty directory and under a new disk id, and add"
                     + " it to the cluster as a new member"),
+    OLDER_RELEASE(9, "one of the two runs a release that cannot apply what the cluster's log holds: upgrade it"),
     UNKNOWN(255, "for a reason that this release does not know");
 
     private final int code;

@@ -46,6 +46,7 @@ final class InboundConnection extends ByteToMessageDecoder {
 
     private HostPort address;
     private long founders;
+    private int capabilities;
     private boolean ended;
     private boolean paused;
     private int takenOver;
@@ -159,6 +160,7 @@ final class InboundConnection extends ByteToMessageDecoder {
         peer = hello.from().member();
         address = hello.address();
         founders = hello.founders();
+        capabilities = hello.from().capabilities();
         timer.cancel(false);
         long every = wiring.options().idleTimeout().toNanos();
         timer = context.executor().scheduleAtFixedRate(this::closeIfSilent, every, every, TimeUnit.NANOSECONDS);
@@ -187,6 +189,8 @@ final class InboundConnection extends ByteToMessageDecoder {
                 || wiring.security().mayBe(from.nodeId(), tls.engine().getSession());
         if (!named) {
             return HelloAnswer.NOT_ITS_CERTIFICATE;
+        } else if (!wiring.admits(hello.from().capabilities())) {
+            return HelloAnswer.OLDER_RELEASE;
         }
         return Founders.differ(hello.founders(), wiring.founding().digest())
                 ? HelloAnswer.OTHER_FOUNDERS
@@ -224,6 +228,8 @@ final class InboundConnection extends ByteToMessageDecoder {
             hostile("a frame in the name of somebody else");
         } else if (!head.to().equals(wiring.self().member())) {
             hostile("a frame for somebody else");
+        } else if (!wiring.admits(capabilities)) {
+            end(HelloAnswer.OLDER_RELEASE.sentence());
         } else {
             wiring.counters().framesReceived.increment();
             wiring.counters().bytesReceived.add(frame.remaining());

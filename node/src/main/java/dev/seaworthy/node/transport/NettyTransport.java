@@ -1,5 +1,6 @@
 package dev.seaworthy.node.transport;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.Founders;
 import dev.seaworthy.engine.host.Transport;
@@ -22,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -32,6 +34,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -146,6 +149,7 @@ public final class NettyTransport implements Transport, AutoCloseable {
         wiring = new Wiring(
                 self,
                 founding,
+                new AtomicReference<>(() -> Capabilities.NONE),
                 options,
                 tls,
                 security.plaintextAnywhere(),
@@ -211,6 +215,14 @@ public final class NettyTransport implements Transport, AutoCloseable {
     public void addresses(Map<Long, HostPort> now, Map<Long, HostPort> otherwise) {
         whereabouts.replace(now, otherwise);
         wiring.onLoop(() -> links.values().forEach(PeerLink::readdress));
+    }
+
+    /**
+     * From now on, exchanges no frame with a peer that lacks some of the {@link Capabilities} that the supplier gives
+     * at that moment. The supplier is called on the transport's thread, for every frame, and must not block.
+     */
+    public void require(IntSupplier capabilities) {
+        wiring.required().set(Objects.requireNonNull(capabilities, "capabilities"));
     }
 
     /**

@@ -123,7 +123,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
         timer.cancel(false);
         long every = wiring.options().keepAlive().toNanos();
         timer = ctx.executor().scheduleAtFixedRate(() -> keepAlive(ctx), every, every, TimeUnit.NANOSECONDS);
-        link.opened(ctx.channel());
+        link.opened(ctx.channel(), answer.from().capabilities());
     }
 
     /** Explains why this is not the expected peer, or returns null if it is. */
@@ -141,6 +141,9 @@ final class OutboundConnection extends ByteToMessageDecoder {
         }
         if (tls != null && !wiring.security().mayBe(peer.nodeId(), tls.engine().getSession())) {
             return "its certificate does not name that node";
+        }
+        if (!wiring.admits(other.capabilities())) {
+            return HelloAnswer.OLDER_RELEASE.sentence();
         }
         return answer.verdict() == HelloAnswer.WELCOME
                 ? null

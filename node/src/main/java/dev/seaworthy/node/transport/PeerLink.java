@@ -87,6 +87,9 @@ final class PeerLink {
 
     private InetSocketAddress tried;
     private Channel channel;
+    /** What the peer has announced on this connection. */
+    private int capabilities;
+
     private int failures;
     private long retryNanos;
     private String lastWarning = "";
@@ -181,6 +184,10 @@ final class PeerLink {
     }
 
     private void write() {
+        if (!wiring.admits(capabilities)) {
+            failed(HelloAnswer.OLDER_RELEASE.sentence());
+            return;
+        }
         try {
             writeQueued();
         } catch (RuntimeException | Error e) {
@@ -358,12 +365,13 @@ final class PeerLink {
     }
 
     /** The handshake has succeeded: frames can be sent. */
-    void opened(Channel opened) {
+    void opened(Channel opened, int announced) {
         if (!opened.equals(channel) || state != State.CONNECTING) {
             opened.close();
             return;
         }
         state = State.OPEN;
+        capabilities = announced;
         proven = tried;
         provenPlace = address;
         failures = 0;

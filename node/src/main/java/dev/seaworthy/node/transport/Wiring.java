@@ -1,10 +1,12 @@
 package dev.seaworthy.node.transport;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import io.netty.channel.EventLoop;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,6 +15,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param self this node's identity
  * @param founding what this node knows of the members that its cluster began with
+ * @param required says which capabilities a peer must have now
  * @param options the limits
  * @param security the certificates, or null for plaintext
  * @param plaintextAnywhere whether plaintext may leave the loopback interface
@@ -26,6 +29,7 @@ import org.slf4j.LoggerFactory;
 record Wiring(
         Identity self,
         Founding founding,
+        AtomicReference<IntSupplier> required,
         TransportOptions options,
         PeerTls security,
         boolean plaintextAnywhere,
@@ -44,6 +48,11 @@ record Wiring(
         } catch (RejectedExecutionException e) {
             LOG.debug("{}: the transport is closed", name(), e);
         }
+    }
+
+    /** Whether frames may be exchanged with a peer that has these capabilities. */
+    boolean admits(int capabilities) {
+        return Capabilities.have(capabilities, required.get().getAsInt());
     }
 
     /** This node's name in the log. */

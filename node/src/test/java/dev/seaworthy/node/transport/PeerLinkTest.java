@@ -164,6 +164,7 @@ class PeerLinkTest {
         Wiring wiring = new Wiring(
                 new Identity(42, ONE, Capabilities.ALL),
                 Founding.UNKNOWN,
+                new AtomicReference<>(() -> 0),
                 LONG_PAUSES,
                 null,
                 false,

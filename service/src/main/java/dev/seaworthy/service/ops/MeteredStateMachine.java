@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.DoubleConsumer;
 
 /** Measures a store while it applies commands, and makes its state available to any thread. */
@@ -20,6 +21,8 @@ public final class MeteredStateMachine implements StateMachine {
     private final List<Follower> followers = new ArrayList<>();
     private volatile StoreView view;
     private volatile boolean hasApplicationState;
+    private volatile boolean hasOutgrownFirstRelease;
+    private final AtomicBoolean justOutgrown = new AtomicBoolean();
     /** What has to be added to {@link System#nanoTime} to get about the cluster time of now. */
     private volatile long clockNanos;
 
@@ -61,13 +64,27 @@ public final class MeteredStateMachine implements StateMachine {
         return hasApplicationState;
     }
 
+    /** Whether there ever were leases, users or commands for a state machine, all of which release 0.1.0 skips. */
+    public boolean hasOutgrownFirstRelease() {
+        return hasOutgrownFirstRelease;
+    }
+
+    /** Returns true once after a command, and not a snapshot, has made {@link #hasOutgrownFirstRelease} true. */
+    public boolean takeJustOutgrown() {
+        return justOutgrown.getAndSet(false);
+    }
+
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
         long begun = System.nanoTime();
         byte[] answer = store.apply(index, timeNanos, command);
         applied.accept((System.nanoTime() - begun) / NANOS);
         clockNanos = timeNanos - begun;
+        boolean hadOutgrown = hasOutgrownFirstRelease;
         look();
+        if (hasOutgrownFirstRelease && !hadOutgrown) {
+            justOutgrown.set(true);
+        }
         return answer;
     }
 
@@ -104,6 +121,7 @@ public final class MeteredStateMachine implements StateMachine {
         StoreView before = view;
         view = store.store().view();
         hasApplicationState = store.hasApplicationState();
+        hasOutgrownFirstRelease = view.hasLeases() || view.auth().revision() > 1 || hasApplicationState;
         for (Follower follower : followers) {
             follower.moved(before, view);
         }
