@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The users and roles in etcd's database. Passwords are the same bcrypt hashes on both sides.
@@ -73,7 +76,7 @@ final class EtcdUsers {
             }
         });
         database.write(ROLES, entries -> {
-            for (Role role : auth.roles()) {
+            for (Role role : inOrderOfBytes(auth.roles(), Role::name)) {
                 var value = dev.seaworthy.etcd.authpb.Role.newBuilder().setName(ByteString.copyFromUtf8(role.name()));
                 for (Permission permission : role.permissions()) {
                     value.addKeyPermission(ToEtcd.permission(permission));
@@ -82,7 +85,7 @@ final class EtcdUsers {
             }
         });
         database.write(USERS, entries -> {
-            for (User user : auth.users()) {
+            for (User user : inOrderOfBytes(auth.users(), User::name)) {
                 boolean noPassword = user.passwordHash().isEmpty();
                 var value = dev.seaworthy.etcd.authpb.User.newBuilder()
                         .setName(ByteString.copyFromUtf8(user.name()))
@@ -100,5 +103,12 @@ final class EtcdUsers {
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The order of etcd's buckets, which differs from that of strings beyond U+FFFF. */
+    private static <T> List<T> inOrderOfBytes(List<T> all, Function<T, String> name) {
+        return all.stream()
+                .sorted(Comparator.comparing(it -> bytes(name.apply(it)), Arrays::compareUnsigned))
+                .toList();
     }
 }

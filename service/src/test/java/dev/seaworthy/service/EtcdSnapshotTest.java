@@ -91,6 +91,9 @@ class EtcdSnapshotTest {
                 new AuthCommand.AddUser("root", "$2a$10$hash"),
                 new AuthCommand.GrantRole("root", "root"),
                 new AuthCommand.AddUser("ann", ""),
+                // As strings, these two are in the opposite order of their bytes.
+                new AuthCommand.AddUser("\uD83D\uDE00", ""),
+                new AuthCommand.AddUser("\uFF21", ""),
                 new AuthCommand.AddRole("web"),
                 new AuthCommand.GrantPermission("web", permission),
                 new AuthCommand.GrantRole("ann", "web"),
