@@ -59,6 +59,7 @@ final class Revisions implements AutoCloseable {
      * Returns the next revision, or null if there is none within this time.
      *
      * @throws KvClientException if the watch has ended, as when the next revision has been compacted
+     * @throws MoveException if a revision changes a key twice
      */
     Revision next(long millis) throws InterruptedException {
         while (complete.isEmpty()) {
@@ -77,8 +78,12 @@ final class Revisions implements AutoCloseable {
         for (Event event : response.getEventsList()) {
             long revision = event.getKv().getModRevision();
             if (revision > last) {
-                partial.computeIfAbsent(revision, any -> new LinkedHashMap<>())
+                Event before = partial.computeIfAbsent(revision, any -> new LinkedHashMap<>())
                         .put(event.getKv().getKey(), event);
+                if (before != null && before.getType() != event.getType()) {
+                    throw new MoveException("revision " + revision + " both deletes and puts a key, which etcd accepts"
+                            + " only by mistake: compact the etcd at a later revision" + MoveException.ANEW);
+                }
             }
         }
         if (!response.getFragment() && !partial.isEmpty()) {
