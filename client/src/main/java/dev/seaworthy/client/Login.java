@@ -123,6 +123,13 @@ public final class Login implements ClientInterceptor {
         if (earlier != null) {
             return earlier;
         }
+        known = token.get();
+        if (known != null) {
+            // Another login has ended since the first look.
+            logins.remove(member, login);
+            login.complete(known);
+            return login;
+        }
         // The login must go on when the call that began it is cancelled.
         Context.ROOT.run(() -> ask(member, login));
         return login;
