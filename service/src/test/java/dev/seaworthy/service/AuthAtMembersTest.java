@@ -24,6 +24,7 @@ import dev.seaworthy.etcd.machine.ExecuteRequest;
 import dev.seaworthy.etcd.machine.OpenRequest;
 import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
+import dev.seaworthy.node.transport.HostPort;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
@@ -32,7 +33,6 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.MetadataUtils;
-import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -146,7 +146,7 @@ class AuthAtMembersTest {
 
     @Test
     void aQueryAtALaggingFollowerIsJudgedByThePermissionsThatItWaitedFor() throws Exception {
-        restartFollowerToGetStuck(ServiceTuning.DEFAULT);
+        restartFollowerToGetStuck(Map.of());
         enable();
         var ann = StateMachineGrpc.newFutureStub(as("ann", follower));
         ann.query(QueryRequest.getDefaultInstance()).get();
@@ -174,11 +174,7 @@ class AuthAtMembersTest {
             committed.complete(null);
             return answer;
         })) {
-            restartFollowerToGetStuck(new ServiceTuning(
-                    Map.of(),
-                    Map.of(leader, toLeader.address()),
-                    ServiceTuning.SNAPSHOT_ENTRIES,
-                    ServiceTuning.ELECTION_TIMEOUT));
+            restartFollowerToGetStuck(Map.of(leader, toLeader.address()));
             var answer = AuthGrpc.newFutureStub(servers.channel(follower)).authEnable(ENABLE);
             committed.get();
             assertThrows(TimeoutException.class, () -> answer.get(300, TimeUnit.MILLISECONDS));
@@ -210,7 +206,10 @@ class AuthAtMembersTest {
                 .getStatus();
     }
 
-    private void restartFollowerToGetStuck(ServiceTuning tuning) throws IOException {
+    /** With a long election timeout, so that it does not come to lead on a busy machine. */
+    private void restartFollowerToGetStuck(Map<Long, HostPort> clientRoutes) throws Exception {
+        ServiceTuning tuning =
+                new ServiceTuning(Map.of(), clientRoutes, ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1));
         servers.stop(follower);
         servers.start(
                 follower,

@@ -117,7 +117,8 @@ class ManyWatchesAndLeasesTest {
                 .setPrevKv(true);
         stream.onNext(create(all.setWatchId(1)));
         stream.onNext(create(all.setWatchId(2).setFragment(true)));
-        assertTrue(watched.next().getCreated() && watched.next().getCreated());
+        assertEquals(1, watched.next().getWatchId());
+        assertEquals(2, watched.next().getWatchId());
         DeleteRangeRequest delete = DeleteRangeRequest.newBuilder()
                 .setKey(all.getKey())
                 .setRangeEnd(all.getRangeEnd())
@@ -129,7 +130,7 @@ class ManyWatchesAndLeasesTest {
             told.add(response.getWatchId() + ": " + response.getEventsCount() + (response.getFragment() ? " ..." : ""));
             events += response.getEventsCount();
         }
-        told.sort(Comparator.comparing(line -> line.charAt(0)));
+        told.sort(Comparator.comparingInt(line -> line.charAt(0)));
         assertEquals(List.of("1: 3", "2: 1 ...", "2: 1 ...", "2: 1"), told);
     }
 
