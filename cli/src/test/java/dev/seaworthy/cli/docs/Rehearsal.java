@@ -69,7 +69,7 @@ final class Rehearsal implements AutoCloseable {
             // They write into the sources, or take hours.
             Map.entry("zoo --only stale-vote-reply-counted --corpus sim/src/test/resources/corpus", "ZooCommandTest"),
             Map.entry("zoo mutants --sample 240", "MutantHuntTest"),
-            Map.entry("zoo --seeds 4000 --random --table --corpus DIR", "ZooCommandTest"));
+            Map.entry("zoo --steer --json", "ZooCommandTest"));
 
     private static final Set<String> LONG = Set.of("cluster", "torture", "doctor");
 

@@ -1,0 +1,48 @@
+package dev.seaworthy.cli.docs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class LinksTest {
+    private static final Path ROOT = Path.of(System.getProperty("seaworthy.home"));
+    private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
+
+    @Test
+    void everyLinkLeadsToAFileAndAHeadingThatExist() throws IOException {
+        List<String> dead = new ArrayList<>();
+        int links = 0;
+        for (String page : Pages.all(ROOT)) {
+            for (MatchResult link :
+                    LINK.matcher(Block.textBetween(ROOT, page)).results().toList()) {
+                links++;
+                Path here = ROOT.resolve(page);
+                Path target = link.group(1).isEmpty() ? here : here.resolveSibling(link.group(1));
+                if (!Files.exists(target)
+                        || link.group(2) != null && !anchors(target).contains(link.group(2))) {
+                    dead.add(page + ": " + link.group());
+                }
+            }
+        }
+        assertEquals(List.of(), dead);
+        assertTrue(links > 100, "only " + links + " links were found");
+    }
+
+    /** As GitHub derives them from headings. */
+    private static List<String> anchors(Path page) throws IOException {
+        return Files.readAllLines(page).stream()
+                .filter(line -> line.startsWith("#"))
+                .map(line -> line.replaceAll("[^\\w -]", "").strip().replace(' ', '-'))
+                .map(anchor -> anchor.toLowerCase(Locale.ROOT))
+                .toList();
+    }
+}
