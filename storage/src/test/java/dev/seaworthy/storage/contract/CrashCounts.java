@@ -19,6 +19,7 @@ final class CrashCounts {
     private int beyondAcknowledged;
     private int wentOn;
     private int coincidences;
+    private int tornManifests;
     private int found;
 
     /** Whether this image has not been seen before with this step acknowledged, which decides what it must hold. */
@@ -45,6 +46,15 @@ final class CrashCounts {
     /** Counts an image without torn sectors whose missing data looks like one wrong byte, and so like damage. */
     void coincidence() {
         coincidences++;
+    }
+
+    /** Counts an image that is refused because a sector of LevelDB's MANIFEST is torn. */
+    void tornManifest() {
+        tornManifests++;
+    }
+
+    int tornManifests() {
+        return tornManifests;
     }
 
     void finding(String finding) {
@@ -74,7 +84,8 @@ final class CrashCounts {
     public String toString() {
         return images() + " images of " + points + " points, openings " + verdicts + ", " + coincidences
                 + " of them damaged by coincidence; " + beyondAcknowledged
-                + " held a step that was begun and not acknowledged; " + wentOn + " were written on; " + found
+                + " held a step that was begun and not acknowledged; " + wentOn + " were written on; " + tornManifests
+                + " were refused for a torn MANIFEST; " + found
                 + " findings";
     }
 }

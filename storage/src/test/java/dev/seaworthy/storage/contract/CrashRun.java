@@ -1,5 +1,6 @@
 package dev.seaworthy.storage.contract;
 
+import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.Verdict;
 import java.io.IOException;
@@ -121,7 +122,12 @@ final class CrashRun {
                 counts.wentOn();
             }
         } catch (RuntimeException e) {
-            counts.finding("after step " + acknowledged + ": " + e + "; at " + where);
+            // The one refusal that docs/storage.md names among its limits.
+            if (sectorTorn && e instanceof AmnesiaException && e.getMessage().contains("file MANIFEST-")) {
+                counts.tornManifest();
+            } else {
+                counts.finding("after step " + acknowledged + ": " + e + "; at " + where);
+            }
         }
     }
 

@@ -140,6 +140,7 @@ class PowerFailureTest {
     private static void assertSound(String what, CrashCounts counts, int imagesMin) {
         System.out.println(what + ": " + counts);
         assertEquals(List.of(), counts.findings());
+        assertTrue(counts.tornManifests() <= 1 + counts.images() / 10_000, () -> "too many refusals: " + counts);
         assertTrue(counts.images() >= imagesMin, "only " + counts);
     }
 }
