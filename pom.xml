@@ -301,6 +301,8 @@
                         <showWarnings>true</showWarnings>
                         <compilerArgs>
                             <arg>-Xlint:${javac.lint}</arg>
+                            <!-- A dead link would otherwise stop only the build of a release. -->
+                            <arg>-Xdoclint:reference/protected</arg>
                         </compilerArgs>
                     </configuration>
                 </plugin>

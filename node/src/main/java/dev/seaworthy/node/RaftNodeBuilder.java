@@ -181,9 +181,9 @@ public final class RaftNodeBuilder {
 
     /**
      * Takes a snapshot whenever this many entries have been applied, whatever it costs. By default, snapshots are
-     * {@linkplain ReplicaOptions#snapshotLogBytesMax spaced by their cost}: 100,000 entries apart for a small state,
-     * and further for a large one, up to a sixteenth of the maximum heap, because a node that starts reads its log into
-     * memory.
+     * {@linkplain dev.seaworthy.engine.host.ReplicaOptions#snapshotLogBytesMax spaced by their cost}: 100,000 entries
+     * apart for a small state, and further for a large one, up to a sixteenth of the maximum heap, because a node that
+     * starts reads its log into memory.
      */
     public RaftNodeBuilder snapshotEntries(int entries) {
         snapshotEntries = entries;
