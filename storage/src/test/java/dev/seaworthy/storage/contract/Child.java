@@ -27,7 +27,14 @@ final class Child {
             command.add(1, "--enable-native-access=ALL-UNNAMED");
         }
         if (System.getProperty(LIBRARY) != null) {
-            command.add(1, "-D" + LIBRARY + "=" + System.getProperty(LIBRARY));
+            // Not this JVM's own, which may lie in a crash image that has been torn since.
+            command.add(
+                    1,
+                    "-D" + LIBRARY + "="
+                            + Path.of(
+                                            "target",
+                                            "native-" + ProcessHandle.current().pid())
+                                    .toAbsolutePath());
         }
         command.addAll(List.of(Writer.class.getName(), root.toString()));
         command.addAll(run.arguments());

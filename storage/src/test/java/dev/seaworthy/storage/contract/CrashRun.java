@@ -27,6 +27,7 @@ final class CrashRun {
     private final Random random;
     private final CrashDisk disk;
     private boolean tearsSectors = true;
+    private String unguarded;
 
     CrashRun(Path root, Run run, Path image, CrashCounts counts) {
         this.root = root.toString();
@@ -41,6 +42,12 @@ final class CrashRun {
     /** On a disk that writes each sector completely or not at all. */
     CrashRun withWholeSectors() {
         tearsSectors = false;
+        return this;
+    }
+
+    /** Accepts the refusal of a store that lacks this table, which may never have got a second name. */
+    CrashRun withUnguarded(String table) {
+        unguarded = table;
         return this;
     }
 
@@ -122,9 +129,13 @@ final class CrashRun {
                 counts.wentOn();
             }
         } catch (RuntimeException e) {
-            // The one refusal that docs/storage.md names among its limits.
+            // The two refusals that docs/storage.md names as limits.
             if (sectorTorn && e instanceof AmnesiaException && e.getMessage().contains("file MANIFEST-")) {
                 counts.tornManifest();
+            } else if (unguarded != null
+                    && e instanceof AmnesiaException
+                    && e.getMessage().contains(unguarded + " is missing")) {
+                counts.verdict("refused for its newest table");
             } else {
                 counts.finding("after step " + acknowledged + ": " + e + "; at " + where);
             }

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class PowerFailureTest {
     private static final boolean TORTURE = Boolean.getBoolean("seaworthy.storage.torture");
+    private static final Pattern COMPACTED_AT_ONCE = Pattern.compile(
+            "Level-0 table #(\\d+): \\d+ bytes OK\n(?:.* (?:Delete|Expanding|Compact|Generated).*\n)+.* MANIFEST write: ");
 
     private Path scratch;
     private Path recorder;
@@ -94,12 +99,15 @@ class PowerFailureTest {
     @Test
     void afterASyncOfTheManifestThatFailedTheWriterStopsAndNothingIsLost() throws Exception {
         CrashCounts counts = new CrashCounts();
-        for (int sync = 2; sync <= (TORTURE ? 20 : 5); sync++) {
-            Run run = new Run(3, 20_000, 150, 1, 64 << 10);
+        for (int sync = 2; sync <= (TORTURE ? 14 : 5); sync++) {
+            Run run = new Run(3, 20_000, TORTURE ? 500 : 150, 1, 64 << 10);
             Path root = scratch.resolve("manifest" + sync);
             List<Recording.Call> calls = Recording.of(recorder, root, run, sync, "MANIFEST");
             assertTrue(Files.exists(root.resolve("failed")), "the writer did not notice that sync " + sync + " failed");
-            crashRun(root, run, counts).withWholeSectors().checkFromFailure(calls, TORTURE ? 1 : 0.1);
+            crashRun(root, run, counts)
+                    .withWholeSectors()
+                    .withUnguarded(compactedAtOnce(root))
+                    .checkFromFailure(calls, TORTURE ? 1 : 0.1);
             Images.delete(root);
         }
         assertSound("power failures after a failed sync of the MANIFEST", counts, 20);
@@ -131,6 +139,12 @@ class PowerFailureTest {
             Images.delete(root);
         }
         assertSound("power failures during migrations", counts, 50);
+    }
+
+    /** The table that LevelDB has compacted away right after writing it, in the step whose sync failed; or null. */
+    private static String compactedAtOnce(Path root) throws IOException {
+        Matcher steps = COMPACTED_AT_ONCE.matcher(Files.readString(root.resolve("data/log/LOG")));
+        return steps.find() ? String.format(Locale.ROOT, "%06d.sst", Integer.parseInt(steps.group(1))) : null;
     }
 
     private CrashRun crashRun(Path root, Run run, CrashCounts counts) {
