@@ -53,6 +53,21 @@ class AfterLossTest {
     }
 
     @Test
+    void aLogWithoutAnyHeaderIsDamaged() {
+        for (long sequence = 1; sequence <= LAST_SEQUENCE; sequence++) {
+            disk.remove(KeyLayout.headerKey(sequence));
+        }
+        assertEquals(6, afterLoss().entries().size());
+    }
+
+    @Test
+    void aSoundLogStartOtherThanTheOneThatWasWrittenIsDamage() {
+        LogStart other = new LogStart(LogModel.snapshot(5, 2, 5), START.base());
+        disk.put(KeyLayout.LOG_START, LogStartRecord.encode(other));
+        assertEquals(other, afterLoss().start());
+    }
+
+    @Test
     void theLogIsCutAtTheFirstEntryThatIsMissing() {
         disk.remove(KeyLayout.entryKey(6));
         assertKept(START.base(), 5);

@@ -41,6 +41,11 @@ class FreeSpaceTest {
         }
     }
 
+    @Test
+    void aBatchOfDeletionsNeedsRoomForItsKeys() {
+        assertTrue(FreeSpace.sizeOf(new WriteBatch().delete(new byte[100])) > 100);
+    }
+
     private static void assertRefusesAbove(long left, FreeSpace space) {
         space.require(left);
         DiskFullException full = assertThrows(DiskFullException.class, () -> space.require(left + 1));

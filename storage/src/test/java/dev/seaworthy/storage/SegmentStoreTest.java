@@ -69,6 +69,24 @@ class SegmentStoreTest {
     }
 
     @Test
+    void aLastBatchOfAnySizeIsFollowedByNothing() throws IOException {
+        for (int size = 400; size <= 500; size++) {
+            Directories.delete(root);
+            try (SegmentStore store = SegmentStore.create(SegmentDirectory.create(root), SMALL)) {
+                store.write(new WriteBatch().put(KeyLayout.entryKey(1), new byte[size]), true);
+            }
+            assertOpens("clean", 1);
+        }
+    }
+
+    @Test
+    void segmentsTakeFromOnePageTo256MiB() {
+        assertEquals(256 << 20, new SegmentOptions(256 << 20, 0, 0).segmentBytes());
+        assertThrows(IllegalArgumentException.class, () -> new SegmentOptions((256 << 20) + 1, 0, 0));
+        assertThrows(IllegalArgumentException.class, () -> new SegmentOptions(SegmentFiles.PAGE_BYTES - 1, 0, 0));
+    }
+
+    @Test
     void aValueThatItsReaderChangesIsReadAnewForTheNext() {
         byte[] key = KeyLayout.entryKey(1);
         try (SegmentStore store = SegmentStore.create(SegmentDirectory.create(root), SMALL)) {

@@ -24,6 +24,18 @@ class SnapshotsTest {
     }
 
     @Test
+    void aSnapshotThatTheLogOnDiskStillStandsOnIsNotDroppedWhenItIsSavedAgain() {
+        CoreHarness node = follower(10);
+        node.core.onSnapshotSaved(node.now, snapshot(1, 6));
+        node.drain();
+        node.persistAll();
+        node.core.onSnapshotSaved(node.now, snapshot(1, 10));
+        node.core.onSnapshotSaved(node.now, snapshot(1, 6));
+        node.drain();
+        assertEquals(List.of(), node.effects(Effect.DropSnapshot.class));
+    }
+
+    @Test
     void fewerEntriesTrailIfTheyAreLarge() {
         CoreHarness node = CoreHarness.started(1, 3);
         TestEntries.Entry large = TestEntries.Entry.command(1, 16 << 20);

@@ -70,6 +70,27 @@ class ReceivedSnapshotTest {
     }
 
     @Test
+    void piecesThatAreStoredNoLongerCountAsWaiting() throws Exception {
+        SnapshotMeta snapshot = snapshotOf(1, new byte[] {1, 2});
+        storage.receive(snapshot, 0, new byte[] {1, 2});
+        storage.finish(snapshot);
+        heard.expect("received 1 sound");
+        assertEquals(0, storage.statistics().queuedBytes());
+    }
+
+    @Test
+    void aSnapshotThatIsWrittenByteByByteIsComplete() throws Exception {
+        save(1, out -> {
+            out.write(1);
+            out.write(2);
+        });
+        heard.expect("saved 1");
+        assertArrayEquals(
+                new byte[] {1, 2},
+                storage.open(snapshotOf(1, new byte[] {1, 2})).readAllBytes());
+    }
+
+    @Test
     void aSnapshotThatIsTakenAfterTheSameWasLetGoOfStays() throws Exception {
         byte[] content = {1, 2};
         SnapshotMeta snapshot = snapshotOf(1, content);
