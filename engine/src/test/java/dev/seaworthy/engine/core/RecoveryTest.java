@@ -97,6 +97,34 @@ class RecoveryTest {
         assertEquals(CoreHarness.members(2), world.core(1).configuration().voters());
     }
 
+    @Test
+    void afterASecondLossItMustBeToldOfItsRecoveryAgain() {
+        Progress peer = new Progress(member(2), 6, 0);
+        for (long incarnation = 1; incarnation <= 2; incarnation++) {
+            long round = 10 * incarnation;
+            peer.speaksAs(incarnation, 5);
+            assertFalse(peer.mayVote(), "it lacks entries");
+            peer.matched(5);
+            peer.tellOfRecovery(round);
+            peer.heardFrom(0, round, 0);
+            assertTrue(peer.isToLearnOfRecovery() && !peer.mayVote(), "that round left before it had recovered");
+            peer.heardFrom(0, round + 1, 0);
+            assertTrue(peer.mayVote());
+        }
+    }
+
+    @Test
+    void afterALossTheLeaderProbesAndForgetsWhatWasInFlight() {
+        Progress peer = new Progress(member(2), 6, 0);
+        peer.speaksAs(0, 5);
+        peer.matched(5);
+        peer.sent(7, 100);
+        peer.speaksAs(1, 7);
+        assertTrue(peer.isProbing());
+        assertEquals(0, peer.status(7, 0, 150, Capabilities.ALL).inflightMessages());
+        assertEquals(0, peer.matchIndex());
+    }
+
     /** Node 2 has acknowledged entry 2 of leader 1, and has lost it; node 3 has never had it. */
     private static TestWorld lost() {
         return TestWorld.ledByNode1(3)
