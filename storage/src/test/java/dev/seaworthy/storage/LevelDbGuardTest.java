@@ -1,5 +1,7 @@
 package dev.seaworthy.storage;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What LevelDB says only in its own log, here written by hand, reaches the very next write. */
+/**
+ * What LevelDB says only in its own log, here written by hand, reaches the very next write. Its files have second names
+ * before it can delete them.
+ */
 class LevelDbGuardTest {
     private static final String NO_FILES = "IO error: 000007.sst: Too many open files";
 
@@ -62,6 +68,51 @@ class LevelDbGuardTest {
         say("Level-0 table #9: 0 bytes " + NO_FILES);
         say("MANIFEST write: broken");
         assertNotNull(guard.failure());
+    }
+
+    @Test
+    void aTableThatLevelDbReportsHasItsSecondNameBeforeTheNextWrite() throws IOException {
+        Files.createFile(directory.resolve("000007.sst"));
+        say("Level-0 table #7: 90 bytes OK");
+        guard.beforeWrite(1);
+        assertTrue(hasSpare("000007.sst"));
+    }
+
+    /** LevelDB does not report that it begins a log file, and listing the directory for every write costs too much. */
+    @Test
+    void newLogFilesAreLookedForAfterEachEighthOfAWriteBuffer() throws IOException {
+        long eighth = LevelDbOptions.DEFAULT.writeBufferBytes() / 8;
+        guard.beforeWrite(eighth);
+        for (String log : List.of("000005.log", "000006.log")) {
+            Files.createFile(directory.resolve(log));
+            guard.beforeWrite(eighth - 1);
+            assertFalse(hasSpare(log), log);
+            guard.beforeWrite(1);
+            assertTrue(hasSpare(log), log);
+        }
+    }
+
+    @Test
+    void whatLevelDbDeletesIsGoneUnlessAnErrorCameBefore() throws IOException {
+        Path obsolete = Files.createFile(directory.resolve("000005.log"));
+        Path needed = Files.writeString(directory.resolve("000006.log"), "acknowledged");
+        say("Level-0 table #7: started");
+        guard.beforeWrite(1);
+
+        Files.delete(obsolete);
+        say("Delete type=0 #5");
+        guard.beforeWrite(1);
+        assertFalse(hasSpare("000005.log"));
+
+        say("MANIFEST write: broken");
+        Files.delete(needed);
+        assertNotNull(guard.failure());
+        guard.close();
+        assertEquals("acknowledged", Files.readString(needed));
+    }
+
+    private boolean hasSpare(String name) {
+        return Files.exists(directory.resolve(name + LevelDbSpares.SUFFIX));
     }
 
     private void say(String line) throws IOException {

@@ -7,14 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@link LevelDbStore} adds to LevelDB: it fails with a reason where LevelDB would return wrong data. */
@@ -166,6 +170,29 @@ class LevelDbStoreTest {
         assertThrows(IllegalStateException.class, () -> store.scan(LOWEST, HIGHEST, (key, value) -> store.close()));
         assertEquals(0, getsRefused(store));
         store.close();
+    }
+
+    /** A named pipe stands for the older log file: it can be opened, and shows a sync by refusing it. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void olderLogFilesAreSyncedOnlyWhenASyncedWriteFollowsAnUnsyncedOne() throws Exception {
+        WriteBatch batch = new WriteBatch().put(new byte[] {1}, new byte[] {1});
+        Path older = data.resolve("000001.log");
+        try (LevelDbStore store = LevelDbStore.create(data)) {
+            assertEquals(
+                    0, new ProcessBuilder("mkfifo", older.toString()).start().waitFor());
+            // Without a reader, opening the pipe for writing would block.
+            try (FileChannel pipe = FileChannel.open(older, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                String refusal =
+                        assertThrows(IOException.class, () -> pipe.force(false)).getMessage();
+                store.write(batch, true);
+                store.write(batch, true);
+                store.write(batch, false);
+                store.write(batch, false);
+                StoreException failed = assertThrows(StoreException.class, () -> store.write(batch, true));
+                assertEquals(refusal, failed.getCause().getMessage());
+            }
+        }
     }
 
     /** A value derived from its key, so that a wrong one is detected, and random, so that it cannot be compressed. */
