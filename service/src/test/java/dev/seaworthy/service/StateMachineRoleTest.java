@@ -1,0 +1,199 @@
+package dev.seaworthy.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.seaworthy.client.Certainty;
+import dev.seaworthy.client.Login;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.etcd.AuthEnableRequest;
+import dev.seaworthy.etcd.AuthGrpc;
+import dev.seaworthy.etcd.AuthRoleAddRequest;
+import dev.seaworthy.etcd.AuthUserAddRequest;
+import dev.seaworthy.etcd.AuthUserGrantRoleRequest;
+import dev.seaworthy.etcd.AuthUserRevokeRoleRequest;
+import dev.seaworthy.etcd.AuthenticateRequest;
+import dev.seaworthy.etcd.machine.CloseRequest;
+import dev.seaworthy.etcd.machine.ExecuteRequest;
+import dev.seaworthy.etcd.machine.OpenRequest;
+import dev.seaworthy.etcd.machine.OpenResponse;
+import dev.seaworthy.etcd.machine.QueryRequest;
+import dev.seaworthy.etcd.machine.StateMachineGrpc;
+import dev.seaworthy.node.transport.HostPort;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.Status;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands for the state machine need a role at the time when they are proposed. The user ann has it at first. */
+@Timeout(60)
+class StateMachineRoleTest {
+    private static final String ROLE = "state-machine";
+    private static final OpenRequest OPEN = OpenRequest.getDefaultInstance();
+
+    @TempDir
+    Path home;
+
+    private Servers servers;
+    private long leader;
+
+    @AfterEach
+    void stop() {
+        servers.close();
+    }
+
+    @Test
+    void anOpenSessionIsOfNoUseWithoutTheRoleWhichRootDoesNotNeed() throws Exception {
+        start(1);
+        var ann = StateMachineGrpc.newFutureStub(as("ann", leader));
+        long session = ann.open(OPEN).get().getSession();
+        ExecuteRequest.Builder command = ExecuteRequest.newBuilder()
+                .setClusterId(Servers.CLUSTER)
+                .setSession(session)
+                .setFirstUnanswered(1);
+        assertEquals(
+                1, ann.execute(command.setSequence(1).build()).get().getResult().byteAt(0));
+
+        revoke();
+        assertDenied(ann.open(OPEN));
+        assertDenied(ann.execute(command.setSequence(2).build()));
+        assertDenied(ann.close(CloseRequest.newBuilder()
+                .setClusterId(Servers.CLUSTER)
+                .setSession(session)
+                .build()));
+        var root = StateMachineGrpc.newBlockingStub(as("root", leader));
+        assertEquals(
+                1, root.query(QueryRequest.getDefaultInstance()).getResult().byteAt(0));
+        assertEquals(2, root.execute(command.build()).getResult().byteAt(0));
+        // For another cluster's session, the member answers without proposing anything.
+        assertDenied(ann.execute(command.setClusterId(Servers.CLUSTER + 1).build()));
+    }
+
+    @Test
+    void aCommandThatWaitsForALeaderIsRefusedOnceItsUserLosesTheRole() throws Exception {
+        start(3);
+        CompletableFuture<Void> waiting = new CompletableFuture<>();
+        Server deposed = deposedLeader(waiting);
+        try {
+            long follower = leader % 3 + 1;
+            Map<Long, HostPort> routes = Map.of(leader, new HostPort("127.0.0.1", deposed.getPort()));
+            servers.stop(follower);
+            // With a long election timeout, so that it does not come to lead on a busy machine.
+            servers.start(
+                    follower,
+                    new ServiceTuning(Map.of(), routes, ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1)),
+                    Counter::new);
+            var answer = StateMachineGrpc.newFutureStub(as("ann", follower)).open(OPEN);
+            waiting.get();
+            revoke();
+            assertDenied(answer);
+        } finally {
+            deposed.shutdownNow();
+        }
+    }
+
+    /** A server that tells every member that forwards to it to look for the leader again. */
+    private static Server deposedLeader(CompletableFuture<Void> asked) throws IOException {
+        return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(new StateMachineGrpc.StateMachineImplBase() {
+                    @Override
+                    public void open(OpenRequest request, StreamObserver<OpenResponse> member) {
+                        member.onError(Certainty.notExecuted(EtcdErrors.NOT_LEADER));
+                        asked.complete(null);
+                    }
+                })
+                .build()
+                .start();
+    }
+
+    private void start(int nodes) throws Exception {
+        servers = new Servers(home, nodes, Duration.ofSeconds(20), Optional.empty(), false, Counter::new);
+        var auth = AuthGrpc.newBlockingStub(servers.channel(servers.awaitLeader()));
+        auth.roleAdd(AuthRoleAddRequest.newBuilder().setName(ROLE).build());
+        Map.of("root", "root", "ann", ROLE).forEach((user, role) -> {
+            auth.userAdd(AuthUserAddRequest.newBuilder()
+                    .setName(user)
+                    .setPassword("pw")
+                    .build());
+            auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                    .setUser(user)
+                    .setRole(role)
+                    .build());
+        });
+        auth.authEnable(AuthEnableRequest.getDefaultInstance());
+        leader = servers.awaitLeader();
+    }
+
+    private void revoke() {
+        AuthGrpc.newBlockingStub(as("root", leader))
+                .userRevokeRole(AuthUserRevokeRoleRequest.newBuilder()
+                        .setName("ann")
+                        .setRole(ROLE)
+                        .build());
+    }
+
+    private Channel as(String user, long node) {
+        AuthenticateRequest login =
+                AuthenticateRequest.newBuilder().setName(user).setPassword("pw").build();
+        Metadata token = new Metadata();
+        token.put(
+                Login.TOKEN,
+                AuthGrpc.newBlockingStub(servers.channel(node))
+                        .withWaitForReady()
+                        .authenticate(login)
+                        .getToken());
+        return ClientInterceptors.intercept(servers.channel(node), MetadataUtils.newAttachHeadersInterceptor(token));
+    }
+
+    private static void assertDenied(Future<?> answer) {
+        Status status = Status.fromThrowable(assertThrows(ExecutionException.class, answer::get));
+        assertEquals(Status.Code.PERMISSION_DENIED, status.getCode(), status::toString);
+    }
+
+    /** Counts its commands in one byte. */
+    private static final class Counter implements StateMachine {
+        private byte count;
+
+        @Override
+        public byte[] apply(long index, long timeNanos, byte[] command) {
+            count++;
+            return query(command);
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            return new byte[] {count};
+        }
+
+        @Override
+        public SnapshotView snapshot() {
+            byte now = count;
+            return out -> out.write(now);
+        }
+
+        @Override
+        public void restore(InputStream in) throws IOException {
+            count = (byte) in.read();
+        }
+    }
+}
