@@ -12,6 +12,11 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.node.transport.HostPort;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class LoginTest {
     private final AtomicInteger logins = new AtomicInteger();
+    private final CompletableFuture<Void> loginArrived = new CompletableFuture<>();
     private final CompletableFuture<Void> admitting = new CompletableFuture<>();
     private final CompletableFuture<Void> lateArrived = new CompletableFuture<>();
     private final CompletableFuture<Void> lateRefused = new CompletableFuture<>();
@@ -35,6 +42,7 @@ class LoginTest {
         return new Relay(HostPort.anyLoopback(), (request, nobody) -> {
             if (request instanceof AuthenticateRequest) {
                 String token = "token-" + logins.incrementAndGet();
+                loginArrived.complete(null);
                 admitting.get();
                 return AuthenticateResponse.newBuilder().setToken(token).build();
             }
@@ -89,6 +97,67 @@ class LoginTest {
             assertThrows(ExecutionException.class, late::get);
             put(client, "welcome").get();
             assertEquals(2, logins.get());
+        }
+    }
+
+    @Test
+    void aCallThatFindsNoTokenJustBeforeALoginEndsUsesThatLogin() throws Exception {
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("welcome"))
+                .build();
+        try (Relay server = server()) {
+            ManagedChannel channel = Doors.connect(server.address(), Optional.empty());
+            try {
+                Interrupting member = new Interrupting(channel);
+                var kv = KVGrpc.newFutureStub(member).withInterceptors(new Login(new Credentials("ann", "pw")));
+                var first = kv.put(put);
+                loginArrived.get();
+                CompletableFuture<Void> firstEnded = new CompletableFuture<>();
+                first.addListener(() -> firstEnded.complete(null), Runnable::run);
+                member.atNextLookUp.set(() -> {
+                    admitting.complete(null);
+                    firstEnded.join();
+                });
+                kv.put(put).get();
+                first.get();
+                assertEquals(1, logins.get());
+            } finally {
+                channel.shutdownNow();
+            }
+        }
+    }
+
+    /**
+     * Lets something happen after a call has found no token, and before it finds the member's login under way: that is
+     * when it asks for the hash code of the channel.
+     */
+    private static final class Interrupting extends Channel {
+        private final AtomicReference<Runnable> atNextLookUp = new AtomicReference<>(() -> {});
+        private final Channel real;
+
+        Interrupting(Channel real) {
+            this.real = real;
+        }
+
+        @Override
+        public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
+            return real.newCall(method, options);
+        }
+
+        @Override
+        public String authority() {
+            return real.authority();
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Interrupting that && real.equals(that.real);
+        }
+
+        @Override
+        public int hashCode() {
+            atNextLookUp.getAndSet(() -> {}).run();
+            return real.hashCode();
         }
     }
 }
