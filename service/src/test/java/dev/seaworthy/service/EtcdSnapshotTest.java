@@ -13,6 +13,7 @@ import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
+import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Permission;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.ServedStateMachine;
@@ -85,19 +86,44 @@ class EtcdSnapshotTest {
 
     @Test
     void usersAndRolesGoToEtcdAndBack() throws IOException {
-        ServedStateMachine state = new ServedStateMachine(records -> {});
         Permission permission = new Permission(KeyRange.prefix(new byte[] {'w'}), Permission.Access.READWRITE);
         List<KvCommand> commands = List.of(
                 new AuthCommand.AddUser("root", "$2a$10$hash"),
                 new AuthCommand.GrantRole("root", "root"),
                 new AuthCommand.AddUser("ann", ""),
-                // As strings, these two are in the opposite order of their bytes.
-                new AuthCommand.AddUser("\uD83D\uDE00", ""),
-                new AuthCommand.AddUser("\uFF21", ""),
                 new AuthCommand.AddRole("web"),
                 new AuthCommand.GrantPermission("web", permission),
                 new AuthCommand.GrantRole("ann", "web"),
                 new AuthCommand.Enable(new byte[] {1}));
+        AuthState back = throughEtcd(commands).auth();
+        assertTrue(back.enabled());
+        assertEquals("$2a$10$hash", back.user("root").passwordHash());
+        assertTrue(back.user("root").isRoot());
+        assertEquals(List.of("web"), back.user("ann").roles());
+        assertEquals(List.of(permission), back.role("web").permissions());
+        // Nobody signs tokens for two clusters with the same key.
+        assertEquals(32, back.secret().length);
+    }
+
+    /** Reading refuses a bucket in any other order, in which etcd would not find its keys. */
+    @Test
+    void usersRolesAndLeasesAreWrittenInTheOrderOfUnsignedBytes() throws IOException {
+        List<KvCommand> commands = new ArrayList<>(
+                List.of(new LeaseCommand.Enable(), new LeaseCommand.Grant(-1, 60), new LeaseCommand.Grant(1, 60)));
+        // As strings, the last two are in the opposite order of their bytes.
+        for (String name : List.of("a", "\uD83D\uDE00", "\uFF21")) {
+            commands.add(new AuthCommand.AddUser(name, ""));
+            commands.add(new AuthCommand.AddRole(name));
+        }
+        StoreView back = throughEtcd(commands);
+        assertEquals(2, back.leaseCount());
+        assertEquals(3, back.auth().users().size());
+        assertEquals(3, back.auth().roles().size());
+    }
+
+    /** The state after these commands, written in etcd's format and read again. */
+    private StoreView throughEtcd(List<KvCommand> commands) throws IOException {
+        ServedStateMachine state = new ServedStateMachine(records -> {});
         for (int i = 0; i < commands.size(); i++) {
             assertTrue(state.apply(i + 1, 0, KvCodec.encode(commands.get(i))).length > 0);
         }
@@ -108,14 +134,7 @@ class EtcdSnapshotTest {
         }
         Path theirs = home.resolve("theirs");
         Backup.convert(ours, theirs);
-        AuthState back = state(theirs).auth();
-        assertTrue(back.enabled());
-        assertEquals("$2a$10$hash", back.user("root").passwordHash());
-        assertTrue(back.user("root").isRoot());
-        assertEquals(List.of("web"), back.user("ann").roles());
-        assertEquals(List.of(permission), back.role("web").permissions());
-        // Nobody signs tokens for two clusters with the same key.
-        assertEquals(32, back.secret().length);
+        return state(theirs);
     }
 
     @Test

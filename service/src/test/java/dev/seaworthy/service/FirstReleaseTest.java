@@ -2,21 +2,34 @@ package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.protobuf.ByteString;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.etcd.AuthGrpc;
+import dev.seaworthy.etcd.AuthRoleAddRequest;
 import dev.seaworthy.etcd.LeaseGrantRequest;
 import dev.seaworthy.etcd.LeaseGrpc;
+import dev.seaworthy.etcd.PutRequest;
+import dev.seaworthy.etcd.machine.OpenRequest;
+import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Identity;
 import dev.seaworthy.node.transport.NettyTransport;
 import dev.seaworthy.node.transport.TransportOptions;
 import dev.seaworthy.node.transport.TransportSecurity;
 import dev.seaworthy.storage.DataDirectory;
+import io.grpc.Channel;
 import java.io.File;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,20 +37,41 @@ import org.junit.jupiter.api.io.TempDir;
 /** Release 0.1.0 skips commands that it does not know, so it must never get to apply a log that has some. */
 @Timeout(60)
 class FirstReleaseTest {
+    @TempDir
+    Path home;
+
     @Test
-    void theFirstLeaseIsFollowedByASnapshotAndTheRefusalOfOlderMembers(@TempDir Path home) throws Exception {
-        try (Servers servers = new Servers(home, 1, Duration.ofSeconds(20))) {
+    void theFirstLeaseIsFollowedByASnapshotAndTheRefusalOfOlderMembers() throws Exception {
+        LeaseGrantRequest minute = LeaseGrantRequest.newBuilder().setTTL(60).build();
+        assertOutgrows(null, member -> LeaseGrpc.newBlockingStub(member).leaseGrant(minute));
+    }
+
+    @Test
+    void soIsTheFirstRole() throws Exception {
+        AuthRoleAddRequest role = AuthRoleAddRequest.newBuilder().setName("web").build();
+        assertOutgrows(null, member -> AuthGrpc.newBlockingStub(member).roleAdd(role));
+    }
+
+    @Test
+    void soIsTheFirstCommandForAStateMachine() throws Exception {
+        OpenRequest open = OpenRequest.getDefaultInstance();
+        assertOutgrows(
+                Echo::new, member -> StateMachineGrpc.newBlockingStub(member).open(open));
+    }
+
+    /** @param application the state machine beside the store; null for none */
+    private void assertOutgrows(Supplier<StateMachine> application, Consumer<Channel> call) throws Exception {
+        try (Servers servers = new Servers(home, 1, Duration.ofSeconds(20), Optional.empty(), false, application)) {
             servers.awaitLeader();
             File snapshots = servers.data(1).resolve("snapshots").toFile();
-            assertEquals("", refusalOfAnOlderMember(servers));
+            servers.kv(1)
+                    .put(PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("k"))
+                            .build());
+            assertEquals("", refusalOfAnOlderMember(servers), "every release knows a put");
             assertEquals(0, snapshots.list().length);
 
-            LeaseGrantRequest minute = LeaseGrantRequest.newBuilder().setTTL(60).build();
-            assertEquals(
-                    60,
-                    LeaseGrpc.newBlockingStub(servers.channel(1))
-                            .leaseGrant(minute)
-                            .getTTL());
+            call.accept(servers.channel(1));
             assertEquals("upgrade it", refusalOfAnOlderMember(servers).replaceFirst(".*: ", ""));
             while (snapshots.list().length == 0) {
                 Servers.pause();
@@ -66,5 +100,26 @@ class FirstReleaseTest {
             }
             return "";
         }
+    }
+
+    /** A state machine without state. */
+    private static final class Echo implements StateMachine {
+        @Override
+        public byte[] apply(long index, long timeNanos, byte[] command) {
+            return command;
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            return query;
+        }
+
+        @Override
+        public SnapshotView snapshot() {
+            return out -> {};
+        }
+
+        @Override
+        public void restore(InputStream in) {}
     }
 }

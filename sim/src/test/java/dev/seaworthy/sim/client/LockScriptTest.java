@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.kv.Compare;
 import dev.seaworthy.kv.KeyRange;
+import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Put;
+import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.sim.kernel.Draws;
 import dev.seaworthy.sim.oracle.FencingOracle;
@@ -27,13 +29,13 @@ class LockScriptTest {
     private final List<String> violations = new ArrayList<>();
     private final FencingOracle oracle = new FencingOracle(found -> violations.add(found.code()));
     private final KvStateMachine store = new KvStateMachine();
+    private final WorkloadSpec spec = new WorkloadSpec(3, 400, 1, 0, 0, 0, 0, 1, 1).with(1, null, null, 1_000_000);
+    private final Draws draws = new Draws(7);
     private long index;
 
     /** Otherwise the oracle would have nothing to judge. */
     @Test
     void theLockChangesHandsOftenAndSomeHoldersAreFencedOff() {
-        WorkloadSpec spec = new WorkloadSpec(3, 400, 1, 0, 0, 0, 0, 1, 1).with(1, null, null, 1_000_000);
-        Draws draws = new Draws(7);
         List<LockScript> clients =
                 List.of(new LockScript(1, spec, draws), new LockScript(2, spec, draws), new LockScript(3, spec, draws));
         TreeSet<Long> fences = new TreeSet<>();
@@ -53,6 +55,35 @@ class LockScriptTest {
         }
         assertEquals(List.of(), violations);
         assertTrue(fences.size() > 50 && fencedOff > 10, fences.size() + " holders, " + fencedOff + " fenced off");
+    }
+
+    @Test
+    void theSecondInLineWaitsUntilTheFirstReleasesTheLock() {
+        List<LockScript> clients = List.of(new LockScript(1, spec, draws), new LockScript(2, spec, draws));
+        execute(new LeaseCommand.Enable());
+        execute(new LeaseCommand.Grant(1, 3_600));
+        execute(new LeaseCommand.Grant(2, 3_600));
+        TreeSet<String> writers = new TreeSet<>();
+        for (int number = 0; number < 40; number++) {
+            for (LockScript client : clients) {
+                KvCommand command = client.command(number);
+                KvReply reply = execute(command);
+                client.answered(reply);
+                Transaction asked = (Transaction) command;
+                if (asked.otherwise().isEmpty()) {
+                    assertTrue(((KvReply.TransactionReply) reply).succeeded(), "no lease has ended");
+                }
+                for (KeyValue guarded : pairs(KeyRange.single(FencingOracle.GUARDED.getBytes(US_ASCII)))) {
+                    writers.add(new String(guarded.value(), US_ASCII));
+                }
+            }
+        }
+        assertEquals(List.of("lock/1", "lock/2"), List.copyOf(writers));
+        assertEquals(List.of(), violations);
+    }
+
+    private List<KeyValue> pairs(KeyRange keys) {
+        return ((KvReply.RangeReply) store.view().query(Range.of(keys))).pairs();
     }
 
     @Test
