@@ -40,6 +40,11 @@ public final class AuthState {
         return revision;
     }
 
+    /** Whether there have ever been users or roles, even if all of them are gone. */
+    public boolean hasEverChanged() {
+        return revision > NONE.revision;
+    }
+
     /** The key with which members sign tokens; empty if permissions do not matter. Nobody may change it. */
     public byte[] secret() {
         return secret;

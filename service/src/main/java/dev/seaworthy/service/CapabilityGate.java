@@ -64,7 +64,7 @@ final class CapabilityGate {
 
     /** All members had to know users before the first one was added, and whoever knows users knows leases. */
     private int unlessThereWereUsers(int capability) {
-        return store.get().auth().revision() > 1 ? Capabilities.NONE : capability;
+        return store.get().auth().hasEverChanged() ? Capabilities.NONE : capability;
     }
 
     /** Proposes the first command for the application on this member, as {@link Requests#propose} does. */

@@ -68,7 +68,7 @@ final class EtcdUsers {
     /** Writes them. */
     static void write(BoltWriter database, AuthState auth) throws IOException {
         database.write(STATE, entries -> {
-            if (auth.revision() > 1) {
+            if (auth.hasEverChanged()) {
                 entries.entry(bytes(ENABLED), new byte[] {(byte) (auth.enabled() ? 1 : 0)});
                 entries.entry(
                         bytes(REVISION),

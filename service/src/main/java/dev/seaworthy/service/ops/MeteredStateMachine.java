@@ -121,7 +121,7 @@ public final class MeteredStateMachine implements StateMachine {
         StoreView before = view;
         view = store.store().view();
         hasApplicationState = store.hasApplicationState();
-        hasOutgrownFirstRelease = view.hasLeases() || view.auth().revision() > 1 || hasApplicationState;
+        hasOutgrownFirstRelease = view.hasLeases() || view.auth().hasEverChanged() || hasApplicationState;
         for (Follower follower : followers) {
             follower.moved(before, view);
         }
