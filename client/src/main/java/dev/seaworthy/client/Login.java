@@ -2,7 +2,6 @@ package dev.seaworthy.client;
 
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthenticateRequest;
-import dev.seaworthy.etcd.AuthenticateResponse;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -14,8 +13,6 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -137,44 +134,28 @@ public final class Login implements ClientInterceptor {
 
     private void ask(Channel member, CompletableFuture<Optional<String>> login) {
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(SECONDS_MAX, TimeUnit.SECONDS);
-        ClientCalls.asyncUnaryCall(
-                member.newCall(AuthGrpc.getAuthenticateMethod(), options), request, new StreamObserver<>() {
-                    @Override
-                    public void onNext(AuthenticateResponse answer) {
-                        apply(Optional.of(answer.getToken()));
-                    }
-
-                    @Override
-                    public void onError(Throwable failure) {
-                        Status status = Status.fromThrowable(failure);
-                        boolean needless = String.valueOf(AUTH_NOT_ENABLED.getDescription())
-                                .equals(status.getDescription());
-                        if (needless) {
-                            apply(Optional.empty());
-                        } else if (AUTH_FAILED.getCode() == status.getCode()) {
-                            // gRPC would take the original code for a mistake of its own.
-                            fail(Status.UNAUTHENTICATED.withDescription(status.getDescription()));
-                        } else {
-                            fail(status);
-                        }
-                    }
-
-                    @Override
-                    public void onCompleted() {
-                        // The call goes on since the answer.
-                    }
-
-                    private void apply(Optional<String> given) {
+        var unused = UnaryCall.send(member, AuthGrpc.getAuthenticateMethod(), options, request)
+                .whenComplete((answer, failure) -> {
+                    Status status = failure == null ? Status.OK : Status.fromThrowable(failure);
+                    boolean needless =
+                            String.valueOf(AUTH_NOT_ENABLED.getDescription()).equals(status.getDescription());
+                    if (failure == null || needless) {
+                        Optional<String> given = needless ? Optional.empty() : Optional.of(answer.getToken());
                         token.set(given);
                         logins.remove(member, login);
                         login.complete(given);
-                    }
-
-                    private void fail(Status status) {
+                    } else {
                         logins.remove(member, login);
-                        login.completeExceptionally(status.asRuntimeException());
+                        login.completeExceptionally(asRefusal(status).asRuntimeException());
                     }
                 });
+    }
+
+    /** gRPC would take the original code of a wrong password for a mistake of its own. */
+    private static Status asRefusal(Status status) {
+        return AUTH_FAILED.getCode() == status.getCode()
+                ? Status.UNAUTHENTICATED.withDescription(status.getDescription())
+                : status;
     }
 
     private static Metadata headers(Optional<String> token) {

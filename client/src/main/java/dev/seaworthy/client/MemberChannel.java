@@ -22,8 +22,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.StreamObserver;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.util.Objects;
 import java.util.Optional;
@@ -176,25 +174,6 @@ final class MemberChannel {
             // Otherwise gRPC waits for up to two minutes before it connects again.
             channel.resetConnectBackoff();
         }
-        CompletableFuture<R> response = new CompletableFuture<>();
-        ClientCalls.asyncUnaryCall(channel.newCall(method, options), request, new StreamObserver<R>() {
-            @Override
-            public void onNext(R value) {
-                response.complete(value);
-            }
-
-            @Override
-            public void onError(Throwable failure) {
-                response.completeExceptionally(failure);
-            }
-
-            @Override
-            public void onCompleted() {
-                if (!response.isDone()) {
-                    onError(Status.INTERNAL.withDescription("no response").asRuntimeException());
-                }
-            }
-        });
-        return response;
+        return UnaryCall.send(channel, method, options, request);
     }
 }

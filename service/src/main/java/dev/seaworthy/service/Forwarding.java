@@ -2,10 +2,12 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.client.Login;
+import dev.seaworthy.client.UnaryCall;
 import dev.seaworthy.node.transport.Complaints;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
@@ -14,9 +16,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
-import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -126,28 +126,16 @@ final class Forwarding implements AutoCloseable {
                 certainty.watching(CallOptions.DEFAULT.withDeadlineAfter(timeoutNanos, TimeUnit.NANOSECONDS));
         CompletableFuture<R> answer = new CompletableFuture<>();
         route.asked();
-        ClientCalls.asyncUnaryCall(
-                ClientInterceptors.intercept(route.channel, MetadataUtils.newAttachHeadersInterceptor(marks))
-                        .newCall(method, options),
-                request,
-                new StreamObserver<R>() {
-                    @Override
-                    public void onNext(R value) {
+        Channel marked = ClientInterceptors.intercept(route.channel, MetadataUtils.newAttachHeadersInterceptor(marks));
+        CompletableFuture<R> unused = UnaryCall.send(marked, method, options, request)
+                .whenComplete((value, failure) -> {
+                    if (failure == null || Status.fromThrowable(failure).getCode() != Status.Code.DEADLINE_EXCEEDED) {
                         route.answered();
+                    }
+                    if (failure == null) {
                         answer.complete(value);
-                    }
-
-                    @Override
-                    public void onError(Throwable failure) {
-                        if (Status.fromThrowable(failure).getCode() != Status.Code.DEADLINE_EXCEEDED) {
-                            route.answered();
-                        }
+                    } else {
                         answer.completeExceptionally(judge(failure, certainty, leaderId, address));
-                    }
-
-                    @Override
-                    public void onCompleted() {
-                        // gRPC reports a call that ends without a response as an error.
                     }
                 });
         return answer;

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.client.Login;
+import dev.seaworthy.client.UnaryCall;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.node.transport.HostPort;
@@ -16,7 +17,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
-import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
@@ -189,25 +189,8 @@ public final class KvClient implements AutoCloseable {
      */
     public <Q extends Message, R extends Message> CompletableFuture<R> send(MethodDescriptor<Q, R> method, Q request) {
         ManagedChannel channel = channels.get(endpoints.get(asked.get() % endpoints.size()));
-        CompletableFuture<R> answer = new CompletableFuture<>();
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(CALL_NANOS, TimeUnit.NANOSECONDS);
-        ClientCalls.asyncUnaryCall(channel.newCall(method, options), request, new StreamObserver<R>() {
-            @Override
-            public void onNext(R response) {
-                answer.complete(response);
-            }
-
-            @Override
-            public void onError(Throwable failure) {
-                answer.completeExceptionally(failure);
-            }
-
-            @Override
-            public void onCompleted() {
-                // The answer is there already.
-            }
-        });
-        return answer;
+        return UnaryCall.send(channel, method, options, request);
     }
 
     /**
