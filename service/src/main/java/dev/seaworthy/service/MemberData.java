@@ -20,36 +20,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Converts between states and data directories of members that are not running. */
-public final class MemberData {
+/**
+ * The data with which a member of a new cluster starts. All members of the cluster must be given the same state and the
+ * same {@code last}.
+ *
+ * @param identity the future member; its cluster id and disk id must never have been used
+ * @param configuration the initial members of the cluster
+ * @param last the last entry that the state is taken to include
+ */
+public record MemberData(StoreIdentity identity, Configuration configuration, EntryId last, ServedStateMachine state) {
     private static final String DRAFT = ".draft";
 
-    private MemberData() {}
-
     /**
-     * Creates the data directory of a member of a new cluster that starts with this state. The directory appears
-     * complete or not at all, even after a crash. All members of the cluster must be given the same state and the same
-     * {@code last}.
+     * Creates the member's data directory. It appears complete or not at all, even after a crash.
      *
-     * @param data the directory, which must not exist yet
-     * @param identity the future member; its cluster id and disk id must never have been used
-     * @param configuration the initial members of the cluster
-     * @param last the last entry that the state is taken to include
      * @throws StoreException if the directory exists or cannot be written
      */
-    public static void make(
-            Path data, StoreIdentity identity, Configuration configuration, EntryId last, ServedStateMachine state) {
-        make(data, LogStoreKind.LEVELDB, identity, configuration, last, state);
-    }
-
-    /** The same with this store for the log. */
-    public static void make(
-            Path data,
-            LogStoreKind logStore,
-            StoreIdentity identity,
-            Configuration configuration,
-            EntryId last,
-            ServedStateMachine state) {
+    public void writeTo(Path data, LogStoreKind logStore) {
         if (Files.exists(data)) {
             throw new StoreException("no data directory is made at " + data + ", because something is there already");
         }

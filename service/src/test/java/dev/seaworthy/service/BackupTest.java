@@ -15,6 +15,7 @@ import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import io.grpc.ManagedChannel;
@@ -62,10 +63,11 @@ class BackupTest {
         Path data = home.resolve("restored/data");
         Files.createDirectories(data.getParent());
         Configuration alone = Configuration.ofVoters(List.of(only));
-        MemberData.make(data, new StoreIdentity(99, only), alone, backup.last(), state);
+        new MemberData(new StoreIdentity(99, only), alone, backup.last(), state).writeTo(data, LogStoreKind.LEVELDB);
         assertThrows(
                 StoreException.class,
-                () -> MemberData.make(data, new StoreIdentity(99, only), alone, backup.last(), state));
+                () -> new MemberData(new StoreIdentity(99, only), alone, backup.last(), state)
+                        .writeTo(data, LogStoreKind.LEVELDB));
         serves(data);
         ServedStateMachine replayed = new ServedStateMachine(records -> {});
         assertTrue(MemberData.replay(data, replayed).index() > backup.last().index());

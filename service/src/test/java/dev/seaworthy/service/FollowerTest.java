@@ -30,6 +30,7 @@ import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.move.Follower;
 import dev.seaworthy.service.move.MoveException;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
 import io.grpc.Status;
 import java.io.IOException;
@@ -85,7 +86,8 @@ class FollowerTest {
         state.redescribe(MemberDirectory.NONE);
         Member only = new Member(7, 70);
         Path data = Files.createDirectory(home.resolve("new")).resolve("data");
-        MemberData.make(data, new StoreIdentity(99, only), Configuration.ofVoters(List.of(only)), last, state);
+        new MemberData(new StoreIdentity(99, only), Configuration.ofVoters(List.of(only)), last, state)
+                .writeTo(data, LogStoreKind.LEVELDB);
         standby = KvServer.start(new ServiceOptions(
                 data,
                 ANYWHERE,

@@ -12,6 +12,7 @@ import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.MemberData;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -59,8 +60,9 @@ final class StateTransfer {
                 clusterId,
                 peers,
                 clients,
-                (directory, cluster, self, initial) ->
-                        MemberData.make(directory, new StoreIdentity(cluster, self), initial, last, state));
+                (directory, cluster, self, initial) -> new MemberData(
+                                new StoreIdentity(cluster, self), initial, last, state)
+                        .writeTo(directory, LogStoreKind.LEVELDB));
         return peers.byNode().keySet().stream()
                 .map(node -> "seaworthy node --config "
                         + NewCluster.nodeFolder(folder, node).resolve(NodeFile.NAME))

@@ -176,7 +176,7 @@ public final class RecoverCommand implements Callable<Integer> {
         Directories.delete(replacement.made());
         Configuration alone = Configuration.ofVoters(List.of(self));
         StoreIdentity identity = new StoreIdentity(NewCluster.positive(random), self);
-        MemberData.make(replacement.made(), DataDirectory.logStoreOf(data), identity, alone, last, state);
+        new MemberData(identity, alone, last, state).writeTo(replacement.made(), DataDirectory.logStoreOf(data));
         Directories.replace(keptConfig, Files.readAllBytes(config));
         return state;
     }
