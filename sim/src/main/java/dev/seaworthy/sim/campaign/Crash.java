@@ -42,7 +42,7 @@ public final class Crash {
         String where = frames.isEmpty() ? "" : " at " + String.join(" < ", frames);
         String further = ofEngine.isEmpty() ? "" : " < .. < " + String.join(" < ", ofEngine);
         String type = failure.getClass().getName();
-        String code = all.length == 0 ? "" : type + " at " + method(all[0]);
+        String code = all.length == 0 ? type : type + " at " + method(all[0]);
         frames.addAll(ofEngine);
         String message = failure.getMessage() == null ? "" : oneLine(failure.getMessage());
         Thrown thrown = new Thrown(type, message, frames);

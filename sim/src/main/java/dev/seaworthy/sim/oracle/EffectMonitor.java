@@ -6,10 +6,10 @@ import static dev.seaworthy.sim.event.Sentence.term;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.sim.event.ProtocolEvent.Halted;
 
 /** Passes the effects of the nodes' cores to the oracles. */
 final class EffectMonitor implements Effect.Handler {
-    static final String HALT = "Halt";
     static final String PEER_CONTRACT = "PeerContract";
 
     private final Ghost ghost;
@@ -150,8 +150,14 @@ final class EffectMonitor implements Effect.Handler {
     public void halt(Effect.Halt effect) {
         // A disk may fail, and then it is right for the replica to halt.
         if (effect.code() != HaltCode.STORAGE_FAILED) {
-            // What the engine found out about itself is known only in words.
-            ghost.report(HALT, "", node(node), " halted, ", effect.code(), ": ", effect.evidence());
+            ghost.report(
+                    Halted.PROPERTY,
+                    effect.code().name(),
+                    node(node),
+                    " halted, ",
+                    effect.code(),
+                    ": ",
+                    effect.evidence());
         }
     }
 }

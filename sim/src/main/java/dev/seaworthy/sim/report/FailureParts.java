@@ -41,7 +41,7 @@ record FailureParts(
             String rule = rule(thrown.type(), thrown.message(), thrown.frames());
             return new FailureParts(place, step, deed, rule, thrown.message(), words, sorted(thrown.frames()));
         }
-        Halted halted = violation.property().equals("Halt") ? haltIn(recording) : null;
+        Halted halted = violation.property().equals(Halted.PROPERTY) ? haltIn(recording) : null;
         return halted != null
                 ? new FailureParts(place, step, deed, halted(halted.code()), halted.evidence(), "", List.of())
                 : new FailureParts(place, step, deed, "", violation.story(), "", List.of());

@@ -31,7 +31,9 @@ final class VerdictFacts {
             return failure.place() + " halted at " + Story.millis(violation.atNanos()) + " ms: " + failure.rule();
         }
         String story = violation.story();
-        return story.matches("[nc]\\d.*") || story.isEmpty()
+        // Names such as n1 and c2 keep their small letter.
+        boolean beginsWithName = story.length() > 1 && Character.isDigit(story.charAt(1));
+        return beginsWithName || story.isEmpty()
                 ? story
                 : story.substring(0, 1).toUpperCase(Locale.ROOT) + story.substring(1);
     }

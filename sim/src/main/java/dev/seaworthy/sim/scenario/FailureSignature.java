@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
  * property that was broken and how, without what differs from run to run.
  *
  * @param property the property's stable name, e.g. {@code ElectionSafety}
- * @param culprit the code of the violation; for a crash, the exception and where it was thrown. For a failure without a
- *     code, and for all that were saved by releases without codes, the first words of the story, with every node
- *     written as {@code n}, every client as {@code c} and every number as {@code #}; empty if the story holds only
- *     values
+ * @param culprit the code of the violation; for a halt, its {@code HaltCode}; for a crash, the exception and where it
+ *     was thrown. For a failure without a code, and for all that were saved by releases without codes, the first words
+ *     of the story, with every node written as {@code n}, every client as {@code c} and every number as {@code #};
+ *     empty if the story holds only values
  */
 public record FailureSignature(String property, String culprit) {
     private static final int WORDS_MAX = 8;

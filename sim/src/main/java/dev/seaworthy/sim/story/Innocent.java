@@ -6,6 +6,7 @@ import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.MessageEvent.Held;
 import dev.seaworthy.sim.event.MessageEvent.Sent;
 import dev.seaworthy.sim.event.Packet;
+import dev.seaworthy.sim.event.ProtocolEvent.Halted;
 import dev.seaworthy.sim.event.ProtocolEvent.LogCompacted;
 import dev.seaworthy.sim.event.ProtocolEvent.RoleChanged;
 import dev.seaworthy.sim.event.ProtocolEvent.SnapshotTaken;
@@ -68,7 +69,9 @@ final class Innocent {
     }
 
     private static boolean isAboutSnapshots(Violated violated) {
-        if (violated.code().isEmpty() || violated.thrown() != null) {
+        if (violated.code().isEmpty()
+                || violated.thrown() != null
+                || violated.property().equals(Halted.PROPERTY)) {
             // Code that halts or throws says why only in its own words.
             return violated.story().words().contains("snapshot")
                     || violated.story().words().contains("compact");

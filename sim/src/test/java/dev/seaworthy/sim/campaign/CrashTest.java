@@ -41,5 +41,7 @@ class CrashTest {
         Throwable failure = new IllegalStateException();
         failure.setStackTrace(new StackTraceElement[0]);
         assertEquals("java.lang.IllegalStateException", Crash.of(failure).story());
+        assertEquals(
+                "java.lang.IllegalStateException", Crash.of(failure).violated().code());
     }
 }

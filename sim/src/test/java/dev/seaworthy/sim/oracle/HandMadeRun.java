@@ -18,6 +18,7 @@ import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.sim.event.Violated;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ final class HandMadeRun {
     final Oracles oracles;
     final Configuration configuration;
     private final TreeMap<String, LogEntry> appended = new TreeMap<>();
-    private final List<String> violations = new ArrayList<>();
+    private final List<Violated> violations = new ArrayList<>();
 
     HandMadeRun(int nodes) {
         this(nodes, nodes);
@@ -48,11 +49,7 @@ final class HandMadeRun {
             members.add(new Member(node, 0));
         }
         configuration = Configuration.ofVoters(members);
-        oracles = new Oracles(
-                disks,
-                configuration,
-                ELECTION_TIMEOUT_NANOS,
-                found -> violations.add(found.property() + ": " + found.story()));
+        oracles = new Oracles(disks, configuration, ELECTION_TIMEOUT_NANOS, violations::add);
         for (int node = 1; node <= machines; node++) {
             start(node);
         }
@@ -348,9 +345,14 @@ final class HandMadeRun {
      */
     void assertBroken(String property, String words) {
         assertEquals(1, violations.size(), () -> "violations: " + violations);
-        String violation = violations.get(0);
+        String violation =
+                violations.get(0).property() + ": " + violations.get(0).story();
         assertTrue(violation.startsWith(property + ": "), violation);
         assertTrue(violation.contains(words), violation);
+    }
+
+    void assertCode(String code) {
+        assertEquals(List.of(code), violations.stream().map(Violated::code).toList());
     }
 
     private static String key(LogEntry entry) {

@@ -141,6 +141,7 @@ class ReadAndSessionOraclesTest {
         run.assertLegal();
         run.oracles.onEffect(2, new Effect.Halt(HaltCode.CONTRACT_BROKEN, "index 3"));
         run.assertBroken("Halt", "n2 halted, CONTRACT_BROKEN: index 3");
+        run.assertCode("CONTRACT_BROKEN");
     }
 
     @Test
