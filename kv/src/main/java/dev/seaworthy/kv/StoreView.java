@@ -171,10 +171,6 @@ public final class StoreView {
         return leases;
     }
 
-    Changes changes() {
-        return changes;
-    }
-
     SortedTree<byte[], Stored> live() {
         return live;
     }

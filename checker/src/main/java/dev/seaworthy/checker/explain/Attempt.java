@@ -2,7 +2,6 @@ package dev.seaworthy.checker.explain;
 
 import dev.seaworthy.checker.Operation;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * An order of operations that could not be extended any further.
@@ -29,12 +28,5 @@ public record Attempt(String start, List<Step> steps, Operation stuck, List<Oper
     /** The state after the last step, in words. */
     public String end() {
         return steps.isEmpty() ? start : steps.get(steps.size() - 1).state();
-    }
-
-    /** The operation placed last, if any. */
-    public Optional<Operation> last() {
-        return steps.isEmpty()
-                ? Optional.empty()
-                : Optional.of(steps.get(steps.size() - 1).operation());
     }
 }

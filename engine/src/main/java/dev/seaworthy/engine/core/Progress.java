@@ -107,10 +107,6 @@ final class Progress {
         return snapshotOffset;
     }
 
-    Inflight inflight() {
-        return inflight;
-    }
-
     /** The member's incarnation if it has recovered; {@link #UNKNOWN} if not. */
     long recovered() {
         return matchIndex >= recoveryIndex ? incarnation : UNKNOWN;

@@ -350,13 +350,6 @@ public final class SimDisk {
         return pairs.subMap(from, to).keySet().stream().map(byte[]::clone).toList();
     }
 
-    /** The smallest key from one (inclusive) to another (exclusive); null if there is none. */
-    public byte[] firstKey(byte[] from, byte[] to) {
-        return pairs.subMap(from, to).isEmpty()
-                ? null
-                : pairs.subMap(from, to).firstKey().clone();
-    }
-
     /** The largest key from one (inclusive) to another (exclusive); null if there is none. */
     public byte[] lastKey(byte[] from, byte[] to) {
         return pairs.subMap(from, to).isEmpty()

@@ -16,21 +16,14 @@ public final class Draws {
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
     private static final double UNIT_53 = 0x1.0p-53;
 
-    private final long seed;
     private final long[] bases = new long[Concern.CODE_MAX + 1];
 
     /** Creates the draws of one seed. */
     public Draws(long seed) {
-        this.seed = seed;
         long root = Digest.mix(seed + GOLDEN_GAMMA);
         for (Concern concern : Concern.values()) {
             bases[concern.code()] = Digest.mix(root + concern.code() * GOLDEN_GAMMA);
         }
-    }
-
-    /** The seed of these draws. */
-    public long seed() {
-        return seed;
     }
 
     /** 64 uniformly distributed random bits. */

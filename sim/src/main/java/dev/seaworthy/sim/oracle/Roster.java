@@ -11,9 +11,6 @@ import java.util.stream.Collectors;
  * each machine currently is: a machine with a new disk is a new member.
  */
 final class Roster {
-    /** No member has this number. */
-    static final int NOBODY = -1;
-
     private final List<Member> members = new ArrayList<>();
     private final Member[] onMachine;
     private final int[] numberOnMachine;
