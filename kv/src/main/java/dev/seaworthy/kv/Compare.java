@@ -31,7 +31,8 @@ public record Compare(KeyRange keys, Target target, Relation relation, long numb
         LESS,
         NOT_EQUAL;
 
-        private boolean holds(int comparison) {
+        /** Whether it holds if comparing the property with the operand gives a number of this sign. */
+        public boolean holds(int comparison) {
             return switch (this) {
                 case EQUAL -> comparison == 0;
                 case GREATER -> comparison > 0;

@@ -2,7 +2,6 @@ package dev.seaworthy.service;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.seaworthy.etcd.leasepb.Lease;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KeyValue;
@@ -182,19 +181,12 @@ final class EtcdSnapshot {
         void write(long at, byte[] key, KeyValue pair) throws IOException {
             number = at == revision ? number + 1 : 0;
             revision = at;
-            var value = dev.seaworthy.etcd.mvccpb.KeyValue.newBuilder().setKey(bytes(key));
-            if (pair != null) {
-                value.setValue(bytes(pair.value()))
-                        .setCreateRevision(pair.createRevision())
-                        .setModRevision(pair.modRevision())
-                        .setVersion(pair.version())
-                        .setLease(pair.lease());
-            }
-            entries.entry(revision(at, number, pair == null), value.build().toByteArray());
-        }
-
-        private static ByteString bytes(byte[] shared) {
-            return UnsafeByteOperations.unsafeWrap(shared);
+            var value = pair == null
+                    ? dev.seaworthy.etcd.mvccpb.KeyValue.newBuilder()
+                            .setKey(ByteString.copyFrom(key))
+                            .build()
+                    : ToEtcd.pair(pair);
+            entries.entry(revision(at, number, pair == null), value.toByteArray());
         }
     }
 

@@ -149,16 +149,7 @@ final class FromEtcd {
 
     private static Compare number(KeyRange keys, Compare.Target target, Compare.Relation relation, long operand) {
         // The store's numbers are never negative, so all of them are greater than the operand.
-        return operand < 0 ? constant(keys, holds(relation, 1)) : Compare.number(keys, target, relation, operand);
-    }
-
-    private static boolean holds(Compare.Relation relation, int comparison) {
-        return switch (relation) {
-            case EQUAL -> comparison == 0;
-            case GREATER -> comparison > 0;
-            case LESS -> comparison < 0;
-            case NOT_EQUAL -> comparison != 0;
-        };
+        return operand < 0 ? constant(keys, relation.holds(1)) : Compare.number(keys, target, relation, operand);
     }
 
     /** A condition that always or never holds, because no key's version reaches {@link Long#MAX_VALUE}. */

@@ -2,8 +2,6 @@ package dev.seaworthy.service;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.client.Certainty;
-import dev.seaworthy.etcd.DeleteRangeRequest;
-import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.etcd.lock.LockGrpc;
@@ -49,11 +47,10 @@ final class LockService extends LockGrpc.LockImplBase {
             if (request.getKey().isEmpty()) {
                 throw Certainty.notExecuted(EtcdErrors.KEY_NOT_PROVIDED);
             }
-            return transact.apply(TxnRequest.newBuilder()
-                            .addSuccess(RequestOp.newBuilder()
-                                    .setRequestDeleteRange(
-                                            DeleteRangeRequest.newBuilder().setKey(request.getKey())))
-                            .build())
+            TxnRequest removal = TxnRequest.newBuilder()
+                    .addSuccess(WaitingLine.delete(request.getKey()))
+                    .build();
+            return transact.apply(removal)
                     .thenApply(response -> UnlockResponse.newBuilder()
                             .setHeader(response.getHeader())
                             .build());

@@ -134,7 +134,7 @@ final class WaitingLine {
         return Callers.as(place.by, () -> ifHolds(same, delete(place.key), null));
     }
 
-    private static RequestOp delete(ByteString key) {
+    static RequestOp delete(ByteString key) {
         return RequestOp.newBuilder()
                 .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key))
                 .build();
