@@ -2,6 +2,7 @@ package dev.seaworthy.cli.doctor;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -34,7 +35,7 @@ public record Divergence(String what, List<String> before, List<String> expected
         List<String> coarse = List.of("--every", Long.toString(STRIDE));
         List<String> first = jvm.lines(one, command(seed, coarse));
         List<String> second = jvm.lines(other, command(seed, coarse));
-        int parted = firstDifference(first, second);
+        int parted = Arrays.mismatch(first.toArray(), second.toArray());
         if (parted < 0) {
             return new Divergence(
                     "none when repeated, so the runs differ only sometimes", List.of(), List.of(), List.of());
@@ -64,15 +65,6 @@ public record Divergence(String what, List<String> before, List<String> expected
         command.addAll(seed);
         command.addAll(options);
         return command;
-    }
-
-    private static int firstDifference(List<String> first, List<String> second) {
-        for (int i = 0; i < Math.max(first.size(), second.size()); i++) {
-            if (i >= first.size() || i >= second.size() || !first.get(i).equals(second.get(i))) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     /** Each event with the lines that belong to it. */

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -147,17 +148,10 @@ public final class DoctorCommand implements Callable<Integer> {
             out.println(paint.green("All runs are the same."));
             return ExitCode.CLEAN;
         }
-        tell(out, matrix.get(0), matrix.get(ill), firstSeed(expected, hashes.get(ill)));
+        long firstSeed = seeds.from()
+                + Arrays.mismatch(expected.toArray(), hashes.get(ill).toArray());
+        tell(out, matrix.get(0), matrix.get(ill), firstSeed);
         return ExitCode.FOUND;
-    }
-
-    private long firstSeed(List<String> expected, List<String> other) {
-        for (int i = 0; i < Math.min(expected.size(), other.size()); i++) {
-            if (!expected.get(i).equals(other.get(i))) {
-                return seeds.from() + i;
-            }
-        }
-        throw new IllegalStateException("as many seeds and other hashes, but equal ones");
     }
 
     private void tell(PrintWriter out, JvmConfiguration one, JvmConfiguration other, long seed)

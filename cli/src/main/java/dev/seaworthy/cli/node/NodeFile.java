@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
@@ -237,14 +238,10 @@ public final class NodeFile {
         return Optional.ofNullable(settings.get(key));
     }
 
-    private interface Reading<T> {
-        T read(String text);
-    }
-
-    private <T> Optional<T> read(String key, Reading<T> reading) {
+    private <T> Optional<T> read(String key, Function<String, T> reading) {
         return setting(key).map(it -> {
             try {
-                return reading.read(it.text());
+                return reading.apply(it.text());
             } catch (NumberFormatException e) {
                 throw new BadInputException(
                         it.origin() + ": " + key + " must be a number, not \"" + it.text() + "\"", e);

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.client;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import java.util.BitSet;
+import java.util.function.LongConsumer;
 
 /**
  * A client that performs one operation at a time, asking one node after another until it gets an answer. It opens a
@@ -371,15 +372,11 @@ public final class Client implements SimClient {
         }
     }
 
-    private interface Step {
-        void take(long now);
-    }
-
-    private void giveUpOr(long now, Step step) {
+    private void giveUpOr(long now, LongConsumer step) {
         if (now >= giveUpAt()) {
             giveUp(now);
         } else {
-            step.take(now);
+            step.accept(now);
         }
     }
 

@@ -224,11 +224,6 @@ final class ReportData {
     }
 
     private static int numberOf(String text, LinkedHashMap<String, Integer> known) {
-        Integer number = known.get(text);
-        if (number == null) {
-            number = known.size();
-            known.put(text, number);
-        }
-        return number;
+        return known.computeIfAbsent(text, first -> known.size());
     }
 }

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -336,16 +337,11 @@ public final class Simulation {
         return new Simulation(subject, other);
     }
 
-    /** Receives each run before it begins. */
-    private interface Start {
-        void of(ScenarioRun run);
-    }
-
     /** Runs scenarios individually. */
     private final class Plain implements Simulator {
-        private final Start start;
+        private final Consumer<ScenarioRun> start;
 
-        private Plain(Start start) {
+        private Plain(Consumer<ScenarioRun> start) {
             this.start = start;
         }
 
@@ -357,7 +353,7 @@ public final class Simulation {
         @Override
         public RunResult run(Scenario scenario, RunSink listener) {
             ScenarioRun run = new ScenarioRun(scenario, subject, listener);
-            start.of(run);
+            start.accept(run);
             return run.run();
         }
     }
