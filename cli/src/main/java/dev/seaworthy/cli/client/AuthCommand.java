@@ -4,14 +4,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.Message;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
-import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.AuthDisableRequest;
 import dev.seaworthy.etcd.AuthEnableRequest;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthStatusRequest;
 import dev.seaworthy.etcd.AuthStatusResponse;
 import io.grpc.MethodDescriptor;
-import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -44,8 +42,6 @@ public final class AuthCommand implements Runnable {
     @Command(name = "enable", mixinStandardHelpOptions = true, description = "Require users to log in.")
     int enable(@Mixin ClientOptions options) {
         return change(
-                spec,
-                "auth enable",
                 options,
                 AuthGrpc.getAuthEnableMethod(),
                 AuthEnableRequest.newBuilder().build());
@@ -54,8 +50,6 @@ public final class AuthCommand implements Runnable {
     @Command(name = "disable", mixinStandardHelpOptions = true, description = "Let everyone do everything.")
     int disable(@Mixin ClientOptions options) {
         return change(
-                spec,
-                "auth disable",
                 options,
                 AuthGrpc.getAuthDisableMethod(),
                 AuthDisableRequest.newBuilder().build());
@@ -63,35 +57,25 @@ public final class AuthCommand implements Runnable {
 
     /** Sends a change and says that it was made. */
     static <Q extends Message, R extends Message> int change(
-            CommandSpec spec, String name, ClientOptions options, MethodDescriptor<Q, R> method, Q request) {
-        return options.run(name, spec.commandLine().getErr(), client -> {
+            ClientOptions options, MethodDescriptor<Q, R> method, Q request) {
+        return options.run(client -> {
             client.change(method, request);
-            PrintWriter out = spec.commandLine().getOut();
-            if (options.json()) {
-                Json.print(out, JsonNodeFactory.instance.objectNode().put("changed", true));
-            } else {
-                out.println("OK");
-            }
+            options.print(JsonNodeFactory.instance.objectNode().put("changed", true), "OK");
             return ExitCode.CLEAN;
         });
     }
 
     @Command(name = "status", mixinStandardHelpOptions = true, description = "Print whether authentication is enabled.")
     int status(@Mixin ClientOptions options) {
-        return options.run("auth status", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             AuthStatusResponse found =
                     client.ask(AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
-            PrintWriter out = spec.commandLine().getOut();
-            if (options.json()) {
-                Json.print(
-                        out,
-                        JsonNodeFactory.instance
-                                .objectNode()
-                                .put("enabled", found.getEnabled())
-                                .put("authRevision", found.getAuthRevision()));
-            } else {
-                out.println(found.getEnabled() ? "enabled" : "disabled");
-            }
+            options.print(
+                    JsonNodeFactory.instance
+                            .objectNode()
+                            .put("enabled", found.getEnabled())
+                            .put("authRevision", found.getAuthRevision()),
+                    found.getEnabled() ? "enabled" : "disabled");
             return ExitCode.CLEAN;
         });
     }

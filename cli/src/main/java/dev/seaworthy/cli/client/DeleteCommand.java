@@ -15,10 +15,8 @@ import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code seaworthy delete}: removes keys. */
 @Command(
@@ -28,9 +26,6 @@ import picocli.CommandLine.Spec;
         footer = "0 success, 2 refused, 3 unknown: the change may have been made, 4 not done: no "
                 + "member can be reached, or none leads.")
 public final class DeleteCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(paramLabel = "KEY", description = "The key, as UTF-8.")
     private String key;
 
@@ -51,7 +46,7 @@ public final class DeleteCommand implements Callable<Integer> {
                 .setRangeEnd(KeyOptions.bytes(range.end()))
                 .setPrevKv(previous)
                 .build();
-        return options.run("delete", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             DeleteRangeResponse response = client.change(KVGrpc.getDeleteRangeMethod(), request);
             print(response);
             return ExitCode.CLEAN;
@@ -59,7 +54,7 @@ public final class DeleteCommand implements Callable<Integer> {
     }
 
     private void print(DeleteRangeResponse response) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = options.out();
         if (options.json()) {
             ObjectNode json = JsonNodeFactory.instance
                     .objectNode()

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code seaworthy elect}: leads an election, or tells who does. */
 @Command(
@@ -30,9 +28,6 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExit codes: ",
         footer = "that of the program; 2 refused, 4 no member can be reached, or the leadership was lost.")
 public final class ElectCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the election, as UTF-8.")
     private String name;
 
@@ -51,9 +46,9 @@ public final class ElectCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ByteString election = ByteString.copyFromUtf8(name);
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
-        return options.run("elect", err, client -> {
+        PrintWriter out = options.out();
+        PrintWriter err = options.err();
+        return options.run(client -> {
             if (value == null) {
                 return observe(client, election, out);
             }

@@ -16,10 +16,8 @@ import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code seaworthy get}: reads keys. */
 @Command(
@@ -31,9 +29,6 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExit codes: ",
         footer = "0 found, 1 there is no such key, 2 refused, 4 no member can be reached, or none " + "leads.")
 public final class GetCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(paramLabel = "KEY", description = "The key, as UTF-8.")
     private String key;
 
@@ -78,7 +73,7 @@ public final class GetCommand implements Callable<Integer> {
         if (descending) {
             request.setSortOrder(RangeRequest.SortOrder.DESCEND);
         }
-        return options.run("get", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             RangeResponse response = client.ask(KVGrpc.getRangeMethod(), request.build());
             print(response);
             return response.getCount() == 0 ? ExitCode.FOUND : ExitCode.CLEAN;
@@ -86,7 +81,7 @@ public final class GetCommand implements Callable<Integer> {
     }
 
     private void print(RangeResponse response) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = options.out();
         if (options.json()) {
             Json.print(out, toJson(response));
             return;

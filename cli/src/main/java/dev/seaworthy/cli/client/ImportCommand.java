@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
-import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.ProgressLine;
 import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.common.SourceOptions;
@@ -31,9 +30,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code seaworthy import}: moves from a running etcd to a new cluster. */
 @Command(
@@ -54,9 +51,6 @@ public final class ImportCommand implements Callable<Integer> {
     private static final long PLAIN_LINE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Surroundings surroundings;
-
-    @Spec
-    private CommandSpec spec;
 
     @Mixin
     private SourceOptions source;
@@ -108,13 +102,11 @@ public final class ImportCommand implements Callable<Integer> {
         List<HostPort> where = beginning == null
                 ? options.endpoints()
                 : List.copyOf(beginning.clients.byNode().values());
-        return options.runAt(where, "import", spec.commandLine().getErr(), target -> {
+        return options.runAt(where, target -> {
             try (KvClient from = source.connect(options.timeout())) {
                 return follow(from, target, beginning == null ? 0 : begin(from));
             } catch (MoveException e) {
-                spec.commandLine()
-                        .getErr()
-                        .println("seaworthy import: " + Shown.inMessages().text(e.getMessage()));
+                options.err().println("seaworthy import: " + Shown.inMessages().text(e.getMessage()));
                 return ExitCode.FOUND;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -152,9 +144,7 @@ public final class ImportCommand implements Callable<Integer> {
         }
         List<String> starts = StateTransfer.begin(
                 beginning.folder, beginning.peers, beginning.clients, Standby.begin(state, last), state);
-        PrintWriter out = options.json()
-                ? spec.commandLine().getErr()
-                : spec.commandLine().getOut();
+        PrintWriter out = options.json() ? options.err() : options.out();
         out.println("Created a cluster at revision " + state.store().revision() + ". Start its nodes now:");
         starts.forEach(start -> out.println("  " + start));
         out.flush();
@@ -165,19 +155,16 @@ public final class ImportCommand implements Callable<Integer> {
         Progress progress = new Progress();
         long revision = new Follower(from, target, progress).follow(begun, !untilCaughtUp);
         progress.line.erase();
-        PrintWriter out = spec.commandLine().getOut();
-        if (options.json()) {
-            Json.print(out, JsonNodeFactory.instance.objectNode().put("revision", revision));
-        } else {
-            out.println("The new cluster has everything up to revision " + revision
-                    + " and no longer follows the etcd. Its clients can start.");
-        }
+        options.print(
+                JsonNodeFactory.instance.objectNode().put("revision", revision),
+                "The new cluster has everything up to revision " + revision
+                        + " and no longer follows the etcd. Its clients can start.");
         return ExitCode.CLEAN;
     }
 
     private final class Progress implements Follower.Listener {
         private final ProgressLine line = new ProgressLine(
-                spec.commandLine().getErr(), surroundings.errorIsTerminal(), surroundings.nanoTime(), PLAIN_LINE_NANOS);
+                options.err(), surroundings.errorIsTerminal(), surroundings.nanoTime(), PLAIN_LINE_NANOS);
         private String last = "";
 
         @Override

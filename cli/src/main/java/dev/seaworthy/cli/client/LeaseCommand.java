@@ -70,16 +70,12 @@ public final class LeaseCommand implements Runnable {
                             description = "Its time to live, such as 60s; at least 2s.")
                     Duration ttl,
             @Mixin ClientOptions options) {
-        return options.run("lease grant", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             LeaseGrantRequest request =
                     LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build();
             LeaseGrantResponse granted = client.change(LeaseGrpc.getLeaseGrantMethod(), request);
-            PrintWriter out = spec.commandLine().getOut();
-            if (options.json()) {
-                Json.print(out, described(granted.getID()).put("ttlSeconds", granted.getTTL()));
-            } else {
-                out.println(Long.toHexString(granted.getID()));
-            }
+            options.print(
+                    described(granted.getID()).put("ttlSeconds", granted.getTTL()), Long.toHexString(granted.getID()));
             return ExitCode.CLEAN;
         });
     }
@@ -90,16 +86,11 @@ public final class LeaseCommand implements Runnable {
             @Mixin ClientOptions options) {
         LeaseRevokeRequest request =
                 LeaseRevokeRequest.newBuilder().setID(id(lease)).build();
-        return options.run("lease revoke", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             long revision = client.change(LeaseGrpc.getLeaseRevokeMethod(), request)
                     .getHeader()
                     .getRevision();
-            PrintWriter out = spec.commandLine().getOut();
-            if (options.json()) {
-                Json.print(out, JsonNodeFactory.instance.objectNode().put("revision", revision));
-            } else {
-                out.println("OK");
-            }
+            options.print(JsonNodeFactory.instance.objectNode().put("revision", revision), "OK");
             return ExitCode.CLEAN;
         });
     }
@@ -115,10 +106,10 @@ public final class LeaseCommand implements Runnable {
                 .setID(id(lease))
                 .setKeys(true)
                 .build();
-        return options.run("lease show", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             LeaseTimeToLiveResponse found = client.ask(LeaseGrpc.getLeaseTimeToLiveMethod(), request);
             if (found.getTTL() < 0) {
-                spec.commandLine().getErr().println("seaworthy lease show: there is no lease " + lease);
+                options.err().println("seaworthy lease show: there is no lease " + lease);
                 return ExitCode.FOUND;
             }
             print(found, options);
@@ -127,7 +118,7 @@ public final class LeaseCommand implements Runnable {
     }
 
     private void print(LeaseTimeToLiveResponse found, ClientOptions options) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = options.out();
         List<String> keys =
                 found.getKeysList().stream().map(ByteString::toStringUtf8).toList();
         if (options.json()) {
@@ -146,11 +137,11 @@ public final class LeaseCommand implements Runnable {
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Print the ids of all leases.")
     int list(@Mixin ClientOptions options) {
-        return options.run("lease list", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             List<LeaseStatus> leases = client.ask(
                             LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance())
                     .getLeasesList();
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = options.out();
             if (options.json()) {
                 ObjectNode json = JsonNodeFactory.instance.objectNode();
                 ArrayNode array = json.putArray("leases");

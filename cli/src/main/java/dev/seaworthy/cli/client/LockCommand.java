@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code seaworthy lock}: holds a lock, by itself or for a program. */
 @Command(
@@ -25,9 +23,6 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExit codes: ",
         footer = "that of the program; 2 refused, 4 no member can be reached, or the lock was lost.")
 public final class LockCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock, as UTF-8.")
     private String name;
 
@@ -44,13 +39,6 @@ public final class LockCommand implements Callable<Integer> {
     public Integer call() {
         ByteString lock = ByteString.copyFromUtf8(name);
         return options.run(
-                "lock",
-                spec.commandLine().getErr(),
-                client -> holding.hold(
-                        client,
-                        session -> session.lock(lock),
-                        program,
-                        spec.commandLine().getOut(),
-                        spec.commandLine().getErr()));
+                client -> holding.hold(client, session -> session.lock(lock), program, options.out(), options.err()));
     }
 }

@@ -60,7 +60,7 @@ public final class MemberCommand implements Runnable {
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Print all members.")
     int list(@Mixin ClientOptions options) {
-        return options.run("member list", err(), client -> {
+        return options.run(client -> {
             MemberListRequest request =
                     MemberListRequest.newBuilder().setLinearizable(true).build();
             print(
@@ -85,21 +85,22 @@ public final class MemberCommand implements Runnable {
                     HostPort peer,
             @Option(names = "--learner", description = "Keep it a learner until it is promoted.") boolean learner,
             @Mixin ClientOptions options) {
-        return options.run("member add", err(), client -> {
+        return options.run(client -> {
             MemberAddRequest request = MemberAddRequest.newBuilder()
                     .addPeerURLs(options.urlOf(peer))
                     .setIsLearner(learner)
                     .build();
             MemberAddResponse response = add(client, request, peer);
             if (options.json()) {
-                Json.print(out(), describe(response.getMember()));
+                Json.print(options.out(), describe(response.getMember()));
                 return ExitCode.CLEAN;
             }
             long id = response.getMember().getID();
-            out().println("Node " + id + " is a member now. Create its data on its machine, once, and start it:");
-            out().println("  seaworthy init --join --id " + id + " --client HOST:PORT --dir DIR "
-                    + options.asArguments());
-            out().println("  seaworthy node --config DIR/node-" + id + "/" + NodeFile.NAME);
+            PrintWriter out = options.out();
+            out.println("Node " + id + " is a member now. Create its data on its machine, once, and start it:");
+            out.println(
+                    "  seaworthy init --join --id " + id + " --client HOST:PORT --dir DIR " + options.asArguments());
+            out.println("  seaworthy node --config DIR/node-" + id + "/" + NodeFile.NAME);
             return ExitCode.CLEAN;
         });
     }
@@ -127,7 +128,7 @@ public final class MemberCommand implements Runnable {
     int promote(
             @Parameters(paramLabel = "ID", description = "The number of the member.") long id,
             @Mixin ClientOptions options) {
-        return options.run("member promote", err(), client -> {
+        return options.run(client -> {
             MemberPromoteRequest request =
                     MemberPromoteRequest.newBuilder().setID(id).build();
             print(
@@ -144,7 +145,7 @@ public final class MemberCommand implements Runnable {
     int remove(
             @Parameters(paramLabel = "ID", description = "The number of the member.") long id,
             @Mixin ClientOptions options) {
-        return options.run("member remove", err(), client -> {
+        return options.run(client -> {
             MemberRemoveRequest request =
                     MemberRemoveRequest.newBuilder().setID(id).build();
             print(
@@ -171,7 +172,7 @@ public final class MemberCommand implements Runnable {
                                             + "'member add --learner'.")
                     long fresh,
             @Mixin ClientOptions options) {
-        return options.run("member replace", err(), client -> {
+        return options.run(client -> {
             MemberPromoteRequest request = MemberPromoteRequest.newBuilder()
                     .setID(fresh)
                     .setReplaces(id)
@@ -213,7 +214,7 @@ public final class MemberCommand implements Runnable {
                             description = "The new address.")
                     HostPort peer,
             @Mixin ClientOptions options) {
-        return options.run("member update", err(), client -> {
+        return options.run(client -> {
             MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
                     .setID(id)
                     .addPeerURLs(options.urlOf(peer))
@@ -230,20 +231,21 @@ public final class MemberCommand implements Runnable {
             ObjectNode json = JsonNodeFactory.instance.objectNode();
             ArrayNode all = json.putArray("members");
             members.forEach(it -> all.add(describe(it)));
-            Json.print(out(), json);
+            Json.print(options.out(), json);
             return;
         }
-        out().printf(Locale.ROOT, ROW, "node", "name", "role", "address for members", "address for clients");
+        PrintWriter out = options.out();
+        out.printf(Locale.ROOT, ROW, "node", "name", "role", "address for members", "address for clients");
         Shown shown = Shown.onOutput();
         for (Member member : members) {
-            out().printf(
-                            Locale.ROOT,
-                            ROW,
-                            member.getID(),
-                            member.getName().isEmpty() ? "unstarted" : shown.line(member.getName()),
-                            member.getIsLearner() ? "learner" : "voter",
-                            shown.line(String.join(",", member.getPeerURLsList())),
-                            shown.line(String.join(",", member.getClientURLsList())));
+            out.printf(
+                    Locale.ROOT,
+                    ROW,
+                    member.getID(),
+                    member.getName().isEmpty() ? "unstarted" : shown.line(member.getName()),
+                    member.getIsLearner() ? "learner" : "voter",
+                    shown.line(String.join(",", member.getPeerURLsList())),
+                    shown.line(String.join(",", member.getClientURLsList())));
         }
     }
 
@@ -259,13 +261,5 @@ public final class MemberCommand implements Runnable {
         ArrayNode clients = json.putArray("clients");
         member.getClientURLsList().forEach(clients::add);
         return json;
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
-    }
-
-    private PrintWriter err() {
-        return spec.commandLine().getErr();
     }
 }

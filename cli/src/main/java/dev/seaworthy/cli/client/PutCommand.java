@@ -14,10 +14,8 @@ import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code seaworthy put}: sets a key. */
 @Command(
@@ -27,9 +25,6 @@ import picocli.CommandLine.Spec;
         footer = "0 success, 2 refused, 3 unknown: the change may have been made, 4 not done: no "
                 + "member can be reached, or none leads.")
 public final class PutCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(index = "0", paramLabel = "KEY", description = "The key, as UTF-8.")
     private String key;
 
@@ -56,9 +51,9 @@ public final class PutCommand implements Callable<Integer> {
                 .setPrevKv(previous)
                 .setLease(lease == null ? 0 : LeaseCommand.id(lease))
                 .build();
-        return options.run("put", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             PutResponse response = client.change(KVGrpc.getPutMethod(), request);
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = options.out();
             if (options.json()) {
                 ObjectNode json = JsonNodeFactory.instance
                         .objectNode()

@@ -50,14 +50,14 @@ public final class RoleCommand implements Runnable {
     int add(@Parameters(paramLabel = "ROLE", description = "The role.") String role, @Mixin ClientOptions options) {
         AuthRoleAddRequest request =
                 AuthRoleAddRequest.newBuilder().setName(role).build();
-        return AuthCommand.change(spec, "role add", options, AuthGrpc.getRoleAddMethod(), request);
+        return AuthCommand.change(options, AuthGrpc.getRoleAddMethod(), request);
     }
 
     @Command(name = "delete", mixinStandardHelpOptions = true, description = "Remove a role, also from its users.")
     int delete(@Parameters(paramLabel = "ROLE", description = "The role.") String role, @Mixin ClientOptions options) {
         AuthRoleDeleteRequest request =
                 AuthRoleDeleteRequest.newBuilder().setRole(role).build();
-        return AuthCommand.change(spec, "role delete", options, AuthGrpc.getRoleDeleteMethod(), request);
+        return AuthCommand.change(options, AuthGrpc.getRoleDeleteMethod(), request);
     }
 
     @Command(name = "grant", mixinStandardHelpOptions = true, description = "Permit a role to read or write keys.")
@@ -75,7 +75,7 @@ public final class RoleCommand implements Runnable {
                         .setKey(KeyOptions.bytes(range.first()))
                         .setRangeEnd(KeyOptions.bytes(range.end())))
                 .build();
-        return AuthCommand.change(spec, "role grant", options, AuthGrpc.getRoleGrantPermissionMethod(), request);
+        return AuthCommand.change(options, AuthGrpc.getRoleGrantPermissionMethod(), request);
     }
 
     private static Permission.Type type(String access) {
@@ -102,17 +102,17 @@ public final class RoleCommand implements Runnable {
                 .setKey(KeyOptions.bytes(range.first()))
                 .setRangeEnd(KeyOptions.bytes(range.end()))
                 .build();
-        return AuthCommand.change(spec, "role revoke", options, AuthGrpc.getRoleRevokePermissionMethod(), request);
+        return AuthCommand.change(options, AuthGrpc.getRoleRevokePermissionMethod(), request);
     }
 
     @Command(name = "show", mixinStandardHelpOptions = true, description = "Print what a role permits.")
     int show(@Parameters(paramLabel = "ROLE", description = "The role.") String role, @Mixin ClientOptions options) {
         AuthRoleGetRequest request =
                 AuthRoleGetRequest.newBuilder().setRole(role).build();
-        return options.run("role show", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             List<Permission> found =
                     client.ask(AuthGrpc.getRoleGetMethod(), request).getPermList();
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = options.out();
             ObjectNode json = JsonNodeFactory.instance.objectNode();
             ArrayNode array = json.putArray("permissions");
             for (Permission permission : found) {
@@ -141,8 +141,6 @@ public final class RoleCommand implements Runnable {
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Print the names of all roles.")
     int list(@Mixin ClientOptions options) {
         return printNames(
-                spec,
-                "role list",
                 "roles",
                 options,
                 client -> client.ask(AuthGrpc.getRoleListMethod(), AuthRoleListRequest.getDefaultInstance())
@@ -150,15 +148,10 @@ public final class RoleCommand implements Runnable {
     }
 
     /** @param kind what they are, as the name of a JSON field */
-    static int printNames(
-            CommandSpec spec,
-            String name,
-            String kind,
-            ClientOptions options,
-            Function<KvClient, ? extends List<String>> found) {
-        return options.run(name, spec.commandLine().getErr(), client -> {
+    static int printNames(String kind, ClientOptions options, Function<KvClient, ? extends List<String>> found) {
+        return options.run(client -> {
             List<String> names = found.apply(client);
-            PrintWriter out = spec.commandLine().getOut();
+            PrintWriter out = options.out();
             if (options.json()) {
                 ObjectNode json = JsonNodeFactory.instance.objectNode();
                 ArrayNode array = json.putArray(kind);

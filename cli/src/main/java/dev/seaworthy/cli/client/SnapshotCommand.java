@@ -63,7 +63,7 @@ public final class SnapshotCommand implements Runnable {
             throw new BadInputException(file + " exists already");
         }
         Path part = file.resolveSibling(file.getFileName() + ".part");
-        int code = options.run("snapshot save", spec.commandLine().getErr(), client -> {
+        int code = options.run(client -> {
             StateTransfer.download(client, part);
             return ExitCode.CLEAN;
         });
@@ -84,19 +84,16 @@ public final class SnapshotCommand implements Runnable {
         ArrayNode snapshots = all.putArray("snapshots");
         int worst = ExitCode.CLEAN;
         for (HostPort endpoint : options.endpoints()) {
-            int code = options.runAt(
-                    List.of(endpoint), "snapshot take", spec.commandLine().getErr(), client -> {
-                        TakeSnapshotResponse taken = client.askAt(
-                                endpoint,
-                                MaintenanceGrpc.getTakeSnapshotMethod(),
-                                TakeSnapshotRequest.getDefaultInstance());
-                        long node = taken.getHeader().getMemberId();
-                        snapshots.addObject().put("node", node).put("index", taken.getIndex());
-                        if (!options.json()) {
-                            out.println("node " + node + " has a snapshot up to entry " + taken.getIndex());
-                        }
-                        return ExitCode.CLEAN;
-                    });
+            int code = options.runAt(List.of(endpoint), client -> {
+                TakeSnapshotResponse taken = client.askAt(
+                        endpoint, MaintenanceGrpc.getTakeSnapshotMethod(), TakeSnapshotRequest.getDefaultInstance());
+                long node = taken.getHeader().getMemberId();
+                snapshots.addObject().put("node", node).put("index", taken.getIndex());
+                if (!options.json()) {
+                    out.println("node " + node + " has a snapshot up to entry " + taken.getIndex());
+                }
+                return ExitCode.CLEAN;
+            });
             worst = Math.max(worst, code);
         }
         if (options.json()) {

@@ -22,9 +22,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code seaworthy status}: how each of the members does. */
 @Command(
@@ -38,9 +36,6 @@ import picocli.CommandLine.Spec;
         footer = "0 all answer, know a leader and report no problem, 1 one of them does not, 2 bad "
                 + "usage; with --cluster: 4 no member can be reached.")
 public final class StatusCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Option(names = "--cluster", description = "Ask every member of the cluster, not only the given endpoints.")
     private boolean cluster;
 
@@ -49,13 +44,12 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter err = spec.commandLine().getErr();
         if (!cluster) {
             return ask(options.endpoints(), List.of());
         }
         List<HostPort> everywhere = new ArrayList<>();
         List<Long> silent = new ArrayList<>();
-        int code = options.run("status", err, client -> {
+        int code = options.run(client -> {
             MemberListRequest whateverItKnows = MemberListRequest.getDefaultInstance();
             HostPortConverter reading = new HostPortConverter();
             for (Member member : client.ask(ClusterGrpc.getMemberListMethod(), whateverItKnows)
@@ -73,11 +67,11 @@ public final class StatusCommand implements Callable<Integer> {
 
     /** @param silent members of which nobody knows where clients find them */
     private int ask(List<HostPort> endpoints, List<Long> silent) {
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
+        PrintWriter out = options.out();
+        PrintWriter err = options.err();
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         ArrayNode members = json.putArray("members");
-        int asked = options.runAt(endpoints, "status", err, client -> {
+        int asked = options.runAt(endpoints, client -> {
             endpoints.forEach(endpoint -> describe(client, endpoint, members.addObject()));
             return ExitCode.CLEAN;
         });

@@ -5,7 +5,6 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.HostPortConverter;
-import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.Member;
@@ -15,14 +14,11 @@ import dev.seaworthy.etcd.MoveLeaderResponse;
 import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code seaworthy transfer}: another member leads. */
 @Command(
@@ -32,9 +28,6 @@ import picocli.CommandLine.Spec;
         footer = "0 success, 2 refused, 4 no member can be reached, none leads, or the target did not "
                 + "take over in time.")
 public final class TransferCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(
             paramLabel = "ID",
             arity = "0..1",
@@ -49,9 +42,8 @@ public final class TransferCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PrintWriter err = spec.commandLine().getErr();
         Plan[] plan = new Plan[1];
-        int code = options.run("transfer", err, client -> {
+        int code = options.run(client -> {
             plan[0] = plan(client);
             return ExitCode.CLEAN;
         });
@@ -63,7 +55,7 @@ public final class TransferCommand implements Callable<Integer> {
             tell(wanted);
             return ExitCode.CLEAN;
         }
-        return options.runAt(List.of(wanted.leaderAt()), "transfer", err, client -> {
+        return options.runAt(List.of(wanted.leaderAt()), client -> {
             MoveLeaderRequest request =
                     MoveLeaderRequest.newBuilder().setTargetID(wanted.target()).build();
             MoveLeaderResponse unused = client.askAt(wanted.leaderAt(), MaintenanceGrpc.getMoveLeaderMethod(), request);
@@ -110,18 +102,11 @@ public final class TransferCommand implements Callable<Integer> {
     }
 
     private void tell(Plan done) {
-        PrintWriter out = spec.commandLine().getOut();
-        if (options.json()) {
-            Json.print(
-                    out,
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("from", done.leader())
-                            .put("to", done.target()));
-        } else if (done.leader() == done.target()) {
-            out.println("Node " + done.leader() + " is already the leader.");
-        } else {
-            out.println("Node " + done.leader() + " has handed over to node " + done.target() + ".");
-        }
+        String did = done.leader() == done.target()
+                ? " is already the leader."
+                : " has handed over to node " + done.target() + ".";
+        options.print(
+                JsonNodeFactory.instance.objectNode().put("from", done.leader()).put("to", done.target()),
+                "Node " + done.leader() + did);
     }
 }

@@ -20,9 +20,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code seaworthy txn}: compares, and does one of two lists of operations, at once. */
 @Command(
@@ -42,9 +40,6 @@ import picocli.CommandLine.Spec;
         footer = "0 the conditions held, 1 they did not, 2 refused, 3 unknown: the change may have "
                 + "been made, 4 not done: no member can be reached, or none leads.")
 public final class TxnCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
@@ -58,10 +53,10 @@ public final class TxnCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         TxnRequest request = TxnSyntax.parse(text());
-        return options.run("txn", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             TxnResponse response = client.change(KVGrpc.getTxnMethod(), request);
             if (options.json()) {
-                Json.print(spec.commandLine().getOut(), toJson(response));
+                Json.print(options.out(), toJson(response));
             } else {
                 print(response);
             }
@@ -79,7 +74,7 @@ public final class TxnCommand implements Callable<Integer> {
     }
 
     private void print(TxnResponse response) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = options.out();
         Shown shown = Shown.onOutput();
         out.println(response.getSucceeded() ? "SUCCESS" : "FAILURE");
         for (ResponseOp operation : response.getResponsesList()) {

@@ -59,7 +59,7 @@ public final class UserCommand implements Runnable {
                 .setPassword(noPassword ? "" : password())
                 .setOptions(UserAddOptions.newBuilder().setNoPassword(noPassword))
                 .build();
-        return AuthCommand.change(spec, "user add", options, AuthGrpc.getUserAddMethod(), request);
+        return AuthCommand.change(options, AuthGrpc.getUserAddMethod(), request);
     }
 
     @Command(
@@ -71,7 +71,7 @@ public final class UserCommand implements Runnable {
                 .setName(name)
                 .setPassword(password())
                 .build();
-        return AuthCommand.change(spec, "user passwd", options, AuthGrpc.getUserChangePasswordMethod(), request);
+        return AuthCommand.change(options, AuthGrpc.getUserChangePasswordMethod(), request);
     }
 
     private static String password() {
@@ -98,7 +98,7 @@ public final class UserCommand implements Runnable {
     int delete(@Parameters(paramLabel = "NAME", description = "The user.") String name, @Mixin ClientOptions options) {
         AuthUserDeleteRequest request =
                 AuthUserDeleteRequest.newBuilder().setName(name).build();
-        return AuthCommand.change(spec, "user delete", options, AuthGrpc.getUserDeleteMethod(), request);
+        return AuthCommand.change(options, AuthGrpc.getUserDeleteMethod(), request);
     }
 
     @Command(name = "grant-role", mixinStandardHelpOptions = true, description = "Give a user a role.")
@@ -110,7 +110,7 @@ public final class UserCommand implements Runnable {
                 .setUser(name)
                 .setRole(role)
                 .build();
-        return AuthCommand.change(spec, "user grant-role", options, AuthGrpc.getUserGrantRoleMethod(), request);
+        return AuthCommand.change(options, AuthGrpc.getUserGrantRoleMethod(), request);
     }
 
     @Command(name = "revoke-role", mixinStandardHelpOptions = true, description = "Take a role from a user.")
@@ -122,7 +122,7 @@ public final class UserCommand implements Runnable {
                 .setName(name)
                 .setRole(role)
                 .build();
-        return AuthCommand.change(spec, "user revoke-role", options, AuthGrpc.getUserRevokeRoleMethod(), request);
+        return AuthCommand.change(options, AuthGrpc.getUserRevokeRoleMethod(), request);
     }
 
     @Command(name = "show", mixinStandardHelpOptions = true, description = "Print the roles of a user.")
@@ -130,8 +130,6 @@ public final class UserCommand implements Runnable {
         AuthUserGetRequest request =
                 AuthUserGetRequest.newBuilder().setName(name).build();
         return RoleCommand.printNames(
-                spec,
-                "user show",
                 "roles",
                 options,
                 client -> client.ask(AuthGrpc.getUserGetMethod(), request).getRolesList());
@@ -140,8 +138,6 @@ public final class UserCommand implements Runnable {
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Print the names of all users.")
     int list(@Mixin ClientOptions options) {
         return RoleCommand.printNames(
-                spec,
-                "user list",
                 "users",
                 options,
                 client -> client.ask(AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance())

@@ -17,10 +17,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code seaworthy watch}: prints changes of keys as they happen. */
 @Command(
@@ -35,9 +33,6 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExit codes: ",
         footer = "0 ended by --count, 2 refused, or the revision has been compacted.")
 public final class WatchCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
-
     @Parameters(paramLabel = "KEY", description = "The key, as UTF-8.")
     private String key;
 
@@ -70,7 +65,7 @@ public final class WatchCommand implements Callable<Integer> {
                 .setStartRevision(revision)
                 .setPrevKv(previous)
                 .build();
-        return options.run("watch", spec.commandLine().getErr(), client -> {
+        return options.run(client -> {
             try (KvWatch watch = client.watch(request, this::print)) {
                 watch.end().join();
                 return ExitCode.CLEAN;
@@ -82,7 +77,7 @@ public final class WatchCommand implements Callable<Integer> {
 
     /** Prints events. Returns whether more are wanted. */
     private boolean print(WatchResponse response) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = options.out();
         for (Event event : response.getEventsList()) {
             if (count == 0 || seen < count) {
                 seen++;

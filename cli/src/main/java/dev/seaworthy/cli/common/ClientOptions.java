@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.common;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.client.Login;
 import dev.seaworthy.node.transport.HostPort;
@@ -14,7 +15,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Whom a client command asks, and how. */
 public final class ClientOptions {
@@ -55,6 +58,9 @@ public final class ClientOptions {
     @Mixin
     private TlsOptions tls;
 
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
     /** What a command does with a client. */
     public interface Call {
         int with(KvClient client);
@@ -82,18 +88,33 @@ public final class ClientOptions {
         return json;
     }
 
+    /** The command's standard output. */
+    public PrintWriter out() {
+        return command.commandLine().getOut();
+    }
+
+    /** The command's standard error. */
+    public PrintWriter err() {
+        return command.commandLine().getErr();
+    }
+
+    /** Prints a result in the form that was asked for. */
+    public void print(JsonNode asJson, String asLine) {
+        out().println(json ? Json.text(asJson) : asLine);
+    }
+
     /** Runs the command's part; what comes to nothing is told in a line, and by the exit code. */
-    public int run(String command, PrintWriter err, Call call) {
-        return runAt(endpoints, command, err, call);
+    public int run(Call call) {
+        return runAt(endpoints, call);
     }
 
     /** The same with other endpoints. */
-    public int runAt(List<HostPort> where, String command, PrintWriter err, Call call) {
+    public int runAt(List<HostPort> where, Call call) {
         LIBRARY.setLevel(Level.SEVERE);
         try (KvClient client = new KvClient(where, tls.files(), timeout, Optional.ofNullable(user))) {
             return call.with(client);
         } catch (KvClientException e) {
-            err.println("seaworthy " + command + ": " + Shown.inMessages().text(e.getMessage()) + hint(e));
+            err().println(command.qualifiedName() + ": " + Shown.inMessages().text(e.getMessage()) + hint(e));
             return exitCode(e.kind());
         } catch (IOException e) {
             throw new BadInputException(e.getMessage(), e);

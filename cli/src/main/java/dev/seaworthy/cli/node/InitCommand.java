@@ -98,7 +98,7 @@ public final class InitCommand implements Callable<Integer> {
                 throw new ParameterException(
                         spec.commandLine(), "--join needs --id and --client; everything else comes from the cluster");
             }
-            return options.run("init", spec.commandLine().getErr(), asked -> {
+            return options.run(asked -> {
                 MemberListRequest request =
                         MemberListRequest.newBuilder().setLinearizable(true).build();
                 return join(asked, asked.ask(ClusterGrpc.getMemberListMethod(), request));
