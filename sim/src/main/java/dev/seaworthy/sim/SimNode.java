@@ -51,15 +51,10 @@ final class SimNode {
         MachineSpec spec = world.scenario().machines().get(id - 1);
         clock = new MachineClock(id, world);
         capabilities = spec.capabilities();
-        member = firstMember(id);
+        member = MemberName.first(id);
         monitor = new NodeMonitor(this, world);
         storage = new NodeStorage(this, world);
         damage = new DiskDamage(this, world);
-    }
-
-    /** The member that a machine is with its first disk. */
-    static Member firstMember(int id) {
-        return new Member(id, id * MemberName.DISKS_PER_NODE);
     }
 
     int id() {

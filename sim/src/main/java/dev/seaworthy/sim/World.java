@@ -25,6 +25,7 @@ import dev.seaworthy.sim.oracle.Conduct;
 import dev.seaworthy.sim.oracle.DurableView;
 import dev.seaworthy.sim.oracle.FencingOracle;
 import dev.seaworthy.sim.oracle.HeldLeaseOracle;
+import dev.seaworthy.sim.oracle.MemberName;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.oracle.ViolationSink;
@@ -227,7 +228,7 @@ final class World implements ViolationSink {
     private Configuration initialConfiguration() {
         List<Member> voters = new ArrayList<>();
         for (int id = 1; id <= scenario.voters(); id++) {
-            voters.add(SimNode.firstMember(id));
+            voters.add(MemberName.first(id));
         }
         return Configuration.ofVoters(voters);
     }

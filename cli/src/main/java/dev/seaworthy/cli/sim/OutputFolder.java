@@ -42,11 +42,7 @@ final class OutputFolder {
      * @throws BadInputException if the files cannot be written
      */
     void write(CampaignResult result, Simulator simulator, Portfolio portfolio, LongFunction<String> replay) {
-        try {
-            Files.writeString(folder.resolve("summary.json"), Json.text(CampaignJson.of(result, replay)) + "\n");
-        } catch (IOException failure) {
-            throw new BadInputException("cannot write to " + folder + ": " + failure.getMessage(), failure);
-        }
+        writeFile("summary.json", Json.text(CampaignJson.of(result, replay)) + "\n");
         writeFindings(result, simulator, portfolio);
     }
 
@@ -56,12 +52,8 @@ final class OutputFolder {
      * @throws BadInputException if the files cannot be written
      */
     void writeFindings(CampaignResult result, Simulator simulator, Portfolio portfolio) {
-        try {
-            for (Finding finding : result.findings()) {
-                write(finding, simulator, portfolio);
-            }
-        } catch (IOException failure) {
-            throw new BadInputException("cannot write to " + folder + ": " + failure.getMessage(), failure);
+        for (Finding finding : result.findings()) {
+            write(finding, simulator, portfolio);
         }
     }
 
@@ -71,27 +63,25 @@ final class OutputFolder {
      * @throws BadInputException if the files cannot be written
      */
     void save(CampaignResult result, Simulator simulator, Portfolio portfolio) {
-        try {
-            for (Finding finding : result.findings()) {
-                save(finding, simulator.scenario(finding.seed(), portfolio));
-            }
-        } catch (IOException failure) {
-            throw new BadInputException("cannot write to " + folder + ": " + failure.getMessage(), failure);
+        for (Finding finding : result.findings()) {
+            save(finding, simulator.scenario(finding.seed(), portfolio));
         }
     }
 
-    private void save(Finding finding, Scenario scenario) throws IOException {
+    private void save(Finding finding, Scenario scenario) {
         Scenario expecting = scenario.expecting(finding.violation().signature());
-        Files.writeString(folder.resolve("seed-" + finding.seed() + ".json"), ScenarioJson.write(expecting));
+        writeFile("seed-" + finding.seed() + ".json", ScenarioJson.write(expecting));
     }
 
-    private void write(Finding finding, Simulator simulator, Portfolio portfolio) throws IOException {
+    private void write(Finding finding, Simulator simulator, Portfolio portfolio) {
         StringWriter text = new StringWriter();
         PrintWriter lines = new PrintWriter(text);
         try {
             Scenario scenario = simulator.scenario(finding.seed(), portfolio);
             save(finding, scenario);
             simulator.run(scenario, new Timeline(lines, new Shown(false)));
+        } catch (BadInputException unwritable) {
+            throw unwritable;
         } catch (RuntimeException | AssertionError | StackOverflowError crash) {
             // The crash is the finding; what led to it is in the timeline, and here is how it ended.
             crash.printStackTrace(lines);
@@ -99,6 +89,14 @@ final class OutputFolder {
         lines.println(
                 finding.violation().property() + ": " + finding.violation().story());
         lines.flush();
-        Files.writeString(folder.resolve("seed-" + finding.seed() + ".trace"), text.toString());
+        writeFile("seed-" + finding.seed() + ".trace", text.toString());
+    }
+
+    private void writeFile(String name, String text) {
+        try {
+            Files.writeString(folder.resolve(name), text);
+        } catch (IOException failure) {
+            throw new BadInputException("cannot write to " + folder + ": " + failure.getMessage(), failure);
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.cli.sim;
 
 import dev.seaworthy.cli.common.Figures;
 import dev.seaworthy.cli.common.ProgressLine;
+import dev.seaworthy.cli.zoo.ZooShrink;
 import dev.seaworthy.sim.scenario.Departures;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.shrink.ShrinkProgress;
@@ -49,11 +50,9 @@ final class ShrinkLine implements ShrinkProgress {
     }
 
     private static String size(Scenario scenario) {
-        long operations = scenario.operations() == null
-                ? (long) scenario.workload().clients() * scenario.workload().operationsPerClient()
-                : scenario.operations().size();
         return Figures.count(scenario.faults().size(), "fault") + ", "
                 + Figures.count(scenario.actions().size(), "action") + ", "
-                + Figures.count(operations, "operation") + ", " + Figures.count(scenario.nodes(), "node");
+                + Figures.count(ZooShrink.operations(scenario), "operation") + ", "
+                + Figures.count(scenario.nodes(), "node");
     }
 }

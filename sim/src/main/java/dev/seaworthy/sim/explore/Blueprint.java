@@ -37,7 +37,7 @@ final class Blueprint {
     Blueprint(ClusterShape shape) {
         this.shape = shape;
         List<Member> all = IntStream.rangeClosed(1, shape.nodes())
-                .mapToObj(Blueprint::member)
+                .mapToObj(MemberName::first)
                 .toList();
         initial = new Configuration(all.subList(0, shape.voters()), List.of(), all.subList(shape.voters(), all.size()));
         Limits usual = Limits.DEFAULT;
@@ -56,17 +56,13 @@ final class Blueprint {
                 usual.diskStallNanos());
     }
 
-    static Member member(int node) {
-        return new Member(node, node * MemberName.DISKS_PER_NODE);
-    }
-
     static int node(Member member) {
         return (int) member.nodeId();
     }
 
     CoreOptions options(int node, long seed) {
         return new CoreOptions(
-                member(node), limits, seed, 0, shape.leases() ? new ClockBound(0) : null, Capabilities.ALL);
+                MemberName.first(node), limits, seed, 0, shape.leases() ? new ClockBound(0) : null, Capabilities.ALL);
     }
 
     int capabilities() {

@@ -18,6 +18,7 @@ import dev.seaworthy.engine.entry.EntryBatch;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.sim.campaign.Crash;
+import dev.seaworthy.sim.oracle.MemberName;
 import dev.seaworthy.sim.schedule.Move;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,7 +174,7 @@ final class CoreHost {
 
     /** Voters that are not named leave the cluster; learners that are not named stay learners. */
     private boolean change(List<Integer> named) {
-        List<Member> voters = named.stream().sorted().map(Blueprint::member).toList();
+        List<Member> voters = named.stream().sorted().map(MemberName::first).toList();
         List<Member> learners = new ArrayList<>(core.configuration().learners());
         learners.removeAll(voters);
         MembershipChange change =

@@ -10,6 +10,7 @@ import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.oracle.LastEntry;
+import dev.seaworthy.sim.oracle.MemberName;
 import java.util.List;
 
 /**
@@ -61,7 +62,7 @@ final class Electability {
                 known = ConfigurationCodec.decode(entry.payload());
             }
         }
-        return known.isVoter(Blueprint.member(node))
+        return known.isVoter(MemberName.first(node))
                 && hasMajority(disks, disk, known.voters())
                 && (!known.isJoint() || hasMajority(disks, disk, known.outgoing()));
     }

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.oracle.MemberName;
 import dev.seaworthy.sim.schedule.Reduction;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -121,7 +122,7 @@ final class NodeGraph {
 
     private Digest image(int node, byte[] core, HostState host, int renaming) {
         UnaryOperator<Member> names = symmetry.names(renaming);
-        Digest digest = new Digest().add(names.apply(Blueprint.member(node)).nodeId());
+        Digest digest = new Digest().add(names.apply(MemberName.first(node)).nodeId());
         digest.add(renaming == 0 ? core : ClocklessCore.rename(blueprint.options(node, 0), core, names));
         host.digestAll(digest, names);
         return digest;

@@ -10,6 +10,7 @@ import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.oracle.DurableView;
+import dev.seaworthy.sim.oracle.MemberName;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.schedule.ClusterShape;
 import java.util.Arrays;
@@ -132,7 +133,7 @@ final class Referee implements DurableView {
 
     @Override
     public Member member(int node) {
-        return Blueprint.member(node);
+        return MemberName.first(node);
     }
 
     @Override

@@ -10,6 +10,11 @@ public final class MemberName {
 
     private MemberName() {}
 
+    /** The member that a node is with its first disk. */
+    public static Member first(int node) {
+        return new Member(node, node * DISKS_PER_NODE);
+    }
+
     public static String of(Member member) {
         long replaced = member.diskId() % DISKS_PER_NODE;
         return "n" + member.nodeId() + (replaced == 0 ? "" : "#" + (replaced + 1));

@@ -79,16 +79,12 @@ public final class Recipe {
     private static Template template(String word) {
         StringJoiner known = new StringJoiner(", ");
         for (Template template : Template.values()) {
-            if (word(template).equals(word)) {
+            if (Hazards.word(template).equals(word)) {
                 return template;
             }
-            known.add(word(template));
+            known.add(Hazards.word(template));
         }
         throw new IllegalArgumentException("there is no template '" + word + "'; there are " + known);
-    }
-
-    private static String word(Template template) {
-        return template.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     Profile profile() {
@@ -117,7 +113,7 @@ public final class Recipe {
     @Override
     public String toString() {
         StringJoiner words = new StringJoiner(",").add(profile.word()).add(Integer.toString(voters));
-        templates.forEach(template -> words.add(word(template)));
+        templates.forEach(template -> words.add(Hazards.word(template)));
         return words.toString();
     }
 }

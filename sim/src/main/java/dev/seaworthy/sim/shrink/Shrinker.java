@@ -27,7 +27,6 @@ public final class Shrinker {
     public static final long TRIES_MAX = 20_000;
 
     private static final long MILLI = 1_000_000;
-    private static final int HEAL_PARTS = 8;
 
     /**
      * A failure with this many faults, actions and operations is easy enough to read; no other seeds are tried for it.
@@ -116,18 +115,12 @@ public final class Shrinker {
     private void cutTail() {
         long failedAt = again().atNanos();
         long heal = smallest.healNanos();
-        if (failedAt < heal) {
-            Draft draft = new Draft(smallest).endAt(Math.min(heal, (failedAt / MILLI + 1) * MILLI));
-            List<Scenario> cut = draft.finished().stream().toList();
-            take(0, cut.size(), i -> Optional.of(cut.get(i)));
-        } else {
-            Simplification.Forms forms = new Simplification.Forms(smallest);
-            for (int part = 1; part < HEAL_PARTS; part++) {
-                long earlier = heal / HEAL_PARTS * part / MILLI * MILLI;
-                forms.add(draft -> draft.endAt(earlier));
-            }
-            take(0, forms.all().size(), i -> Optional.of(forms.all().get(i)));
-        }
+        List<Scenario> cut = failedAt < heal
+                ? new Draft(smallest)
+                        .endAt(Math.min(heal, (failedAt / MILLI + 1) * MILLI)).finished().stream()
+                                .toList()
+                : Simpler.healedEarlier(smallest);
+        take(0, cut.size(), i -> Optional.of(cut.get(i)));
     }
 
     private void takeOut() {

@@ -50,7 +50,7 @@ public final class Simpler {
         return Parts.count(scenario);
     }
 
-    private static List<Scenario> healedEarlier(Scenario scenario) {
+    static List<Scenario> healedEarlier(Scenario scenario) {
         Simplification.Forms forms = new Simplification.Forms(scenario);
         for (int part = 1; part < HEAL_PARTS; part++) {
             long earlier = scenario.healNanos() / HEAL_PARTS * part / MILLI * MILLI;
