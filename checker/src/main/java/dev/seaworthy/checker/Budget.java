@@ -1,7 +1,8 @@
 package dev.seaworthy.checker;
 
 /**
- * Limits on the work of a search. They are counts, never time, so a history gets the same verdict on every machine.
+ * SearchLimits on the work of a search. They are counts, never time, so a history gets the same verdict on every
+ * machine.
  *
  * @param visitedMax how many configurations the search may enter, counting every re-entry; bounds time
  * @param rememberedMax how many configurations the search may remember at once; bounds memory. Beyond it the search

@@ -1,9 +1,9 @@
 package dev.seaworthy.checker;
 
 import dev.seaworthy.checker.search.JustInTimeSearch.End;
-import dev.seaworthy.checker.search.Limits;
 import dev.seaworthy.checker.search.PatientSearch;
 import dev.seaworthy.checker.search.Problem;
+import dev.seaworthy.checker.search.SearchLimits;
 import java.util.Optional;
 
 /**
@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 record JustInTimeDecider(String name) implements PartitionDecider {
     @Override
-    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, Limits limits) {
+    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, SearchLimits limits) {
         long needed = PatientSearch.memoryBytes(partition.size()) + RegisterColumns.memoryBytes(partition.size());
         if (needed > limits.memoryMaxBytes()) {
             return PartitionResult.unknown(name, Sentences.needsMemory(needed, limits, partition), 0);
@@ -31,7 +31,8 @@ record JustInTimeDecider(String name) implements PartitionDecider {
         return run(new PatientSearch(problem, limits), findings, visitedMax, limits);
     }
 
-    private PartitionResult run(PatientSearch search, FindingTranslator<?> findings, long visitedMax, Limits limits) {
+    private PartitionResult run(
+            PatientSearch search, FindingTranslator<?> findings, long visitedMax, SearchLimits limits) {
         End end = search.run(visitedMax);
         return switch (end) {
             case FOUND -> PartitionResult.linearizable(name, findings.indexes(search.order()), search.visited());

@@ -1,7 +1,7 @@
 package dev.seaworthy.checker;
 
 import dev.seaworthy.checker.Refutation.Rule;
-import dev.seaworthy.checker.search.Limits;
+import dev.seaworthy.checker.search.SearchLimits;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class OriginDecider implements PartitionDecider {
     }
 
     @Override
-    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, Limits limits) {
+    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, SearchLimits limits) {
         long needed = BYTES_PER_OPERATION * partition.size();
         if (needed > limits.memoryMaxBytes()) {
             return PartitionResult.unknown(name(), Sentences.needsMemory(needed, limits, partition), 0);

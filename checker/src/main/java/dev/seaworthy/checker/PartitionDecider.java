@@ -1,6 +1,6 @@
 package dev.seaworthy.checker;
 
-import dev.seaworthy.checker.search.Limits;
+import dev.seaworthy.checker.search.SearchLimits;
 
 /** An algorithm that judges one partition at a time. Stateless, because several threads may use it at once. */
 interface PartitionDecider {
@@ -8,5 +8,5 @@ interface PartitionDecider {
     String name();
 
     /** Judges the partition, entering at most {@code visitedMax} configurations. */
-    <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, Limits limits);
+    <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, SearchLimits limits);
 }

@@ -1,6 +1,6 @@
 package dev.seaworthy.checker;
 
-import dev.seaworthy.checker.search.Limits;
+import dev.seaworthy.checker.search.SearchLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -31,7 +31,7 @@ record PartitionedChecker(String name, List<PartitionDecider> deciders, Workers 
         private final History history;
         private final Model<S> model;
         private final Budget budget;
-        private final Limits limits;
+        private final SearchLimits limits;
         private final List<HistoryPart> partitions;
         private final PartitionResult[] results;
         private final FirstRefuted firstRefuted;
@@ -41,7 +41,7 @@ record PartitionedChecker(String name, List<PartitionDecider> deciders, Workers 
             this.history = history;
             this.model = model;
             this.budget = budget;
-            limits = new Limits(budget.rememberedMax(), budget.memoryMaxBytes(), isOver);
+            limits = new SearchLimits(budget.rememberedMax(), budget.memoryMaxBytes(), isOver);
             partitions = HistoryPart.allOf(history, model);
             results = new PartitionResult[partitions.size()];
             firstRefuted = new FirstRefuted(results.length);

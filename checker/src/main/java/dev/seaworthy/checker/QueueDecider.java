@@ -1,6 +1,6 @@
 package dev.seaworthy.checker;
 
-import dev.seaworthy.checker.search.Limits;
+import dev.seaworthy.checker.search.SearchLimits;
 
 /** Decides queues by the order of their values, if no value is enqueued twice. */
 final class QueueDecider implements PartitionDecider {
@@ -17,7 +17,7 @@ final class QueueDecider implements PartitionDecider {
     }
 
     @Override
-    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, Limits limits) {
+    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, SearchLimits limits) {
         if (!(model instanceof QueueLike<S> queue)) {
             return PartitionResult.unknown(NAME, "a " + model.name() + " is not a queue", 0);
         }

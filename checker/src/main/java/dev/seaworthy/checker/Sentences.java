@@ -1,7 +1,7 @@
 package dev.seaworthy.checker;
 
 import dev.seaworthy.checker.search.JustInTimeSearch.End;
-import dev.seaworthy.checker.search.Limits;
+import dev.seaworthy.checker.search.SearchLimits;
 import dev.seaworthy.checker.zones.Finding;
 import java.util.List;
 
@@ -9,7 +9,7 @@ import java.util.List;
 record Sentences(Model<?> model) {
     private static final long MEBIBYTE = 1 << 20;
 
-    static String needsMemory(long neededBytes, Limits limits, HistoryPart partition) {
+    static String needsMemory(long neededBytes, SearchLimits limits, HistoryPart partition) {
         return "deciding " + partition + " needs about " + mebibytes(neededBytes) + " MiB of memory, but only "
                 + mebibytes(limits.memoryMaxBytes()) + " MiB are allowed";
     }
@@ -19,7 +19,7 @@ record Sentences(Model<?> model) {
     }
 
     /** Why a search ended without a verdict. */
-    static String gaveUp(End end, long visitedMax, Limits limits, boolean memoryFull, HistoryPart partition) {
+    static String gaveUp(End end, long visitedMax, SearchLimits limits, boolean memoryFull, HistoryPart partition) {
         return switch (end) {
             case OUT_OF_MEMORY ->
                 "the states found used up their share of memory, half of the " + mebibytes(limits.memoryMaxBytes())

@@ -1,6 +1,6 @@
 package dev.seaworthy.checker;
 
-import dev.seaworthy.checker.search.Limits;
+import dev.seaworthy.checker.search.SearchLimits;
 import dev.seaworthy.checker.zones.Finding;
 import dev.seaworthy.checker.zones.ZoneDecision;
 import java.util.Optional;
@@ -15,7 +15,7 @@ final class ZoneDecider implements PartitionDecider {
     }
 
     @Override
-    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, Limits limits) {
+    public <S> PartitionResult decide(HistoryPart partition, Model<S> model, long visitedMax, SearchLimits limits) {
         if (!(model instanceof RegisterLike<S> register)) {
             return PartitionResult.unknown(NAME, "a " + model.name() + " is not a register", 0);
         }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.checker.model.Models;
-import dev.seaworthy.checker.search.Limits;
+import dev.seaworthy.checker.search.SearchLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the decision of queues: against the definition, and on histories too large for any search. */
 class QueueTest {
     private static final Model<?> QUEUE = Models.fifoQueue();
-    private static final Limits LIMITS = new Limits(1_000_000, 1L << 30, () -> false);
+    private static final SearchLimits LIMITS = new SearchLimits(1_000_000, 1L << 30, () -> false);
 
     @Property(tries = 6_000, seed = "31", shrinking = ShrinkingMode.OFF)
     void theOrderOfValuesAgreesWithTheDefinition(@ForAll long seed) {

@@ -1,7 +1,7 @@
 package dev.seaworthy.checker;
 
 import dev.seaworthy.checker.search.JustInTimeSearch.End;
-import dev.seaworthy.checker.search.Limits;
+import dev.seaworthy.checker.search.SearchLimits;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +19,7 @@ public final class ReferenceChecker implements LinearizabilityChecker {
 
     @Override
     public <S> CheckResult check(History history, Model<S> model, Budget budget) {
-        Limits limits = new Limits(budget.rememberedMax(), budget.memoryMaxBytes(), () -> false);
+        SearchLimits limits = new SearchLimits(budget.rememberedMax(), budget.memoryMaxBytes(), () -> false);
         long visited = 0;
         List<int[]> orders = new ArrayList<>();
         for (HistoryPart partition : HistoryPart.allOf(history, model)) {

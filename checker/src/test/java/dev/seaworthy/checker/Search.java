@@ -1,7 +1,7 @@
 package dev.seaworthy.checker;
 
 import dev.seaworthy.checker.search.JustInTimeSearch.End;
-import dev.seaworthy.checker.search.Limits;
+import dev.seaworthy.checker.search.SearchLimits;
 
 /**
  * Wing and Gong's search for one partition, with Lowe's memoization.
@@ -34,7 +34,7 @@ final class Search<S> {
     private final PlacedSet placed;
     private final ConfigurationSet seen;
     private final StateTable<S> states;
-    private final Limits limits;
+    private final SearchLimits limits;
     private final long statesMaxBytes;
 
     private final int[] placedOrder;
@@ -47,7 +47,7 @@ final class Search<S> {
     private Operation stuck;
 
     /** A search for an order of these operations, which belong to one partition and are ordered by invocation. */
-    Search(Operation[] operations, Model<S> model, Limits limits) {
+    Search(Operation[] operations, Model<S> model, SearchLimits limits) {
         int size = operations.length;
         this.operations = operations;
         this.model = model;

@@ -28,7 +28,7 @@ import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.move.Follower;
+import dev.seaworthy.service.move.Mirror;
 import dev.seaworthy.service.move.MoveException;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
@@ -58,7 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FollowerTest {
     private static final HostPort ANYWHERE = new HostPort("127.0.0.1", 0);
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
-    private static final Follower.Listener NOBODY = new Follower.Listener() {
+    private static final Mirror.Listener NOBODY = new Mirror.Listener() {
         @Override
         public void reached(long revision, long newest) {}
 
@@ -263,7 +263,7 @@ class FollowerTest {
     private long follow(Relay.Passage passage) throws Exception {
         try (Relay relay = new Relay(standby.clientAddress(), passage);
                 KvClient relayed = client(relay.address())) {
-            return new Follower(source, relayed, NOBODY).follow(0, false);
+            return new Mirror(source, relayed, NOBODY).follow(0, false);
         }
     }
 
@@ -326,7 +326,7 @@ class FollowerTest {
     }
 
     private void followUntil(BooleanSupplier enough) {
-        Follower.Listener ending = new Follower.Listener() {
+        Mirror.Listener ending = new Mirror.Listener() {
             @Override
             public void reached(long revision, long newest) {
                 if (enough.getAsBoolean()) {
@@ -337,7 +337,7 @@ class FollowerTest {
             @Override
             public void waiting(String reason) {}
         };
-        assertThrows(CancellationException.class, () -> new Follower(source, target, ending).follow(0, true));
+        assertThrows(CancellationException.class, () -> new Mirror(source, target, ending).follow(0, true));
     }
 
     @Test
@@ -366,7 +366,7 @@ class FollowerTest {
     }
 
     private long follow() throws InterruptedException {
-        return new Follower(source, target, NOBODY).follow(0, false);
+        return new Mirror(source, target, NOBODY).follow(0, false);
     }
 
     private static KvClient client(HostPort address) throws IOException {

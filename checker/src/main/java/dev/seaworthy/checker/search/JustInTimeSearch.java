@@ -45,7 +45,7 @@ public final class JustInTimeSearch {
 
     private final Steps steps;
     private final RegisterSteps register;
-    private final Limits limits;
+    private final SearchLimits limits;
     private final long stepsMaxBytes;
     private final Frontier frontier;
     private final Demand demand;
@@ -70,7 +70,7 @@ public final class JustInTimeSearch {
     private long visited;
 
     /** A search that has not begun. */
-    public JustInTimeSearch(Problem problem, Limits limits) {
+    public JustInTimeSearch(Problem problem, SearchLimits limits) {
         this(problem, limits, true);
     }
 
@@ -80,7 +80,7 @@ public final class JustInTimeSearch {
      * @param hasForesight whether the search backtracks as soon as some future operation has become impossible, rather
      *     than when it reaches that operation
      */
-    JustInTimeSearch(Problem problem, Limits limits, boolean hasForesight) {
+    JustInTimeSearch(Problem problem, SearchLimits limits, boolean hasForesight) {
         this.limits = limits;
         steps = problem.steps();
         register = steps instanceof RegisterSteps ofRegister ? ofRegister : null;

@@ -13,7 +13,7 @@ public final class PatientSearch {
     private static final long VISITS_PER_OPERATION = 4;
 
     private final Problem problem;
-    private final Limits limits;
+    private final SearchLimits limits;
     private final JustInTimeSearch search;
     private JustInTimeSearch blind;
     private final WindowRefutation windows;
@@ -21,7 +21,7 @@ public final class PatientSearch {
     private boolean refutedByWindow;
 
     /** A search that has not begun. */
-    public PatientSearch(Problem problem, Limits limits) {
+    public PatientSearch(Problem problem, SearchLimits limits) {
         this(
                 problem,
                 limits,
@@ -30,7 +30,7 @@ public final class PatientSearch {
     }
 
     /** A search that first tries these windows, if not null, after {@code visitsFirst} configurations. */
-    PatientSearch(Problem problem, Limits limits, long visitsFirst, WindowRefutation windows) {
+    PatientSearch(Problem problem, SearchLimits limits, long visitsFirst, WindowRefutation windows) {
         this.problem = problem;
         this.limits = limits;
         search = new JustInTimeSearch(problem, limits);
@@ -72,7 +72,7 @@ public final class PatientSearch {
      */
     private int runBlind(long more) {
         if (blind == null) {
-            blind = new JustInTimeSearch(problem, new Limits(0, limits.memoryMaxBytes(), limits.isOver()), false);
+            blind = new JustInTimeSearch(problem, new SearchLimits(0, limits.memoryMaxBytes(), limits.isOver()), false);
         }
         blind.run(blind.visited() + more);
         return blind.deepest().position();

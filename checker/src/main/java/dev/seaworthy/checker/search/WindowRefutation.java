@@ -22,19 +22,19 @@ public final class WindowRefutation {
     private final Problem problem;
     private final Intervals intervals;
     private final RegisterSteps steps;
-    private final Limits limits;
+    private final SearchLimits limits;
     private final int completionsMin;
     private long visited;
     private int positionTried = -1;
     private int[] contradiction = new int[0];
 
     /** For a problem whose steps are {@link RegisterSteps}. */
-    public WindowRefutation(Problem problem, Limits limits) {
+    public WindowRefutation(Problem problem, SearchLimits limits) {
         this(problem, limits, COMPLETIONS_MIN);
     }
 
     /** Starts with windows of this many completions. */
-    WindowRefutation(Problem problem, Limits limits, int completionsMin) {
+    WindowRefutation(Problem problem, SearchLimits limits, int completionsMin) {
         this.completionsMin = completionsMin;
         this.problem = problem;
         this.limits = limits;

@@ -4,9 +4,9 @@ import static dev.seaworthy.checker.search.RegisterSteps.NONE;
 
 import dev.seaworthy.checker.search.DeepestPoint;
 import dev.seaworthy.checker.search.JustInTimeSearch.End;
-import dev.seaworthy.checker.search.Limits;
 import dev.seaworthy.checker.search.PatientSearch;
 import dev.seaworthy.checker.search.RegisterOperations;
+import dev.seaworthy.checker.search.SearchLimits;
 import dev.seaworthy.checker.time.Intervals;
 import dev.seaworthy.checker.time.StableSort;
 import java.util.Arrays;
@@ -58,7 +58,7 @@ final class Residue {
     }
 
     /** Searches for an order of the items. */
-    End search(long visitedMax, Limits limits) {
+    End search(long visitedMax, SearchLimits limits) {
         search = new PatientSearch(toOperations().toProblem(), limits);
         return search.run(visitedMax);
     }

@@ -1,8 +1,8 @@
 package dev.seaworthy.checker.zones;
 
 import dev.seaworthy.checker.search.JustInTimeSearch.End;
-import dev.seaworthy.checker.search.Limits;
 import dev.seaworthy.checker.search.RegisterOperations;
+import dev.seaworthy.checker.search.SearchLimits;
 import dev.seaworthy.checker.time.Intervals;
 import java.util.Arrays;
 
@@ -24,7 +24,7 @@ public final class ZoneDecision {
      * @param visitedMax how many configurations a search of the residue may enter
      * @param limits the other limits of that search
      */
-    public static Finding decide(RegisterOperations operations, long visitedMax, Limits limits) {
+    public static Finding decide(RegisterOperations operations, long visitedMax, SearchLimits limits) {
         try {
             return decideOrThrow(operations, visitedMax, limits);
         } catch (Contradiction broken) {
@@ -32,7 +32,7 @@ public final class ZoneDecision {
         }
     }
 
-    private static Finding decideOrThrow(RegisterOperations operations, long visitedMax, Limits limits) {
+    private static Finding decideOrThrow(RegisterOperations operations, long visitedMax, SearchLimits limits) {
         Intervals intervals = operations.intervals();
         ReadMap map = new ReadMap(operations);
         Chains chains = new Chains(intervals, map);

@@ -6,13 +6,13 @@ public final class EagerWindows {
 
     /** How the search ends. */
     public static JustInTimeSearch.End end(Problem problem, long visitsFirst) {
-        Limits limits = new Limits(Integer.MAX_VALUE, Long.MAX_VALUE, () -> false);
+        SearchLimits limits = new SearchLimits(Integer.MAX_VALUE, Long.MAX_VALUE, () -> false);
         return new PatientSearch(problem, limits, visitsFirst, new WindowRefutation(problem, limits, 2)).run(1_000_000);
     }
 
     /** The operations of the window that had no order; empty if the search ended in another way. */
     public static int[] contradiction(Problem problem, long visitsFirst) {
-        Limits limits = new Limits(Integer.MAX_VALUE, Long.MAX_VALUE, () -> false);
+        SearchLimits limits = new SearchLimits(Integer.MAX_VALUE, Long.MAX_VALUE, () -> false);
         PatientSearch search =
                 new PatientSearch(problem, limits, visitsFirst, new WindowRefutation(problem, limits, 2));
         search.run(1_000_000);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests windows of a register whose initial value is 0. */
 class WindowRefutationTest {
-    private static final Limits LIMITS = new Limits(Integer.MAX_VALUE, Long.MAX_VALUE, () -> false);
+    private static final SearchLimits LIMITS = new SearchLimits(Integer.MAX_VALUE, Long.MAX_VALUE, () -> false);
     private static final int WRITE = 3;
     private static final int READ = 4;
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.Surroundings;
-import dev.seaworthy.cli.shard.Chunk;
+import dev.seaworthy.cli.shard.ChunkResult;
 import dev.seaworthy.cli.shard.ShardLines;
 import dev.seaworthy.cli.sim.PortfolioOptions;
 import dev.seaworthy.cli.sim.SeedRange;
@@ -62,7 +62,7 @@ final class SeedsTask implements Callable<Integer> {
                         surroundings.threadNanos(),
                         CampaignProgress.NONE)
                 .run();
-        JsonNode chunk = Json.parse(ShardLines.of(new Chunk(seeds.from(), seeds.to(), result)));
+        JsonNode chunk = Json.parse(ShardLines.of(new ChunkResult(seeds.from(), seeds.to(), result)));
         for (int i = 0; i < result.findings().size(); i++) {
             Finding finding = result.findings().get(i);
             String recipe = steer ? " --recipe " + steering.recipe(finding.seed()) : "";

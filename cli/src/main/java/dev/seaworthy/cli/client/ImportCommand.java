@@ -17,7 +17,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.Backup;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.Standby;
-import dev.seaworthy.service.move.Follower;
+import dev.seaworthy.service.move.Mirror;
 import dev.seaworthy.service.move.MoveException;
 import dev.seaworthy.storage.Directories;
 import java.io.IOException;
@@ -153,7 +153,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private int follow(KvClient from, KvClient target, long begun) throws InterruptedException {
         Progress progress = new Progress();
-        long revision = new Follower(from, target, progress).follow(begun, !untilCaughtUp);
+        long revision = new Mirror(from, target, progress).follow(begun, !untilCaughtUp);
         progress.line.erase();
         options.print(
                 JsonNodeFactory.instance.objectNode().put("revision", revision),
@@ -162,7 +162,7 @@ public final class ImportCommand implements Callable<Integer> {
         return ExitCode.CLEAN;
     }
 
-    private final class Progress implements Follower.Listener {
+    private final class Progress implements Mirror.Listener {
         private final ProgressLine line = new ProgressLine(
                 options.err(), surroundings.errorIsTerminal(), surroundings.nanoTime(), PLAIN_LINE_NANOS);
         private String last = "";

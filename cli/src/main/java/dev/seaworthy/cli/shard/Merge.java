@@ -100,11 +100,11 @@ public record Merge(String code, String options, int files, CampaignResult resul
     }
 
     private static void requireDisjoint(List<ShardContent> contents) throws ShardException {
-        TreeMap<Long, Chunk> chunks = new TreeMap<>();
+        TreeMap<Long, ChunkResult> chunks = new TreeMap<>();
         TreeMap<Long, Path> files = new TreeMap<>();
         for (ShardContent content : contents) {
-            for (Chunk chunk : content.chunks()) {
-                Map.Entry<Long, Chunk> before = chunks.floorEntry(chunk.toSeed());
+            for (ChunkResult chunk : content.chunks()) {
+                Map.Entry<Long, ChunkResult> before = chunks.floorEntry(chunk.toSeed());
                 if (before != null && before.getValue().toSeed() >= chunk.fromSeed()) {
                     throw new ShardException("seeds " + chunk.fromSeed() + ".." + chunk.toSeed() + " of "
                             + content.file() + " were run in " + files.get(before.getKey()) + " too, as "

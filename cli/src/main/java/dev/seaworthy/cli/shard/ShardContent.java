@@ -11,7 +11,7 @@ import java.util.List;
  * @param plan the shard's
  * @param chunks what it has done, in the order in which it did it
  */
-public record ShardContent(Path file, ShardPlan plan, List<Chunk> chunks) {
+public record ShardContent(Path file, ShardPlan plan, List<ChunkResult> chunks) {
     public ShardContent {
         chunks = List.copyOf(chunks);
     }
@@ -24,7 +24,7 @@ public record ShardContent(Path file, ShardPlan plan, List<Chunk> chunks) {
      */
     public static ShardContent read(Path file) throws ShardException {
         List<ShardPlan> plans = new ArrayList<>();
-        List<Chunk> chunks = new ArrayList<>();
+        List<ChunkResult> chunks = new ArrayList<>();
         Journal.read(file, (number, line) -> {
             if (number == 1) {
                 plans.add(ShardLines.plan(line));
@@ -36,8 +36,8 @@ public record ShardContent(Path file, ShardPlan plan, List<Chunk> chunks) {
     }
 
     /** @throws IllegalArgumentException if the line is no chunk of this shard */
-    static Chunk chunk(String line, ShardPlan plan) {
-        Chunk chunk = ShardLines.chunk(line);
+    static ChunkResult chunk(String line, ShardPlan plan) {
+        ChunkResult chunk = ShardLines.chunk(line);
         long number = (chunk.fromSeed() - plan.fromSeed()) / plan.chunkSeeds();
         boolean fits = chunk.fromSeed() >= plan.fromSeed()
                 && chunk.toSeed() <= plan.toSeed()

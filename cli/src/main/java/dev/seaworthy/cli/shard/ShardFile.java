@@ -10,9 +10,9 @@ import java.util.List;
  */
 public final class ShardFile implements AutoCloseable {
     private final Journal journal;
-    private final List<Chunk> chunks;
+    private final List<ChunkResult> chunks;
 
-    private ShardFile(Journal journal, List<Chunk> chunks) {
+    private ShardFile(Journal journal, List<ChunkResult> chunks) {
         this.journal = journal;
         this.chunks = chunks;
     }
@@ -25,7 +25,7 @@ public final class ShardFile implements AutoCloseable {
      */
     public static ShardFile open(Path folder, ShardPlan plan) throws ShardException {
         Path file = folder.resolve(plan.fileName());
-        List<Chunk> chunks = new ArrayList<>();
+        List<ChunkResult> chunks = new ArrayList<>();
         Journal journal = Journal.open(file, ShardLines.of(plan), (number, line) -> {
             if (number > 1) {
                 chunks.add(ShardContent.chunk(line, plan));
@@ -38,7 +38,7 @@ public final class ShardFile implements AutoCloseable {
     }
 
     /** The chunks that are done. */
-    public List<Chunk> chunks() {
+    public List<ChunkResult> chunks() {
         return List.copyOf(chunks);
     }
 
@@ -47,7 +47,7 @@ public final class ShardFile implements AutoCloseable {
      *
      * @throws ShardException where it cannot be written
      */
-    public void add(Chunk chunk) throws ShardException {
+    public void add(ChunkResult chunk) throws ShardException {
         journal.append(ShardLines.of(chunk));
         chunks.add(chunk);
     }

@@ -39,7 +39,7 @@ public final class ShardLines {
     }
 
     /** The line of a chunk. */
-    public static String of(Chunk chunk) {
+    public static String of(ChunkResult chunk) {
         Totals totals = chunk.result().totals();
         ObjectNode line = MAPPER.createObjectNode()
                 .put("from", chunk.fromSeed())
@@ -94,7 +94,7 @@ public final class ShardLines {
      *
      * @throws IllegalArgumentException where it is none; the message says what is wrong with it
      */
-    public static Chunk chunk(String text) {
+    public static ChunkResult chunk(String text) {
         JsonNode line = parse(text);
         TreeMap<String, Long> faults = new TreeMap<>();
         for (Map.Entry<String, JsonNode> fault : field(line, "faults").properties()) {
@@ -118,7 +118,7 @@ public final class ShardLines {
                 text(line, "hash"));
         CampaignResult result = new CampaignResult(
                 totals, number(line, "violations"), findings, number(line, "wallNanos"), number(line, "busyNanos"));
-        return new Chunk(number(line, "from"), number(line, "to"), result);
+        return new ChunkResult(number(line, "from"), number(line, "to"), result);
     }
 
     private static JsonNode parse(String text) {

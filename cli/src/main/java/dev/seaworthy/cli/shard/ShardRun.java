@@ -50,7 +50,7 @@ public final class ShardRun {
         if (plan.owns(last)) {
             seeds -= plan.chunkSeeds() - (plan.last(last) - plan.first(last) + 1);
         }
-        for (Chunk chunk : file.chunks()) {
+        for (ChunkResult chunk : file.chunks()) {
             seeds -= chunk.toSeed() - chunk.fromSeed() + 1;
         }
         return seeds;
@@ -65,7 +65,7 @@ public final class ShardRun {
      * @throws InterruptedException if the calling thread is interrupted; the chunk under way is lost then
      * @throws ShardException where a result cannot be written
      */
-    public void run(ShardFile file, long wallNanosMax, CampaignProgress progress, Consumer<Chunk> done)
+    public void run(ShardFile file, long wallNanosMax, CampaignProgress progress, Consumer<ChunkResult> done)
             throws InterruptedException, ShardException {
         TreeSet<Long> finished = new TreeSet<>();
         file.chunks().forEach(chunk -> finished.add(chunk.fromSeed()));
@@ -82,7 +82,7 @@ public final class ShardRun {
                     new CampaignPlan(plan.first(chunk), plan.last(chunk), portfolio, jobs, CampaignPlan.NO_END);
             CampaignResult result = new Campaign(simulator, seeds, nanoTime, threadNanos, sum).run();
             sum.add(result);
-            Chunk line = new Chunk(plan.first(chunk), plan.last(chunk), result);
+            ChunkResult line = new ChunkResult(plan.first(chunk), plan.last(chunk), result);
             file.add(line);
             done.accept(line);
         }

@@ -11,7 +11,7 @@ import dev.seaworthy.cli.common.Surroundings;
 import dev.seaworthy.cli.disk.DirectoryCounts;
 import dev.seaworthy.cli.disk.RunStorage;
 import dev.seaworthy.cli.disk.StorageOption;
-import dev.seaworthy.cli.shard.Chunk;
+import dev.seaworthy.cli.shard.ChunkResult;
 import dev.seaworthy.cli.shard.CodeIdentity;
 import dev.seaworthy.cli.shard.ShardException;
 import dev.seaworthy.cli.shard.ShardFile;
@@ -186,7 +186,7 @@ public final class SimCommand implements Callable<Integer> {
                 plan.jobs(),
                 surroundings.nanoTime(),
                 surroundings.threadNanos());
-        List<Chunk> done;
+        List<ChunkResult> done;
         try (ShardFile file = ShardFile.open(out, part)) {
             ProgressBar bar = bar(ShardRun.seedsLeft(part, file), plan.wallNanosMax());
             try {
@@ -203,7 +203,7 @@ public final class SimCommand implements Callable<Integer> {
             throw new BadInputException(unusable.getMessage(), unusable);
         }
         CampaignResult result =
-                CampaignResult.sum(done.stream().map(Chunk::result).toList());
+                CampaignResult.sum(done.stream().map(ChunkResult::result).toList());
         print(part, done.size(), result);
         return result.isClean() ? ExitCode.CLEAN : ExitCode.FOUND;
     }

@@ -3,9 +3,9 @@
  * sides.
  *
  * <p>The new cluster begins with a snapshot of etcd, so both have the same revision. From then on
- * {@link dev.seaworthy.service.move.Follower} makes each further revision of etcd here as one revision. The revision of
- * the new cluster therefore says how far it is, and nothing else has to be remembered: the follower can be killed at
- * any time and started again. Who else writes to the new cluster meanwhile is noticed, because the revisions differ.
+ * {@link dev.seaworthy.service.move.Mirror} makes each further revision of etcd here as one revision. The revision of
+ * the new cluster therefore says how far it is, and nothing else has to be remembered: the mirror can be killed at any
+ * time and started again. Who else writes to the new cluster meanwhile is noticed, because the revisions differ.
  *
  * <p>Leases have no revisions. They are granted here before a key needs them, do not end by themselves
  * ({@link dev.seaworthy.service.Standby}), and are revoked soon after etcd has ended them. At the end they are compared

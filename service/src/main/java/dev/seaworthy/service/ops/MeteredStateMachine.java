@@ -18,7 +18,7 @@ public final class MeteredStateMachine implements StateMachine {
     private final ServedStateMachine store;
     private final boolean hasApplication;
     private final DoubleConsumer applied;
-    private final List<Follower> followers = new ArrayList<>();
+    private final List<Listener> listeners = new ArrayList<>();
     private volatile StoreView view;
     private volatile boolean hasApplicationState;
     private volatile boolean hasOutgrownFirstRelease;
@@ -27,7 +27,7 @@ public final class MeteredStateMachine implements StateMachine {
     private volatile long clockNanos;
 
     /** Learns of every new state, on the thread that applies commands. Must not block. */
-    public interface Follower {
+    public interface Listener {
         void moved(StoreView before, StoreView now);
     }
 
@@ -38,10 +38,10 @@ public final class MeteredStateMachine implements StateMachine {
         view = store.store().view();
     }
 
-    /** Adds a follower; to be called before the first command is applied. */
-    public void follow(Follower follower) {
-        assert store.lastApplied() == 0 : "the replica may be going through the followers";
-        followers.add(follower);
+    /** Adds a listener; to be called before the first command is applied. */
+    public void follow(Listener listener) {
+        assert store.lastApplied() == 0 : "the replica may be going through the listeners";
+        listeners.add(listener);
     }
 
     /** About the cluster time of now; too early if this member lags, too late if there was no leader for a while. */
@@ -122,8 +122,8 @@ public final class MeteredStateMachine implements StateMachine {
         view = store.store().view();
         hasApplicationState = store.hasApplicationState();
         hasOutgrownFirstRelease = view.hasLeases() || view.auth().hasEverChanged() || hasApplicationState;
-        for (Follower follower : followers) {
-            follower.moved(before, view);
+        for (Listener listener : listeners) {
+            listener.moved(before, view);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * revision there is one revision here, with the same number. Clusters that cannot be reached are waited for. To be used
  * by one thread.
  */
-public final class Follower {
+public final class Mirror {
     private static final long PAUSE_MILLIS = 500;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
     /** The time between two looks at what has no revisions: leases and compactions. */
@@ -20,7 +20,7 @@ public final class Follower {
     private final Side target;
     private final Listener listener;
 
-    /** Hears how the follower does, on its thread. */
+    /** Hears how the mirror does, on its thread. */
     public interface Listener {
         /**
          * Called now and then.
@@ -38,7 +38,7 @@ public final class Follower {
      * @param source the etcd to follow
      * @param target the cluster on standby
      */
-    public Follower(KvClient source, KvClient target, Listener listener) {
+    public Mirror(KvClient source, KvClient target, Listener listener) {
         this.source = new Side(source, listener::waiting);
         this.target = new Side(target, listener::waiting);
         this.listener = listener;
@@ -53,7 +53,7 @@ public final class Follower {
      * @return the revision at which the new cluster has become independent
      * @throws MoveException if that cannot be done
      * @throws KvClientException if a cluster refuses a request
-     * @throws InterruptedException if the thread is interrupted, after which the follower can be started again
+     * @throws InterruptedException if the thread is interrupted, after which the mirror can be started again
      */
     public long follow(long from, boolean goesOn) throws InterruptedException {
         // Begins with the changes that are there already, to see that they are the same.

@@ -9,4 +9,4 @@ import java.util.function.BooleanSupplier;
  * @param memoryMaxBytes the approximate memory it may use in total
  * @param isOver polled from time to time; the search gives up once it returns true
  */
-public record Limits(int rememberedMax, long memoryMaxBytes, BooleanSupplier isOver) {}
+public record SearchLimits(int rememberedMax, long memoryMaxBytes, BooleanSupplier isOver) {}

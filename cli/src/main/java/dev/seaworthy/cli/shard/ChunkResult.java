@@ -9,4 +9,4 @@ import dev.seaworthy.sim.campaign.CampaignResult;
  * @param toSeed its last seed, included
  * @param result what its runs came to
  */
-public record Chunk(long fromSeed, long toSeed, CampaignResult result) {}
+public record ChunkResult(long fromSeed, long toSeed, CampaignResult result) {}
