@@ -1,8 +1,7 @@
 package dev.seaworthy.checker;
 
 /**
- * SearchLimits on the work of a search. They are counts, never time, so a history gets the same verdict on every
- * machine.
+ * Limits on the work of a search. They are counts, never time, so a history gets the same verdict on every machine.
  *
  * @param visitedMax how many configurations the search may enter, counting every re-entry; bounds time
  * @param rememberedMax how many configurations the search may remember at once; bounds memory. Beyond it the search
