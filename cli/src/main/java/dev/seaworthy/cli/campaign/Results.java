@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.campaign;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.shard.Journal;
@@ -26,8 +25,7 @@ final class Results implements AutoCloseable {
      */
     Results(Path folder, String code) throws ShardException {
         Path file = folder.resolve("campaign.jsonl");
-        JsonNode header =
-                JsonNodeFactory.instance.objectNode().put("format", FORMAT).put("code", code);
+        JsonNode header = Json.object().put("format", FORMAT).put("code", code);
         journal = Journal.open(file, header.toString(), (number, line) -> {
             if (number == 1 && !Json.parse(line).equals(header)) {
                 throw new BadInputException(

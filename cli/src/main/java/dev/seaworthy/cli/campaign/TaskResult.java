@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.campaign;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 
@@ -23,8 +22,7 @@ record TaskResult(String task, int code, JsonNode output) {
 
     /** As one line of JSON. */
     String line() {
-        return JsonNodeFactory.instance
-                .objectNode()
+        return Json.object()
                 .put("task", task)
                 .put("code", code)
                 .set("output", output)

@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.check;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.Verdict;
@@ -187,7 +186,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private static ObjectNode toJson(List<CheckReport> reports) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        ObjectNode object = Json.object();
         ArrayNode array = object.putArray("files");
         reports.forEach(report -> array.add(report.toJson()));
         return object;

@@ -57,7 +57,7 @@ public record CheckReport(Path file, Optional<CheckInput> input, CheckResult res
 
     /** The report as JSON. */
     public ObjectNode toJson() {
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        ObjectNode object = Json.object();
         object.put("file", file.toString());
         object.put("verdict", result.verdict().name());
         object.put("operations", input.isPresent() ? result.operations() : null);

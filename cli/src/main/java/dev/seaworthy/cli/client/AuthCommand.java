@@ -1,9 +1,9 @@
 package dev.seaworthy.cli.client;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.Message;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.AuthDisableRequest;
 import dev.seaworthy.etcd.AuthEnableRequest;
 import dev.seaworthy.etcd.AuthGrpc;
@@ -60,7 +60,7 @@ public final class AuthCommand implements Runnable {
             ClientOptions options, MethodDescriptor<Q, R> method, Q request) {
         return options.run(client -> {
             client.change(method, request);
-            options.print(JsonNodeFactory.instance.objectNode().put("changed", true), "OK");
+            options.print(Json.object().put("changed", true), "OK");
             return ExitCode.CLEAN;
         });
     }
@@ -71,10 +71,7 @@ public final class AuthCommand implements Runnable {
             AuthStatusResponse found =
                     client.ask(AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
             options.print(
-                    JsonNodeFactory.instance
-                            .objectNode()
-                            .put("enabled", found.getEnabled())
-                            .put("authRevision", found.getAuthRevision()),
+                    Json.object().put("enabled", found.getEnabled()).put("authRevision", found.getAuthRevision()),
                     found.getEnabled() ? "enabled" : "disabled");
             return ExitCode.CLEAN;
         });

@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
@@ -56,8 +55,7 @@ public final class DeleteCommand implements Callable<Integer> {
     private void print(DeleteRangeResponse response) {
         PrintWriter out = options.out();
         if (options.json()) {
-            ObjectNode json = JsonNodeFactory.instance
-                    .objectNode()
+            ObjectNode json = Json.object()
                     .put("revision", response.getHeader().getRevision())
                     .put("deleted", response.getDeleted());
             if (previous) {

@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
@@ -109,7 +108,7 @@ public final class GetCommand implements Callable<Integer> {
     }
 
     private static ObjectNode toJson(RangeResponse response) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = Json.object();
         json.put("revision", response.getHeader().getRevision());
         json.put("count", response.getCount()).put("more", response.getMore());
         ArrayNode pairs = json.putArray("pairs");

@@ -1,9 +1,9 @@
 package dev.seaworthy.cli.client;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.ProgressLine;
 import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.common.SourceOptions;
@@ -156,7 +156,7 @@ public final class ImportCommand implements Callable<Integer> {
         long revision = new Mirror(from, target, progress).follow(begun, !untilCaughtUp);
         progress.line.erase();
         options.print(
-                JsonNodeFactory.instance.objectNode().put("revision", revision),
+                Json.object().put("revision", revision),
                 "The new cluster has everything up to revision " + revision
                         + " and no longer follows the etcd. Its clients can start.");
         return ExitCode.CLEAN;

@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.BadInputException;
@@ -90,7 +89,7 @@ public final class LeaseCommand implements Runnable {
             long revision = client.change(LeaseGrpc.getLeaseRevokeMethod(), request)
                     .getHeader()
                     .getRevision();
-            options.print(JsonNodeFactory.instance.objectNode().put("revision", revision), "OK");
+            options.print(Json.object().put("revision", revision), "OK");
             return ExitCode.CLEAN;
         });
     }
@@ -143,7 +142,7 @@ public final class LeaseCommand implements Runnable {
                     .getLeasesList();
             PrintWriter out = options.out();
             if (options.json()) {
-                ObjectNode json = JsonNodeFactory.instance.objectNode();
+                ObjectNode json = Json.object();
                 ArrayNode array = json.putArray("leases");
                 leases.forEach(lease -> array.add(Long.toHexString(lease.getID())));
                 Json.print(out, json);
@@ -155,6 +154,6 @@ public final class LeaseCommand implements Runnable {
     }
 
     private static ObjectNode described(long id) {
-        return JsonNodeFactory.instance.objectNode().put("lease", Long.toHexString(id));
+        return Json.object().put("lease", Long.toHexString(id));
     }
 }

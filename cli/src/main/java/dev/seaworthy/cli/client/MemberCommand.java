@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
@@ -228,7 +227,7 @@ public final class MemberCommand implements Runnable {
 
     private void print(ClientOptions options, List<Member> members) {
         if (options.json()) {
-            ObjectNode json = JsonNodeFactory.instance.objectNode();
+            ObjectNode json = Json.object();
             ArrayNode all = json.putArray("members");
             members.forEach(it -> all.add(describe(it)));
             Json.print(options.out(), json);
@@ -250,8 +249,7 @@ public final class MemberCommand implements Runnable {
     }
 
     private static ObjectNode describe(Member member) {
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
+        ObjectNode json = Json.object()
                 .put("node", member.getID())
                 .put("disk", member.getDiskID())
                 .put("name", member.getName())

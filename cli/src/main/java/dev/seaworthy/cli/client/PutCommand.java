@@ -1,6 +1,5 @@
 package dev.seaworthy.cli.client;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.ClientOptions;
@@ -55,9 +54,8 @@ public final class PutCommand implements Callable<Integer> {
             PutResponse response = client.change(KVGrpc.getPutMethod(), request);
             PrintWriter out = options.out();
             if (options.json()) {
-                ObjectNode json = JsonNodeFactory.instance
-                        .objectNode()
-                        .put("revision", response.getHeader().getRevision());
+                ObjectNode json =
+                        Json.object().put("revision", response.getHeader().getRevision());
                 if (response.hasPrevKv()) {
                     GetCommand.describe(json.putObject("previous"), response.getPrevKv());
                 }

@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.BadInputException;
@@ -113,7 +112,7 @@ public final class RoleCommand implements Runnable {
             List<Permission> found =
                     client.ask(AuthGrpc.getRoleGetMethod(), request).getPermList();
             PrintWriter out = options.out();
-            ObjectNode json = JsonNodeFactory.instance.objectNode();
+            ObjectNode json = Json.object();
             ArrayNode array = json.putArray("permissions");
             for (Permission permission : found) {
                 String access = permission.getPermType().name().toLowerCase(Locale.ROOT);
@@ -153,7 +152,7 @@ public final class RoleCommand implements Runnable {
             List<String> names = found.apply(client);
             PrintWriter out = options.out();
             if (options.json()) {
-                ObjectNode json = JsonNodeFactory.instance.objectNode();
+                ObjectNode json = Json.object();
                 ArrayNode array = json.putArray(kind);
                 names.forEach(array::add);
                 Json.print(out, json);

@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
@@ -80,7 +79,7 @@ public final class SnapshotCommand implements Runnable {
                     + "compact its log. After a restart, it applies no write again that was acknowledged so far.")
     int take(@Mixin ClientOptions options) {
         PrintWriter out = spec.commandLine().getOut();
-        ObjectNode all = JsonNodeFactory.instance.objectNode();
+        ObjectNode all = Json.object();
         ArrayNode snapshots = all.putArray("snapshots");
         int worst = ExitCode.CLEAN;
         for (HostPort endpoint : options.endpoints()) {
@@ -119,8 +118,7 @@ public final class SnapshotCommand implements Runnable {
             return ExitCode.FOUND;
         }
         PrintWriter out = spec.commandLine().getOut();
-        ObjectNode found = JsonNodeFactory.instance
-                .objectNode()
+        ObjectNode found = Json.object()
                 .put("file", name.toString())
                 .put("clusterId", backup.clusterId())
                 .put("node", backup.nodeId())

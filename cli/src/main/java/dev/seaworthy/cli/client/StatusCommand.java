@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
@@ -69,7 +68,7 @@ public final class StatusCommand implements Callable<Integer> {
     private int ask(List<HostPort> endpoints, List<Long> silent) {
         PrintWriter out = options.out();
         PrintWriter err = options.err();
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = Json.object();
         ArrayNode members = json.putArray("members");
         int asked = options.runAt(endpoints, client -> {
             endpoints.forEach(endpoint -> describe(client, endpoint, members.addObject()));

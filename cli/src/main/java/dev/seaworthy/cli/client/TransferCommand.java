@@ -1,10 +1,10 @@
 package dev.seaworthy.cli.client;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.HostPortConverter;
+import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.Member;
@@ -105,8 +105,6 @@ public final class TransferCommand implements Callable<Integer> {
         String did = done.leader() == done.target()
                 ? " is already the leader."
                 : " has handed over to node " + done.target() + ".";
-        options.print(
-                JsonNodeFactory.instance.objectNode().put("from", done.leader()).put("to", done.target()),
-                "Node " + done.leader() + did);
+        options.print(Json.object().put("from", done.leader()).put("to", done.target()), "Node " + done.leader() + did);
     }
 }

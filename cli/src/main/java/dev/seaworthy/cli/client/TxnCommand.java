@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
@@ -89,7 +88,7 @@ public final class TxnCommand implements Callable<Integer> {
     }
 
     private static ObjectNode toJson(TxnResponse response) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = Json.object();
         json.put("revision", response.getHeader().getRevision()).put("succeeded", response.getSucceeded());
         ArrayNode replies = json.putArray("responses");
         for (ResponseOp operation : response.getResponsesList()) {

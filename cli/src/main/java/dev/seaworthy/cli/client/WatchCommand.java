@@ -1,9 +1,9 @@
 package dev.seaworthy.cli.client;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.common.Version;
 import dev.seaworthy.etcd.WatchCreateRequest;
@@ -101,7 +101,7 @@ public final class WatchCommand implements Callable<Integer> {
 
     /** One object on one line. */
     private static String json(Event event) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = Json.object();
         json.put("type", event.getType() == Event.EventType.PUT ? "put" : "delete");
         GetCommand.describe(json, event.getKv());
         if (event.hasPrevKv()) {

@@ -3,6 +3,7 @@ package dev.seaworthy.cli.common;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintWriter;
 
 /** Prints JSON the way all commands do: indented, one object, a line end behind it. */
@@ -10,6 +11,11 @@ public final class Json {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private Json() {}
+
+    /** A new object without fields. */
+    public static ObjectNode object() {
+        return MAPPER.createObjectNode();
+    }
 
     /** The text of the node, indented, without a line end behind it. */
     public static String text(JsonNode node) {

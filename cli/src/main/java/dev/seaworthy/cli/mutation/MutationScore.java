@@ -1,8 +1,8 @@
 package dev.seaworthy.cli.mutation;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ record MutationScore(List<Mutant> mutants, Map<Mutant, String> kills, Set<Mutant
     }
 
     ObjectNode toJson() {
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        ObjectNode object = Json.object();
         ArrayNode all = object.putArray("mutants");
         for (Mutant mutant : mutants) {
             all.addObject()

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.Figures;
+import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
@@ -106,7 +107,7 @@ final class StorageReport {
 
     /** Of data of which no more than this can be told. */
     static ObjectNode toJson(Verdict verdict) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = Json.object();
         json.put("verdict", verdict.word());
         if (verdict instanceof Verdict.Torn torn) {
             json.put("why", torn.what());
@@ -121,7 +122,7 @@ final class StorageReport {
     }
 
     private static ObjectNode log(Inspection.Log log) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = Json.object();
         json.put("firstIndex", log.base().index() + 1)
                 .put("lastIndex", log.last().index())
                 .put("lastTerm", log.last().term())
@@ -143,7 +144,7 @@ final class StorageReport {
     }
 
     private static ObjectNode configuration(long index, Configuration configuration) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("index", index);
+        ObjectNode json = Json.object().put("index", index);
         json.set("voters", members(configuration.voters()));
         json.set("outgoing", members(configuration.outgoing()));
         json.set("learners", members(configuration.learners()));
@@ -159,10 +160,7 @@ final class StorageReport {
     private static ObjectNode member(Member member) {
         return member == null
                 ? null
-                : JsonNodeFactory.instance
-                        .objectNode()
-                        .put("nodeId", member.nodeId())
-                        .put("diskId", member.diskId());
+                : Json.object().put("nodeId", member.nodeId()).put("diskId", member.diskId());
     }
 
     private static String describe(Configuration configuration) {

@@ -1,8 +1,8 @@
 package dev.seaworthy.cli.sim;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.Totals;
@@ -18,7 +18,7 @@ public final class CampaignJson {
     /** The fields of a result; {@code replay} gives the command that shows a seed's run again. */
     public static ObjectNode of(CampaignResult result, LongFunction<String> replay) {
         Totals totals = result.totals();
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = Json.object();
         json.put("seeds", totals.seeds());
         ArrayNode violations = json.putArray("violations");
         for (Finding finding : result.findings()) {

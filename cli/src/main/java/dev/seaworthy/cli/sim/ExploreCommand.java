@@ -1,6 +1,5 @@
 package dev.seaworthy.cli.sim;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.DurationConverter;
@@ -196,7 +195,7 @@ public final class ExploreCommand implements Callable<Integer> {
     }
 
     private void printJson(Exploration result, long nanos) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        ObjectNode object = Json.object();
         object.put("ending", result.ending().name());
         object.put("states", result.coverage().states());
         object.put("transitions", result.coverage().transitions());

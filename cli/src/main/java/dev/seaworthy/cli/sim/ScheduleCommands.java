@@ -1,6 +1,5 @@
 package dev.seaworthy.cli.sim;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
@@ -55,7 +54,7 @@ final class ScheduleCommands {
         Replayed replayed = run(schedule, recorder);
         Optional<Reproduction> reproduction = reproduction(schedule, replayed);
         if (json) {
-            ObjectNode object = JsonNodeFactory.instance.objectNode();
+            ObjectNode object = Json.object();
             object.put("moves", replayed.made().moves().size());
             object.put("skipped", replayed.skipped().size());
             object.set("violation", json(replayed.violated()));
@@ -102,8 +101,7 @@ final class ScheduleCommands {
     static ObjectNode json(Violated violated) {
         return violated == null
                 ? null
-                : JsonNodeFactory.instance
-                        .objectNode()
+                : Json.object()
                         .put("property", violated.property())
                         .put("code", violated.code())
                         .put("story", violated.story().words());

@@ -1,7 +1,6 @@
 package dev.seaworthy.cli.zoo;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
@@ -229,7 +228,7 @@ public final class ZooCommand implements Callable<Integer> {
     }
 
     private static ObjectNode toJson(List<ZooRow> rows) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        ObjectNode object = Json.object();
         ArrayNode bugs = object.putArray("bugs");
         for (ZooRow row : rows) {
             ObjectNode bug = bugs.addObject();
