@@ -55,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that follows another one has the same revisions. Our own stands for an etcd here. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-class FollowerTest {
+class MirrorTest {
     private static final HostPort ANYWHERE = new HostPort("127.0.0.1", 0);
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
     private static final Mirror.Listener NOBODY = new Mirror.Listener() {
