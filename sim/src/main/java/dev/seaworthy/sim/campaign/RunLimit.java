@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * it. A thread cannot be stopped from outside, so each run gets one of its own, which is left behind if need be and
  * does not keep the process alive. Thread safe.
  *
- * @param nanosMax how long a run may take, in nanoseconds of real time
+ * @param nanosMax how long a run may take, in nanoseconds of real time during which the process is not suspended
  */
 @OutsideTheWorld
 public record RunLimit(long nanosMax) {
@@ -20,6 +20,9 @@ public record RunLimit(long nanosMax) {
      * not depend on the machine.
      */
     public static final RunLimit DEFAULT = new RunLimit(TimeUnit.MINUTES.toNanos(2));
+
+    /** The time is waited for in parts, so that a suspension of any length uses up only one of them. */
+    private static final int PARTS = 120;
 
     /**
      * Executes a run and returns its result. Whatever the run throws is thrown here.
@@ -32,12 +35,16 @@ public record RunLimit(long nanosMax) {
         Thread thread = new Thread(task, "run");
         thread.setDaemon(true);
         thread.start();
-        try {
-            return task.get(nanosMax, TimeUnit.NANOSECONDS);
-        } catch (ExecutionException failure) {
-            throw RunLimit.<RuntimeException>asItIs(failure.getCause());
-        } catch (TimeoutException late) {
-            throw new EndlessRunException(nanosMax, thread.getStackTrace());
+        for (int part = 1; ; part++) {
+            try {
+                return task.get(nanosMax / PARTS, TimeUnit.NANOSECONDS);
+            } catch (ExecutionException failure) {
+                throw RunLimit.<RuntimeException>asItIs(failure.getCause());
+            } catch (TimeoutException late) {
+                if (part == PARTS) {
+                    throw new EndlessRunException(nanosMax, thread.getStackTrace());
+                }
+            }
         }
     }
 
