@@ -1,14 +1,16 @@
 package dev.seaworthy.cli.client;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.common.Version;
 import dev.seaworthy.etcd.election.ElectionGrpc;
 import dev.seaworthy.etcd.election.LeaderRequest;
+import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -46,18 +48,16 @@ public final class ElectCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ByteString election = ByteString.copyFromUtf8(name);
-        PrintWriter out = options.out();
-        PrintWriter err = options.err();
         return options.run(client -> {
             if (value == null) {
-                return observe(client, election, out);
+                return observe(client, election);
             }
             ByteString said = ByteString.copyFromUtf8(value);
-            return holding.hold(client, session -> session.campaign(election, said), program, out, err);
+            return holding.hold(client, session -> session.campaign(election, said), program, options);
         });
     }
 
-    private static int observe(KvClient client, ByteString election, PrintWriter out) {
+    private int observe(KvClient client, ByteString election) {
         LeaderRequest request = LeaderRequest.newBuilder().setName(election).build();
         long[] told = {0};
         while (true) {
@@ -67,9 +67,8 @@ public final class ElectCommand implements Callable<Integer> {
                     // Another member begins with what the last one has told already.
                     if (leader.getKv().getModRevision() > told[0]) {
                         told[0] = leader.getKv().getModRevision();
-                        out.println(
-                                Shown.onOutput().line(leader.getKv().getValue().toStringUtf8()));
-                        out.flush();
+                        options.out().println(line(leader.getKv()));
+                        options.out().flush();
                     }
                 });
             } catch (KvClientException broken) {
@@ -78,5 +77,14 @@ public final class ElectCommand implements Callable<Integer> {
                 }
             }
         }
+    }
+
+    private String line(KeyValue leader) {
+        if (!options.json()) {
+            return Shown.onOutput().line(leader.getValue().toStringUtf8());
+        }
+        ObjectNode json = Json.object();
+        GetCommand.describe(json, leader);
+        return json.toString();
     }
 }

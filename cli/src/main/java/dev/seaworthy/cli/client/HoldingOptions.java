@@ -2,8 +2,10 @@ package dev.seaworthy.cli.client;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.DurationConverter;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvSession;
 import java.io.IOException;
@@ -32,12 +34,7 @@ final class HoldingOptions {
      * @return the program's exit code; {@link ExitCode#UNAVAILABLE} if it is held no longer, in which case the program
      *     is ended
      */
-    int hold(
-            KvClient client,
-            Function<KvSession, KvSession.Held> take,
-            List<String> program,
-            PrintWriter out,
-            PrintWriter err) {
+    int hold(KvClient client, Function<KvSession, KvSession.Held> take, List<String> program, ClientOptions options) {
         KvSession session = client.session(ttl);
         AtomicReference<Process> running = new AtomicReference<>();
         Thread release = new Thread(() -> {
@@ -48,8 +45,9 @@ final class HoldingOptions {
         try {
             KvSession.Held held = take.apply(session);
             if (program.isEmpty()) {
-                out.println(text(held.key()));
-                out.flush();
+                String key = text(held.key());
+                options.print(Json.object().put("key", key).put("revision", held.revision()), key);
+                options.out().flush();
                 session.end().join();
                 return ExitCode.CLEAN;
             }
@@ -57,9 +55,9 @@ final class HoldingOptions {
             running.set(process);
             CompletableFuture<Void> unused = session.end().whenComplete((closed, failure) -> process.destroy());
             int code = process.waitFor();
-            return session.end().isCompletedExceptionally() ? lost(err) : code;
+            return session.end().isCompletedExceptionally() ? lost(options.err()) : code;
         } catch (CompletionException lost) {
-            return lost(err);
+            return lost(options.err());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.UNAVAILABLE;

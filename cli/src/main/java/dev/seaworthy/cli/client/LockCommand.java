@@ -38,7 +38,6 @@ public final class LockCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ByteString lock = ByteString.copyFromUtf8(name);
-        return options.run(
-                client -> holding.hold(client, session -> session.lock(lock), program, options.out(), options.err()));
+        return options.run(client -> holding.hold(client, session -> session.lock(lock), program, options));
     }
 }

@@ -1,9 +1,12 @@
 package dev.seaworthy.cli.node;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.HostPortConverter;
+import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.MemberListRequest;
@@ -12,9 +15,11 @@ import dev.seaworthy.etcd.MemberUpdateRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.storage.StoreIdentity;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.List;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -111,7 +116,7 @@ public final class InitCommand implements Callable<Integer> {
         }
         long cluster = clusterId != null ? clusterId : NewCluster.positive(new SecureRandom());
         NewCluster.make(folder, cluster, peers, clients, logStore);
-        peers.byNode().keySet().forEach(this::tellHowToStart);
+        tellHowToStart(cluster, peers.byNode().keySet());
         return ExitCode.CLEAN;
     }
 
@@ -158,13 +163,19 @@ public final class InitCommand implements Callable<Integer> {
                 new AddressMap(peerAddresses),
                 new AddressMap(clientAddresses),
                 logStore);
-        tellHowToStart(id);
+        tellHowToStart(list.getHeader().getClusterId(), List.of(id));
         return ExitCode.CLEAN;
     }
 
-    private void tellHowToStart(long node) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(
-                "seaworthy node --config " + NewCluster.nodeFolder(folder, node).resolve(NodeFile.NAME));
+    private void tellHowToStart(long cluster, Collection<Long> nodes) {
+        ObjectNode json = Json.object().put("clusterId", cluster);
+        ArrayNode made = json.putArray("nodes");
+        StringJoiner commands = new StringJoiner(System.lineSeparator());
+        for (long node : nodes) {
+            Path config = NewCluster.nodeFolder(folder, node).resolve(NodeFile.NAME);
+            made.addObject().put("node", node).put("config", config.toString());
+            commands.add("seaworthy node --config " + config);
+        }
+        options.print(json, commands.toString());
     }
 }

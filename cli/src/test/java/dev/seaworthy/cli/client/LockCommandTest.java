@@ -1,13 +1,19 @@
 package dev.seaworthy.cli.client;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.LocalCluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,6 +25,40 @@ class LockCommandTest {
     @TempDir
     Path home;
 
+    private static ProcessBuilder seaworthy(String... arguments) {
+        String java = ProcessHandle.current().info().command().orElse("java");
+        List<String> command =
+                new ArrayList<>(List.of(java, "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
+    }
+
+    @Test
+    void aLeaderAndAnObserverTellOfTheSameKeyInJson() throws Exception {
+        try (LocalCluster cluster = LocalCluster.in(home.resolve("c"), 1)) {
+            cluster.startAll();
+            cluster.awaitLeader(Duration.ofSeconds(60));
+            String endpoints = "--endpoints=" + cluster.clients().get(1L);
+            Process leader =
+                    seaworthy("elect", endpoints, "--json", "chair", "me").start();
+            Process observer = seaworthy("elect", endpoints, "--json", "chair").start();
+            try {
+                JsonNode held = first(leader);
+                JsonNode seen = first(observer);
+                assertEquals("me", seen.get("value").asText());
+                assertEquals(seen.get("key"), held.get("key"));
+                assertEquals(seen.get("createRevision"), held.get("revision"));
+            } finally {
+                leader.destroyForcibly();
+                observer.destroyForcibly();
+            }
+        }
+    }
+
+    private static JsonNode first(Process process) throws IOException {
+        return new ObjectMapper().createParser(process.getInputStream()).readValueAsTree();
+    }
+
     @Test
     void aLockIsNotReleasedBeforeItsProgramHasEnded() throws Exception {
         Path works = home.resolve("works");
@@ -29,18 +69,7 @@ class LockCommandTest {
             cluster.startAll();
             cluster.awaitLeader(Duration.ofSeconds(60));
             String endpoints = cluster.clients().get(1L).toString();
-            Process holder = new ProcessBuilder(
-                            ProcessHandle.current().info().command().orElse("java"),
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            Main.class.getName(),
-                            "lock",
-                            "--endpoints",
-                            endpoints,
-                            "mine",
-                            "sh",
-                            "-c",
-                            program)
+            Process holder = seaworthy("lock", "--endpoints", endpoints, "mine", "sh", "-c", program)
                     .redirectErrorStream(true)
                     .redirectOutput(home.resolve("holder.log").toFile())
                     .start();

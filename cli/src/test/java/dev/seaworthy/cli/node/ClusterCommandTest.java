@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.SilentAddress;
@@ -123,6 +124,17 @@ class ClusterCommandTest {
                     List.of("node-1", "node-2"),
                     folders.map(it -> it.getFileName().toString()).sorted().toList());
         }
+    }
+
+    @Test
+    void whatWasMadeIsToldInJson() {
+        JsonNode made = Shell.run(
+                        "init", "--json", "--cluster-id=7", "--dir=" + home, "--peers=4=a:1", "--clients=4=a:2")
+                .expect(0)
+                .json();
+        assertEquals(7, made.get("clusterId").asLong());
+        assertEquals(4, made.at("/nodes/0/node").asLong());
+        assertTrue(Files.isRegularFile(Path.of(made.at("/nodes/0/config").asText())));
     }
 
     @Test
