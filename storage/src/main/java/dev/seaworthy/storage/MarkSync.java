@@ -19,8 +19,9 @@ public enum MarkSync {
      *   <li>If the disk loses batches that it had synced, without a trace, and no mark was synced after them, the loss
      *       goes undetected: they are taken for batches that were never written.
      *   <li>On a disk that tears sectors, a batch whose write was interrupted may look like one that was acknowledged
-     *       and damaged later. It is reported as damage, the worse case. This cannot happen if the disk writes every
-     *       sector of 512 bytes completely or not at all, as disks promise.
+     *       and damaged later. It is reported as damage, the worse case. If the disk writes every sector of 512 bytes
+     *       completely or not at all, as disks promise, this cannot happen with segments, and happens to about one of
+     *       ten thousand interrupted batches with LevelDB.
      * </ul>
      */
     LATER
