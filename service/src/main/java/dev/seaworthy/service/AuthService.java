@@ -47,7 +47,6 @@ import dev.seaworthy.kv.KvReply.AuthReply;
 import dev.seaworthy.kv.Role;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.User;
-import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -65,27 +64,21 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     private final Headers headers;
     private final Passwords passwords;
     private final LongSupplier clusterNanos;
-    private final Context.Key<Boolean> forwarded;
 
-    /**
-     * @param clusterNanos returns about the cluster time of now
-     * @param forwarded whether another member has forwarded the current call
-     */
+    /** @param clusterNanos returns about the cluster time of now */
     AuthService(
             Requests requests,
             Queries queries,
             CapabilityGate gate,
             Headers headers,
             Passwords passwords,
-            LongSupplier clusterNanos,
-            Context.Key<Boolean> forwarded) {
+            LongSupplier clusterNanos) {
         this.requests = requests;
         this.queries = queries;
         this.gate = gate;
         this.headers = headers;
         this.passwords = passwords;
         this.clusterNanos = clusterNanos;
-        this.forwarded = forwarded;
     }
 
     @Override
@@ -300,7 +293,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                         () -> command.get().thenApply(it -> KvCodec.encode(Callers.signed(caller, it)))),
                 result -> form.apply(headers.at(
                         ToEtcd.as(AuthReply.class, KvCodec.decodeReply(result)).revision())),
-                Boolean.TRUE.equals(forwarded.get())));
+                CallMarks.isForwarded()));
     }
 
     @Override

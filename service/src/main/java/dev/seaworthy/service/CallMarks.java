@@ -12,6 +12,19 @@ final class CallMarks implements ServerInterceptor {
     /** etcd's clients send it for calls that are to end when there is no leader. */
     static final Metadata.Key<String> HAS_LEADER = Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
+    private static final Context.Key<Boolean> FORWARDED = Context.keyWithDefault("forwarded", false);
+    private static final Context.Key<Boolean> REQUIRES_LEADER = Context.keyWithDefault("requires-leader", false);
+
+    /** Whether another member has forwarded the current call. */
+    static boolean isForwarded() {
+        return FORWARDED.get();
+    }
+
+    /** Whether the client wants the current call to end when there is no leader. */
+    static boolean requiresLeader() {
+        return REQUIRES_LEADER.get();
+    }
+
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
@@ -21,8 +34,7 @@ final class CallMarks implements ServerInterceptor {
             // Most calls have no mark and need no context of their own.
             return next.startCall(call, headers);
         }
-        Context marked =
-                Context.current().withValues(Services.FORWARDED, forwarded, Services.REQUIRES_LEADER, requiresLeader);
+        Context marked = Context.current().withValues(FORWARDED, forwarded, REQUIRES_LEADER, requiresLeader);
         return Contexts.interceptCall(marked, call, headers, next);
     }
 }

@@ -16,7 +16,6 @@ import dev.seaworthy.etcd.MemberRemoveResponse;
 import dev.seaworthy.etcd.MemberUpdateRequest;
 import dev.seaworthy.etcd.MemberUpdateResponse;
 import dev.seaworthy.kv.Identity;
-import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -28,20 +27,12 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     private final Queries queries;
     private final MembershipChanges changes;
     private final MemberLists lists;
-    private final Context.Key<Boolean> forwarded;
 
-    /** @param forwarded whether another member has forwarded the current call */
-    ClusterService(
-            Requests requests,
-            Queries queries,
-            MembershipChanges changes,
-            MemberLists lists,
-            Context.Key<Boolean> forwarded) {
+    ClusterService(Requests requests, Queries queries, MembershipChanges changes, MemberLists lists) {
         this.requests = requests;
         this.queries = queries;
         this.changes = changes;
         this.lists = lists;
-        this.forwarded = forwarded;
     }
 
     @Override
@@ -94,7 +85,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
             Q request,
             Function<Q, CompletableFuture<ProposalOutcome>> change,
             Parser<R> response) {
-        boolean wasForwarded = Boolean.TRUE.equals(forwarded.get());
+        boolean wasForwarded = CallMarks.isForwarded();
         Identity caller = Callers.current();
         return requests.carryOut(new Mutation<>(
                 method,

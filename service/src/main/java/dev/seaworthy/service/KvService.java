@@ -21,7 +21,6 @@ import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Transaction;
-import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -38,22 +37,13 @@ final class KvService extends KVGrpc.KVImplBase {
     private final CapabilityGate gate;
     private final StoreRoom room;
     private final Headers headers;
-    private final Context.Key<Boolean> forwarded;
 
-    /** @param forwarded whether another member has forwarded the current call */
-    KvService(
-            Requests requests,
-            Queries queries,
-            CapabilityGate gate,
-            StoreRoom room,
-            Headers headers,
-            Context.Key<Boolean> forwarded) {
+    KvService(Requests requests, Queries queries, CapabilityGate gate, StoreRoom room, Headers headers) {
         this.requests = requests;
         this.queries = queries;
         this.gate = gate;
         this.room = room;
         this.headers = headers;
-        this.forwarded = forwarded;
     }
 
     @Override
@@ -114,7 +104,7 @@ final class KvService extends KVGrpc.KVImplBase {
                 request,
                 () -> queries.aside(leases ? gate.proposeWithLeases(bytes) : requests.propose(bytes)),
                 result -> answer.apply(KvCodec.decodeReply(result)),
-                Boolean.TRUE.equals(forwarded.get()),
+                CallMarks.isForwarded(),
                 () -> command instanceof KvOperation operation
                         ? queries.answerBytes(operation)
                         : Mutation.SMALL_ANSWER.get()));

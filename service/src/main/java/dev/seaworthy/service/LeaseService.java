@@ -27,7 +27,6 @@ import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.service.ops.Meters;
-import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -49,12 +48,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     private final LongSupplier clusterNanos;
     private final Meters meters;
     private final Renewals renewals;
-    private final Context.Key<Boolean> forwarded;
 
-    /**
-     * @param clusterNanos returns about the cluster time of now
-     * @param forwarded whether another member has forwarded the current call
-     */
+    /** @param clusterNanos returns about the cluster time of now */
     LeaseService(
             Requests requests,
             Queries queries,
@@ -62,15 +57,13 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
             Headers headers,
             LongSupplier clusterNanos,
             ScheduledExecutorService timer,
-            Meters meters,
-            Context.Key<Boolean> forwarded) {
+            Meters meters) {
         this.requests = requests;
         this.queries = queries;
         this.gate = gate;
         this.headers = headers;
         this.clusterNanos = clusterNanos;
         this.meters = meters;
-        this.forwarded = forwarded;
         renewals = new Renewals(this::renew, timer);
     }
 
@@ -155,7 +148,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                     meters.committed(command, reply);
                     return form.apply(headers.at(reply.revision()), reply);
                 },
-                Boolean.TRUE.equals(forwarded.get())));
+                CallMarks.isForwarded()));
     }
 
     @Override

@@ -5,18 +5,11 @@ import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.ops.MeteredStateMachine;
 import dev.seaworthy.service.ops.Meters;
 import io.grpc.BindableService;
-import io.grpc.Context;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** What a member offers its clients: etcd's services, the one for the application and the one for health. */
 final class Services {
-    /** Whether another member has forwarded the current call. */
-    static final Context.Key<Boolean> FORWARDED = Context.key("forwarded");
-
-    /** Whether the client wants the current call to end when there is no leader. */
-    static final Context.Key<Boolean> REQUIRES_LEADER = Context.key("requires-leader");
-
     private final List<BindableService> all;
     private final WatchService watches;
     private final LeaseExpiry expiry;
@@ -35,24 +28,23 @@ final class Services {
             Leadership leadership,
             ServerThreads threads,
             Meters meters) {
-        StoreRoom room = new StoreRoom(store::view, StoreRoom.BYTES_MAX);
+        StoreRoom room = new StoreRoom(store::view, MeteredStateMachine.FOOTPRINT_MAX);
         CapabilityGate gate = new CapabilityGate(node, requests, store::view);
-        KvService kv = new KvService(requests, queries, gate, room, headers, FORWARDED);
-        leases = new LeaseService(
-                requests, queries, gate, headers, store::clusterNanos, threads.timer(), meters, FORWARDED);
+        KvService kv = new KvService(requests, queries, gate, room, headers);
+        leases = new LeaseService(requests, queries, gate, headers, store::clusterNanos, threads.timer(), meters);
         WaitingLine line = new WaitingLine(kv::transact, leases::grant, queries, watching);
-        watches = new WatchService(watching, headers, () -> node.leaderId() != 0, meters, REQUIRES_LEADER);
+        watches = new WatchService(watching, headers, () -> node.leaderId() != 0, meters, threads::near);
         expiry = new LeaseExpiry(node, requests, store, meters);
         all = List.of(
                 kv,
                 watches,
                 leases,
                 new LockService(line, kv::transact, headers),
-                new AuthService(requests, queries, gate, headers, threads.passwords(), store::clusterNanos, FORWARDED),
+                new AuthService(requests, queries, gate, headers, threads.passwords(), store::clusterNanos),
                 new ElectionService(line, queries, watching, headers),
                 new MaintenanceService(node, queries, headers, options.data(), options.version(), threads.files()),
                 new StateMachineService(requests, gate, store, headers),
-                new ClusterService(requests, queries, changes, lists, FORWARDED),
+                new ClusterService(requests, queries, changes, lists),
                 leadership.health().getHealthService());
     }
 

@@ -154,7 +154,7 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
                             : gate.proposeFirstForApplication(bytes);
                 },
                 result -> response.apply(SessionReply.decode(result)),
-                Boolean.TRUE.equals(Services.FORWARDED.get())));
+                CallMarks.isForwarded()));
     }
 
     private ResponseHeader header() {

@@ -18,9 +18,6 @@ import java.util.function.Supplier;
  * @param bytesMax the {@linkplain StoreView#footprint footprint} above which nothing is added
  */
 record StoreRoom(Supplier<StoreView> store, long bytesMax) {
-    /** Leaves room for requests, answers, recent entries of the log, and for the collector. */
-    static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 10 * 6;
-
     /** @throws io.grpc.StatusRuntimeException if the command may add data, and the store is full */
     void require(KvCommand command) {
         if (store.get().footprint() > bytesMax && adds(command)) {

@@ -4,17 +4,18 @@ import dev.seaworthy.etcd.WatchGrpc;
 import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.service.ops.Meters;
-import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** etcd's Watch service. Every member serves it from its own state, whether or not there is a leader. */
 final class WatchService extends WatchGrpc.WatchImplBase {
@@ -29,25 +30,25 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     private final Headers headers;
     private final BooleanSupplier hasLeader;
     private final Meters meters;
-    private final Context.Key<Boolean> requiresLeader;
+    private final Supplier<Executor> connection;
     /** The open streams, and whether each requires a leader. Used on the watchers' thread only. */
     private final Map<WatchStream, Boolean> streams = new LinkedHashMap<>();
 
     private int leaderless;
     private int looks;
 
-    /** @param requiresLeader whether the client of the current call wants it to end when there is no leader */
+    /** @param connection provides the thread of the current call's connection */
     WatchService(
             Watching watching,
             Headers headers,
             BooleanSupplier hasLeader,
             Meters meters,
-            Context.Key<Boolean> requiresLeader) {
+            Supplier<Executor> connection) {
         this.watching = watching;
         this.headers = headers;
         this.hasLeader = hasLeader;
         this.meters = meters;
-        this.requiresLeader = requiresLeader;
+        this.connection = connection;
     }
 
     /** Starts the periodic tasks, which end with the timer. */
@@ -72,9 +73,8 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     @Override
     public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> observer) {
         ServerCallStreamObserver<WatchResponse> client = (ServerCallStreamObserver<WatchResponse>) observer;
-        WatchStream stream =
-                new WatchStream(watching, client, headers, Callers.current(), this::count, meters::sentEvents);
-        boolean requires = Boolean.TRUE.equals(requiresLeader.get());
+        WatchStream stream = new WatchStream(watching, client, connection.get(), headers, meters);
+        boolean requires = CallMarks.requiresLeader();
         client.disableAutoRequest();
         client.setOnReadyHandler(() -> watching.execute(stream::send));
         client.setOnCancelHandler(() -> watching.execute(() -> end(stream, Status.CANCELLED)));
@@ -90,7 +90,10 @@ final class WatchService extends WatchGrpc.WatchImplBase {
         return new StreamObserver<>() {
             @Override
             public void onNext(WatchRequest request) {
-                watching.execute(() -> stream.handle(request));
+                watching.execute(() -> {
+                    stream.handle(request);
+                    count();
+                });
             }
 
             @Override

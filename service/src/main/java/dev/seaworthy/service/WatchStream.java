@@ -9,13 +9,14 @@ import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.kv.watch.Watcher;
+import dev.seaworthy.service.ops.Meters;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.function.IntConsumer;
+import java.util.concurrent.Executor;
 
 /**
  * One client's stream of watches. Sends only as fast as the client reads, and reads its next request only when it has
@@ -26,8 +27,8 @@ final class WatchStream {
     private static final long NO_ID = -1;
 
     private static final int BATCH_BYTES = 1 << 20;
-    /** How much one stream may send before others have their turn. */
-    private static final int TURN = 16;
+    /** How many watches of one stream are served before other streams have their turn. */
+    private static final int TURN = 128;
 
     private static final byte[] FIRST_KEY = {0};
     /** As etcd's clients know it. */
@@ -36,10 +37,12 @@ final class WatchStream {
 
     private final Watching watching;
     private final ServerCallStreamObserver<WatchResponse> client;
+    private final Outbox<WatchResponse> outbox;
     private final Headers headers;
+    /** Who watches; null if nobody has said. */
     private final Identity caller;
-    private final Runnable changed;
-    private final IntConsumer sent;
+
+    private final Meters meters;
     private final TreeMap<Long, Served> watches = new TreeMap<>();
     /** The watches that may have events, in the order of their turns. */
     private final ArrayDeque<Served> ready = new ArrayDeque<>();
@@ -67,23 +70,22 @@ final class WatchStream {
     }
 
     /**
-     * @param caller who watches; null if nobody has said
-     * @param changed called when there are more or fewer watches
-     * @param sent takes the number of events sent each time
+     * Must be called where the client's call begins, which tells who watches.
+     *
+     * @param connection the thread of the client's connection
      */
     WatchStream(
             Watching watching,
             ServerCallStreamObserver<WatchResponse> client,
+            Executor connection,
             Headers headers,
-            Identity caller,
-            Runnable changed,
-            IntConsumer sent) {
+            Meters meters) {
         this.watching = watching;
         this.client = client;
         this.headers = headers;
-        this.caller = caller;
-        this.changed = changed;
-        this.sent = sent;
+        this.meters = meters;
+        outbox = new Outbox<>(client, connection, () -> watching.execute(this::send));
+        caller = Callers.current();
     }
 
     void handle(WatchRequest request) {
@@ -96,13 +98,12 @@ final class WatchStream {
             Served cancelled = watches.remove(request.getCancelRequest().getWatchId());
             if (cancelled != null) {
                 remove(cancelled);
-                client.onNext(response(cancelled.id).setCanceled(true).build());
+                outbox.add(response(cancelled.id).setCanceled(true).build());
             }
         } else if (request.hasProgressRequest()) {
             watching.follow();
             progressAsked = true;
         }
-        changed.run();
         listens = true;
         send();
     }
@@ -140,12 +141,12 @@ final class WatchStream {
         if (served.watcher.hasMore()) {
             ready.add(served);
         }
-        client.onNext(response(served.id).setCreated(true).build());
+        outbox.add(response(served.id).setCreated(true).build());
         send(served, left);
     }
 
     private void refuse(String reason) {
-        client.onNext(response(NO_ID)
+        outbox.add(response(NO_ID)
                 .setCreated(true)
                 .setCanceled(true)
                 .setCancelReason(reason)
@@ -180,7 +181,12 @@ final class WatchStream {
 
     /** Sends what there is, as long as the client takes it. */
     void send() {
-        for (int turn = 0; !ended && client.isReady(); turn++) {
+        collect();
+        outbox.flush();
+    }
+
+    private void collect() {
+        for (int turn = 0; !ended && outbox.hasRoom(); turn++) {
             listen();
             Served next = ready.poll();
             if (next == null) {
@@ -201,7 +207,7 @@ final class WatchStream {
         if (denied || compacted != 0) {
             watches.remove(next.id);
             watching.remove(next.watcher);
-            client.onNext(response(next.id)
+            outbox.add(response(next.id)
                     .setCanceled(true)
                     .setCancelReason(denied ? DENIED : "")
                     .setCompactRevision(compacted)
@@ -220,34 +226,34 @@ final class WatchStream {
             return;
         }
         watch.busy = true;
-        sent.accept(events.size());
+        meters.sentEvents(events.size());
         WatchResponse.Builder response = response(watch.id);
         events.forEach(event -> response.addEvents(watching.message(event, watch.wish.getPrevKv())));
         if (watch.wish.getFragment()) {
             sendFragments(response.build());
         } else {
-            client.onNext(response.build());
+            outbox.add(response.build());
         }
     }
 
     /** Splits a response that exceeds the size of a request, as etcd does. */
     private void sendFragments(WatchResponse whole) {
         if (whole.getSerializedSize() < KvService.REQUEST_BYTES_MAX || whole.getEventsCount() == 1) {
-            client.onNext(whole);
+            outbox.add(whole);
             return;
         }
         WatchResponse.Builder part = whole.toBuilder().clearEvents();
         long bytes = 0;
         for (dev.seaworthy.etcd.mvccpb.Event event : whole.getEventsList()) {
             if (part.getEventsCount() > 0 && bytes + event.getSerializedSize() >= KvService.REQUEST_BYTES_MAX) {
-                client.onNext(part.setFragment(true).build());
+                outbox.add(part.setFragment(true).build());
                 part.clearEvents();
                 bytes = 0;
             }
             bytes += event.getSerializedSize();
             part.addEvents(event);
         }
-        client.onNext(part.setFragment(false).build());
+        outbox.add(part.setFragment(false).build());
     }
 
     /** Reads the next request, even if events never end: it may be the one that cancels their watch. */
@@ -262,7 +268,7 @@ final class WatchStream {
     private void tellProgress() {
         if (progressAsked) {
             progressAsked = false;
-            client.onNext(response(NO_ID).build());
+            outbox.add(response(NO_ID).build());
         }
     }
 
@@ -274,11 +280,12 @@ final class WatchStream {
     /** Tells idle watches that want it how far they have seen everything. To be called at long intervals. */
     void notifyOfProgress() {
         for (Served served : watches.values()) {
-            if (served.wish.getProgressNotify() && !served.busy && !served.watcher.hasMore() && client.isReady()) {
-                client.onNext(response(served.id).build());
+            if (served.wish.getProgressNotify() && !served.busy && !served.watcher.hasMore() && outbox.hasRoom()) {
+                outbox.add(response(served.id).build());
             }
             served.busy = false;
         }
+        outbox.flush();
     }
 
     private WatchResponse.Builder response(long id) {
@@ -295,13 +302,6 @@ final class WatchStream {
         ended = true;
         watches.values().forEach(this::remove);
         watches.clear();
-        if (client.isCancelled()) {
-            return;
-        }
-        if (reason.isOk()) {
-            client.onCompleted();
-        } else {
-            client.onError(reason.asRuntimeException());
-        }
+        outbox.end(reason);
     }
 }

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the watchers' thread does between two steps of the replica's, and with a client that reads slowly. */
@@ -127,7 +128,7 @@ class WatchingTest {
     void aClientIsHeardAlthoughItsEventsNeverEnd() {
         Slow client = new Slow();
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
-        WatchStream stream = new WatchStream(watching, client, headers, null, () -> {}, events -> {});
+        WatchStream stream = new WatchStream(watching, client, Runnable::run, headers, new Meters());
         WatchCreateRequest create =
                 WatchCreateRequest.newBuilder().setKey(ByteString.copyFrom(KEY)).build();
         stream.handle(WatchRequest.newBuilder().setCreateRequest(create).build());
@@ -141,10 +142,36 @@ class WatchingTest {
     }
 
     @Test
+    void aConnectionThatIsBusyHoldsBackItsEventsAndGetsThemAllAfterwards() {
+        Slow client = new Slow();
+        ArrayDeque<Runnable> connection = new ArrayDeque<>();
+        Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
+        WatchStream stream = new WatchStream(watching, client, connection::add, headers, new Meters());
+        WatchCreateRequest.Builder wish = WatchCreateRequest.newBuilder().setKey(ByteString.copyFrom(KEY));
+        stream.handle(WatchRequest.newBuilder().setCreateRequest(wish).build());
+        for (int i = 0; i < 10; i++) {
+            apply(new Put(KEY, new byte[Outbox.ROOM_BYTES], false)).run();
+            work();
+        }
+        assertEquals(2, connection.size(), "the confirmation, and the first event");
+        while (!connection.isEmpty()) {
+            connection.remove().run();
+            client.room = true;
+            work();
+        }
+        assertEquals(
+                LongStream.rangeClosed(2, 11).boxed().toList(),
+                client.responses.stream()
+                        .flatMap(response -> response.getEventsList().stream())
+                        .map(event -> event.getKv().getModRevision())
+                        .toList());
+    }
+
+    @Test
     void onlyAnIdleWatchThatAsksForItIsNotifiedOfProgress() {
         Slow client = new Slow();
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
-        WatchStream stream = new WatchStream(watching, client, headers, null, () -> {}, events -> {});
+        WatchStream stream = new WatchStream(watching, client, Runnable::run, headers, new Meters());
         WatchCreateRequest.Builder wish = WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("idle"));
         stream.handle(WatchRequest.newBuilder().setCreateRequest(wish).build());
         wish.setProgressNotify(true).setKey(ByteString.copyFrom(KEY));
@@ -170,7 +197,7 @@ class WatchingTest {
     @Test
     void whoeverWaitsOrComesWhileTheMemberStopsIsToldToAskAnother() {
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
-        WatchService service = new WatchService(watching, headers, () -> true, new Meters(), Context.key("any"));
+        WatchService service = new WatchService(watching, headers, () -> true, new Meters(), () -> Runnable::run);
         Watch next = Watch.of(KeyRange.single(KEY), 0);
         Slow early = new Slow();
         Slow late = new Slow();
@@ -198,7 +225,7 @@ class WatchingTest {
         Slow client = new Slow();
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
         WatchStream stream =
-                new WatchStream(new Watching(of.view(), work::add), client, headers, null, () -> {}, events -> {});
+                new WatchStream(new Watching(of.view(), work::add), client, Runnable::run, headers, new Meters());
         WatchCreateRequest create = WatchCreateRequest.newBuilder()
                 .setRangeEnd(ByteString.copyFrom(new byte[1]))
                 .setStartRevision(revision)

@@ -13,6 +13,12 @@ import java.util.function.DoubleConsumer;
 
 /** Measures a store while it applies commands, and makes its state available to any thread. */
 public final class MeteredStateMachine implements StateMachine {
+    /**
+     * The {@linkplain StoreView#footprint footprint} above which nothing is added to the store, in bytes. It leaves
+     * room in the heap for requests, answers, recent entries of the log, and for the collector.
+     */
+    public static final long FOOTPRINT_MAX = Runtime.getRuntime().maxMemory() / 10 * 6;
+
     private static final double NANOS = 1e9;
 
     private final ServedStateMachine store;
