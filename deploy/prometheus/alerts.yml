@@ -81,6 +81,23 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has less than 1 GB left; below 256 MiB it refuses writes"
 
+      - alert: SeaworthyStoreFull
+        expr: seaworthy_kv_memory_bytes{job="seaworthy"} > seaworthy_kv_memory_max_bytes{job="seaworthy"}
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} refuses writes: the store has taken its share of the heap"
+          description: Compact, delete keys and compact again, or restart the members one by one with a larger heap.
+
+      - alert: SeaworthyStoreFillsUp
+        expr: seaworthy_kv_memory_bytes{job="seaworthy"} > 0.8 * seaworthy_kv_memory_max_bytes{job="seaworthy"}
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }}: the store has taken four fifths of its share of the heap"
+          description: Nothing compacts by itself. Run etcdctl compaction.
+
       - alert: SeaworthyMemberFallsBehind
         expr: >-
           max by (cluster) (seaworthy_raft_commit_index{job="seaworthy"})

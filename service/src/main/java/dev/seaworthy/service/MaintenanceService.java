@@ -28,6 +28,7 @@ import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.ops.DiskUse;
+import dev.seaworthy.service.ops.MeteredStateMachine;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
@@ -128,14 +129,15 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 }));
     }
 
-    /** The only alarm is a full disk. It clears itself when there is space again. */
+    /** The only alarm is that disk or store are full. It clears itself when there is space again. */
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> client) {
         CallResults.give(
                 client,
-                () -> header().thenCombine(node.status(), (header, now) -> {
-                    AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(header);
-                    if (now.replica().disk() == DiskCondition.FULL) {
+                () -> queries.state(true).thenCombine(node.status(), (state, now) -> {
+                    AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(headers.at(state.revision()));
+                    if (now.replica().disk() == DiskCondition.FULL
+                            || state.footprint() > MeteredStateMachine.FOOTPRINT_MAX) {
                         response.addAlarms(AlarmMember.newBuilder()
                                 .setMemberID(node.self().nodeId())
                                 .setAlarm(AlarmType.NOSPACE));

@@ -103,10 +103,11 @@ final class Exposition {
                         "Number of streams of watches at this member.",
                         meters.watchStreams())
                 .gauge("seaworthy_kv_leases", "Number of leases.", store.leaseCount())
+                .gauge("seaworthy_kv_memory_bytes", "About how much of the heap the store takes.", store.footprint())
                 .gauge(
-                        "seaworthy_kv_memory_bytes",
-                        "About how much of the heap the store takes. Above 60 %, writes that add data are refused.",
-                        store.footprint())
+                        "seaworthy_kv_memory_max_bytes",
+                        "If the store takes more of the heap, writes that add data are refused.",
+                        MeteredStateMachine.FOOTPRINT_MAX)
                 .all();
     }
 }
