@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.sim.oracle.MemberName;
 import dev.seaworthy.sim.schedule.Bounds;
 import dev.seaworthy.sim.schedule.Move;
 import dev.seaworthy.sim.schedule.Reduction;
@@ -71,7 +72,7 @@ class SearchReductionsTest {
     @Test
     void aCoreThatActsOnAStaleMessageRefutesStaleness() {
         Staleness inTerm2 = new Staleness(2, true, true);
-        Message vote = new Message.RequestVoteReply(Blueprint.member(2), Blueprint.member(1), 1, true);
+        Message vote = new Message.RequestVoteReply(MemberName.first(2), MemberName.first(1), 1, true);
         inTerm2.verify(vote, 2, List.of(new Observation.Decided(new Effect.Ignore(vote, Reason.STALE_TERM))));
         assertThrows(Staleness.RefutedException.class, () -> inTerm2.verify(vote, 2, List.of()));
     }
