@@ -36,6 +36,7 @@ record MembershipView(Status replica, MemberDirectory directory, MemberAddresses
         if (replica.role() != RoleName.LEADER) {
             throw Ended.refused(Reason.NOT_LEADER, replica.leaderId());
         }
+        // The core refuses this too, but no change can be computed from a configuration that is about to change.
         if (replica.configuration().isJoint() || !replica.configurationCommitted()) {
             throw Ended.refused(Reason.CHANGE_PENDING, replica.leaderId());
         }

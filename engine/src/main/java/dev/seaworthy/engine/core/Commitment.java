@@ -44,7 +44,8 @@ final class Commitment {
 
     Admission read() {
         if (state.role instanceof Leader leader) {
-            long sequence = leader.reads().accept(state.commitIndex, hasCommittedInTerm(leader), deadlineNanos());
+            long sequence = leader.reads()
+                    .accept(state.commitIndex, leader.hasCommittedInTerm(state.commitIndex), deadlineNanos());
             confirmReads(leader);
             return new Admission(sequence, null);
         }
@@ -76,7 +77,7 @@ final class Commitment {
             leader.reads()
                     .accept(
                             state.commitIndex,
-                            hasCommittedInTerm(leader),
+                            leader.hasCommittedInTerm(state.commitIndex),
                             message.from(),
                             message.boot(),
                             message.sequence(),
@@ -166,14 +167,6 @@ final class Commitment {
             }
         }
         return true;
-    }
-
-    /**
-     * Whether the leader has committed an entry of its own term. Until then it may not know of everything that earlier
-     * leaders committed (§8, thesis §6.4).
-     */
-    private boolean hasCommittedInTerm(Leader leader) {
-        return state.commitIndex >= leader.firstIndex();
     }
 
     private long matchIndex(Leader leader, Member member) {

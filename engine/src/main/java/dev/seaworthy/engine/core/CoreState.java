@@ -10,8 +10,9 @@ import java.util.TreeMap;
  *
  * <p>Ownership: {@link Transitions} changes term, vote, role, the promise and the election deadline;
  * {@link Replication} changes the end of the log, the configurations and the heartbeat deadline; {@link Snapshots}
- * changes the beginning of the log and all snapshots; {@link Commitment} changes commitIndex; {@link Transfers} changes
- * the transfer. {@link RaftCore} records the disk condition as the store reports it.
+ * changes the beginning of the log and all snapshots, and when it installs one, the whole log, the configurations and
+ * commitIndex; {@link Commitment} changes commitIndex; {@link Transfers} changes the transfer. {@link RaftCore} records
+ * the disk condition as the store reports it.
  */
 final class CoreState {
     private static final int STRANGERS_MAX = 64;

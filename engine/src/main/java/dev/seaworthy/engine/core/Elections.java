@@ -44,9 +44,7 @@ final class Elections {
     }
 
     void onPreVote(Message.PreVote message) {
-        // §5.4.1 applies to PreVote as well. A learner answers too, because it may have been promoted without knowing
-        // it yet. A recovering replica refuses, because its log may lack entries that it has acknowledged.
-        boolean granted = !state.hardState.recovering() && isUpToDate(message.last());
+        boolean granted = mayVoteFor(message.last());
         state.send(new Message.PreVoteReply(state.self(), message.from(), state.term(), granted));
     }
 
@@ -62,9 +60,8 @@ final class Elections {
     void onRequestVote(Message.RequestVote message) {
         Member votedFor = state.hardState.votedFor();
         boolean granted = message.from().equals(votedFor);
-        // §5.2: one vote per term, first come, first served. §5.4.1: only for a candidate whose log is at least as
-        // up-to-date as this replica's, which a recovering replica cannot judge.
-        if (votedFor == null && !state.hardState.recovering() && isUpToDate(message.last())) {
+        // §5.2: one vote per term, first come, first served.
+        if (votedFor == null && mayVoteFor(message.last())) {
             transitions.voteFor(message.from());
             if (state.role instanceof PreCandidate) {
                 transitions.becomeFollower(null, Reason.ELECTION_LOST);
@@ -206,6 +203,14 @@ final class Elections {
             transitions.becomeFollower(null, Reason.QUORUM_LOST);
             transitions.resetElectionDeadline();
         }
+    }
+
+    /**
+     * §5.4.1, for PreVote as well. A recovering replica cannot judge, because its log may lack entries that it has
+     * acknowledged. A learner does, because it may have been promoted without knowing it yet.
+     */
+    private boolean mayVoteFor(EntryId candidateLast) {
+        return !state.hardState.recovering() && isUpToDate(candidateLast);
     }
 
     private boolean isUpToDate(EntryId candidateLast) {

@@ -43,6 +43,14 @@ final class Leader implements Role {
         return firstIndex;
     }
 
+    /**
+     * Whether it has committed an entry of its own term. Until then it may not know of everything that earlier leaders
+     * committed (§8, thesis §6.4).
+     */
+    boolean hasCommittedInTerm(long commitIndex) {
+        return commitIndex >= firstIndex;
+    }
+
     /** The other members, including removed ones until they have been sent the commit of their removal. */
     List<Progress> peers() {
         return peers;

@@ -52,7 +52,7 @@ final class Membership {
     private Reason whyNot(Leader leader, MembershipChange change, long rollCall) {
         // Ongaro's correction of 2015 to thesis §4.1: before it has committed an entry of its own term, a leader may
         // not know of a configuration that another leader committed.
-        if (state.commitIndex < leader.firstIndex()) {
+        if (!leader.hasCommittedInTerm(state.commitIndex)) {
             return Reason.TERM_NOT_COMMITTED;
         }
         if (!state.isConfigurationCommitted() || state.configuration().isJoint()) {

@@ -60,7 +60,7 @@ public record Status(
                 state.snapshot == null ? 0 : state.snapshot.last().index(),
                 state.configurations.activeIndex(),
                 state.configuration(),
-                state.configurations.activeIndex() <= state.commitIndex,
+                state.isConfigurationCommitted(),
                 state.hardState.incarnation(),
                 state.hardState.recovering(),
                 state.disk,

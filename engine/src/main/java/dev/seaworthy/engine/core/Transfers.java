@@ -74,7 +74,7 @@ final class Transfers {
     /** Tells the best-placed voter to campaign if its log is complete, because this leader is about to step down. */
     void handOver(Leader leader) {
         Progress best = best(leader);
-        if (best != null && best.matchIndex() == state.log.lastIndex()) {
+        if (best != null && hasWholeLog(best)) {
             askToCampaign(leader, best.member());
         }
     }
@@ -86,10 +86,14 @@ final class Transfers {
 
     private void askIfReady(Leader leader, Progress target) {
         Transfer transfer = leader.transfer();
-        if (!transfer.asked() && target.matchIndex() == state.log.lastIndex()) {
+        if (!transfer.asked() && hasWholeLog(target)) {
             leader.transfer(new Transfer(transfer.target(), transfer.deadlineNanos(), true));
             askToCampaign(leader, transfer.target());
         }
+    }
+
+    private boolean hasWholeLog(Progress member) {
+        return member.matchIndex() == state.log.lastIndex();
     }
 
     private void askToCampaign(Leader leader, Member target) {

@@ -28,7 +28,7 @@ final class Transitions {
         // Thesis §6.4.1: a lease may rely on a promise that this replica made before it was restarted, so it is
         // renewed.
         if (state.options.leaseClock() != null && Capabilities.have(state.options.capabilities(), Capabilities.LEASE)) {
-            state.promisedUntilNanos = state.nowNanos + state.limits().electionTimeoutMinNanos();
+            promise();
         }
         resetElectionDeadline();
         becomeFollower(null, Reason.STARTED);
@@ -67,8 +67,13 @@ final class Transitions {
         if (!(state.role instanceof Follower && leader.equals(state.role.leader()))) {
             becomeFollower(leader, Reason.LEADER_FOUND);
         }
-        state.promisedUntilNanos = state.nowNanos + state.limits().electionTimeoutMinNanos();
+        promise();
         resetElectionDeadline();
+    }
+
+    /** Thesis §4.2.3: helps no candidate for the shortest election timeout. Leases rely on it. */
+    private void promise() {
+        state.promisedUntilNanos = state.nowNanos + state.limits().electionTimeoutMinNanos();
     }
 
     /** Thesis §9.6: asks for support before it raises the term. */
