@@ -128,7 +128,7 @@ public final class ScenarioRun {
         clients.start(0);
         world.queue().schedule(scenario.healNanos(), EventKind.LOOK, 0, 0, null);
         if (world.judgesCauses()) {
-            lookForCalm();
+            checkProgress();
         }
         while (!settled && world.violation() == null && world.queue().next()) {
             step();
@@ -159,11 +159,11 @@ public final class ScenarioRun {
         EventQueue queue = world.queue();
         int kind = queue.kind();
         if (kind == EventKind.LOOK) {
-            look();
+            checkSettled();
             return;
         }
         if (kind == EventKind.CALM_LOOK) {
-            lookForCalm();
+            checkProgress();
             return;
         }
         int target = queue.target();
@@ -258,7 +258,7 @@ public final class ScenarioRun {
         }
     }
 
-    private void lookForCalm() {
+    private void checkProgress() {
         world.calm().look();
         long nextNanos = world.now() + scenario.limits().electionTimeoutMaxNanos() / 2;
         if (nextNanos < scenario.healNanos()) {
@@ -266,7 +266,7 @@ public final class ScenarioRun {
         }
     }
 
-    private void look() {
+    private void checkSettled() {
         settled = liveness.isSettled(world.now(), snapshot)
                 && world.leases().haveEnded(world.now())
                 && world.watching().haveSeenAll();

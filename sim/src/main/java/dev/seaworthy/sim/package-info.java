@@ -13,20 +13,24 @@
  * {@code campaign} (many seeds), {@code shrink} (the smallest scenario that fails), {@code explore} and
  * {@code schedule} (every order of events of a few cores), {@code testing} (the entry point for users' state machines).
  *
- * <p>Invariant: the same scenario gives the same events and the same hash on every JVM. Nothing here reads the real
- * clock, starts a thread or iterates over a hash map.
+ * <p>Invariant: the same scenario gives the same events and the same hash on every JVM. Nothing inside a run reads the
+ * real clock, starts a thread or iterates over a hash map.
  *
- * <p>Where to start reading: {@code ScenarioRun.run}, then {@code SimNode} and its {@code NodeProcess}. One fault takes
- * this path:
+ * <p>Where to start reading: {@code ScenarioRun.run}, then {@code SimNode} and its {@code NodeProcess}. A CRASH with a
+ * trigger, as in the files of {@code src/test/resources/corpus}, takes this path:
  *
  * <ol>
- *   <li>{@code scenario.TimedFaults} or {@code scenario.Template} puts a {@code Fault} into the scenario.
- *   <li>{@code FaultInjector.begin} strikes at its time, or when {@code NodeMonitor} has fired its trigger.
- *   <li>The victim, {@code SimNode.crash} for one, hands a record of {@code event} to {@code World.tell}.
- *   <li>{@code NodeMonitor} shows the oracles what replicas do next; a finding reaches {@code World.found}, and is an
- *       event too.
- *   <li>The events become the timeline ({@code RunEvent.line}), the story ({@code story.Story}) and the page
- *       ({@code report.RunRecorder}).
+ *   <li>{@link dev.seaworthy.sim.scenario.ScenarioJson} reads the {@code Fault}, or {@code scenario.Template} draws it
+ *       from a seed. {@code FaultInjector.start} puts its trigger on the {@code TriggerBoard}.
+ *   <li>{@code NodeMonitor} reports moments to {@code World.happened}. At the right one, {@code FaultInjector.pulled}
+ *       queues a FAULT_BEGIN, which {@code ScenarioRun.dispatch} hands to {@code FaultInjector.begin}.
+ *   <li>That calls {@code SimNode.crash}. On the way, {@code World.tell} gives the {@link dev.seaworthy.sim.RunSink}
+ *       {@code MachineEvent.TriggerPulled}, which has no line in the timeline, {@code FaultEvent.Begun} and
+ *       {@code MachineEvent.Crashed}. An oracle's finding follows through {@code World.found}.
+ *   <li>{@code cli.sim.ReplayCommand.run} connects the three readers of these events. For {@code --trace},
+ *       {@code cli.sim.Timeline} prints {@code RunEvent.line}. For the story of a failure, {@code story.PastTense}
+ *       words events, and {@code story.Story} picks them. The page comes from {@code report.RunRecorder},
+ *       {@code report.Causes} and {@code report.ReportPage}.
  * </ol>
  */
 package dev.seaworthy.sim;

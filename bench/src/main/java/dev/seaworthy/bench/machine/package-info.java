@@ -1,2 +1,2 @@
-/** Measures the resources used by the machine and its processes, and deletes benchmark data. */
+/** Measures the resources used by the machine and its processes. */
 package dev.seaworthy.bench.machine;

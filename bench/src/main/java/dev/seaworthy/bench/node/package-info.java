@@ -1,5 +1,6 @@
 /**
- * Measures a complete cluster under load, compared with etcd: {@code bench/run node}.
+ * Measures real servers, most of them beside etcd: {@code bench/run node}, {@code lists}, {@code watch} and
+ * {@code footprint}.
  *
  * <p>{@link dev.seaworthy.bench.node.SeaworthyServers} and {@link dev.seaworthy.bench.node.EtcdServers} start three
  * processes each. Both speak etcd's protocol, so the same {@link dev.seaworthy.bench.node.Load} drives them. It does so

@@ -1,5 +1,5 @@
 /**
- * Benchmarks of the store below the log: how much of the speed of plain file I/O LevelDB retains.
+ * Benchmarks of storage: how much of the speed of plain file I/O the log stores, and a replica on them, retain.
  *
  * <p>{@code bench/run storage} writes groups of entries to a {@link dev.seaworthy.bench.storage.StoreLog} and to a
  * {@link dev.seaworthy.bench.storage.PlainLog}; each group is durable before the next. The two logs take turns of a

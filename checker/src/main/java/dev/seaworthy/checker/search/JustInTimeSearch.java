@@ -40,6 +40,8 @@ public final class JustInTimeSearch {
 
     private static final int LOOK_UP_EVERY = 16;
     private static final int FRAME = 4;
+    /** In place of the next candidate, where the search has been in the same configuration before. */
+    private static final int SEEN_BEFORE = Integer.MAX_VALUE;
     /** Memory of these arrays and the frontier per operation, slightly rounded up. */
     private static final int BYTES_PER_OPERATION = 48;
 
@@ -127,14 +129,14 @@ public final class JustInTimeSearch {
                 fresh = false;
                 nextCandidate = 0;
                 if (!memo.add(frontier.position(), state, frontier.placed, relevantUsed())) {
-                    nextCandidate = Integer.MAX_VALUE;
+                    nextCandidate = SEEN_BEFORE;
                 }
             }
-            int candidate = nextCandidate == Integer.MAX_VALUE ? -1 : candidates.get(state, nextCandidate);
+            int candidate = nextCandidate == SEEN_BEFORE ? -1 : candidates.get(state, nextCandidate);
             if (candidate >= 0) {
                 choose(candidate);
             } else {
-                if (nextCandidate != Integer.MAX_VALUE) {
+                if (nextCandidate != SEEN_BEFORE) {
                     deepest.meet(frontier, steps, state, order, placed);
                 }
                 if (!turnBack()) {

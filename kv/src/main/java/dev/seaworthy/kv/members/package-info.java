@@ -1,6 +1,7 @@
 /**
- * The key-value store together with its members' names and addresses. These are replicated like the keys, so that
- * joining nodes, restarted nodes and clients can find them.
+ * The key-value store together with its members' names and addresses and, if the cluster runs one, a user's state
+ * machine ({@code Application}). The names and addresses are replicated like the keys, so that joining nodes, restarted
+ * nodes and clients can find them.
  *
  * <p>The configuration, which has its own entries in the log, determines who is a member. The records only add names
  * and addresses: a node with a record that is not in the configuration is not a member. The records are not keys:

@@ -1,5 +1,5 @@
 /**
- * The simulated disk: an ordered store that may lose unsynced writes in a crash.
+ * The simulated disk: an ordered store, segment files, slots and blobs that may lose unsynced writes in a crash.
  *
  * <p>A {@link dev.seaworthy.sim.disk.SimDisk} outlives processes; each process opens a
  * {@link dev.seaworthy.sim.disk.SimStore} on it, which gives exactly the guarantees of
