@@ -61,18 +61,19 @@ public final class ElectCommand implements Callable<Integer> {
         LeaderRequest request = LeaderRequest.newBuilder().setName(election).build();
         long[] told = {0};
         while (true) {
-            long before = told[0];
+            boolean[] answered = {false};
             try {
                 client.read(ElectionGrpc.getObserveMethod(), request, leader -> {
-                    // Another member begins with what the last one has told already.
-                    if (leader.getKv().getModRevision() > told[0]) {
+                    answered[0] = true;
+                    // Another member begins with what the last one has told already. A successor's may be older.
+                    if (leader.getKv().getModRevision() != told[0]) {
                         told[0] = leader.getKv().getModRevision();
                         options.out().println(line(leader.getKv()));
                         options.out().flush();
                     }
                 });
             } catch (KvClientException broken) {
-                if (told[0] == before) {
+                if (!answered[0]) {
                     throw broken;
                 }
             }

@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Wait for a lock in a running cluster and hold it until Ctrl-C, or while a program runs.",
             "Without a program, the key that stands for the lock is printed once it is held. A program finds it in "
-                    + "SEAWORTHY_KEY, and in SEAWORTHY_REVISION a number that grows with every holder. Options come "
-                    + "before NAME."
+                    + "SEAWORTHY_KEY, and in SEAWORTHY_REVISION a number that grows with every holder. If the lock is "
+                    + "lost, the program and its descendants are killed. Options come before NAME."
         },
         footerHeading = "%nExit codes: ",
         footer = "that of the program; 2 refused, 4 no member can be reached, or the lock was lost.")

@@ -5,22 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
+import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.node.LocalCluster;
-import java.io.IOException;
+import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.KvSession;
+import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Locks held for a program, with one node that is a process of its own. */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Timeout(value = 300, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LockCommandTest {
     @TempDir
     Path home;
@@ -34,29 +39,42 @@ class LockCommandTest {
     }
 
     @Test
-    void aLeaderAndAnObserverTellOfTheSameKeyInJson() throws Exception {
-        try (LocalCluster cluster = LocalCluster.in(home.resolve("c"), 1)) {
+    void anObserverTellsInJsonOfEveryLeaderAlsoOfOneThatHasWaitedLong() throws Exception {
+        try (LocalCluster cluster = LocalCluster.in(home.resolve("c"), 1);
+                KvClient client = new KvClient(
+                        List.copyOf(cluster.clients().values()), Optional.empty(), Duration.ofSeconds(60))) {
             cluster.startAll();
-            cluster.awaitLeader(Duration.ofSeconds(60));
+            KvSession first = client.session(Duration.ofSeconds(60));
+            ByteString chair = ByteString.copyFromUtf8("chair");
+            first.campaign(chair, ByteString.EMPTY);
             String endpoints = "--endpoints=" + cluster.clients().get(1L);
-            Process leader =
-                    seaworthy("elect", endpoints, "--json", "chair", "me").start();
+            Process second =
+                    seaworthy("elect", endpoints, "--json", "chair", "second").start();
             Process observer = seaworthy("elect", endpoints, "--json", "chair").start();
             try {
-                JsonNode held = first(leader);
-                JsonNode seen = first(observer);
-                assertEquals("me", seen.get("value").asText());
-                assertEquals(seen.get("key"), held.get("key"));
-                assertEquals(seen.get("createRevision"), held.get("revision"));
+                BufferedReader seen = observer.inputReader();
+                assertEquals("", Json.parse(seen.readLine()).get("value").asText());
+                while (Shell.run("get", endpoints, "--json", "--prefix", "chair/")
+                                .json()
+                                .get("count")
+                                .asInt()
+                        < 2) {
+                    assertTrue(second.isAlive());
+                }
+                first.campaign(chair, ByteString.copyFromUtf8("farewell"));
+                assertEquals(
+                        "farewell", Json.parse(seen.readLine()).get("value").asText());
+                first.close();
+                JsonNode held =
+                        new ObjectMapper().createParser(second.getInputStream()).readValueAsTree();
+                JsonNode successor = Json.parse(seen.readLine());
+                assertEquals(successor.get("key"), held.get("key"));
+                assertEquals(successor.get("createRevision"), held.get("revision"));
             } finally {
-                leader.destroyForcibly();
+                second.destroyForcibly();
                 observer.destroyForcibly();
             }
         }
-    }
-
-    private static JsonNode first(Process process) throws IOException {
-        return new ObjectMapper().createParser(process.getInputStream()).readValueAsTree();
     }
 
     @Test

@@ -1,0 +1,53 @@
+package dev.seaworthy.cli.client;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import com.google.protobuf.ByteString;
+import dev.seaworthy.service.KvSession;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A shell whose child does the work, as in {@code sh -c 'job; cleanup'}. */
+@Timeout(20)
+class HeldProgramTest {
+    @TempDir
+    Path home;
+
+    /** The job leaves its process id in the file {@code works}, and does {@code onTerm} when it is told to end. */
+    private HeldProgram start(String onTerm) throws Exception {
+        Files.writeString(
+                home.resolve("job"),
+                "trap '" + onTerm + "' TERM; echo $$ > pid; mv pid works; for i in $(seq 600); do sleep 0.05; done");
+        HeldProgram program = new HeldProgram(
+                List.of("sh", "-c", "cd \"$0\"; sh job >/dev/null 2>&1; true", home.toString()),
+                new KvSession.Held(ByteString.EMPTY, ByteString.EMPTY, 1));
+        while (!Files.exists(home.resolve("works"))) {
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
+        return program;
+    }
+
+    @Test
+    void stoppingWaitsForWhatTheProgramHasStarted() throws Exception {
+        start("sleep 0.2; rm works; exit").stop();
+        assertFalse(Files.exists(home.resolve("works")));
+    }
+
+    @Test
+    void killingEndsAlsoADescendantThatDoesNotListen() throws Exception {
+        HeldProgram program = start("");
+        long pid = Long.parseLong(Files.readString(home.resolve("works")).strip());
+        ProcessHandle job = ProcessHandle.of(pid).orElseThrow();
+        program.kill();
+        while (job.info().command().isPresent()) {
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
+        assertNotEquals(0, program.await());
+    }
+}
