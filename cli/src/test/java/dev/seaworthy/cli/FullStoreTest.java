@@ -16,6 +16,10 @@ import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +69,13 @@ class FullStoreTest {
                         patient.change(KVGrpc.getPutMethod(), PUT).getHeader().getRevision();
             }
             assertEquals(List.of(AlarmType.NOSPACE), alarms(hasty));
+            HttpRequest health = HttpRequest.newBuilder(URI.create("http://" + address.get(0) + "/health"))
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .build();
+            String said = HttpClient.newHttpClient()
+                    .send(health, HttpResponse.BodyHandlers.ofString())
+                    .body();
+            assertTrue(said.contains("ALARM NOSPACE"), said);
             KvClientException refusal =
                     assertThrows(KvClientException.class, () -> hasty.change(KVGrpc.getPutMethod(), PUT));
             assertTrue(refusal.getMessage().contains("database space exceeded"), refusal::getMessage);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Answers probes by asking the replica. However many probes arrive, at most one status request and one read are pending
@@ -24,6 +25,7 @@ final class Probes {
     private static final long DEAD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final byte[] question;
+    private final BooleanSupplier isStoreFull;
     private volatile RaftNode node;
     private volatile boolean stopping;
     private CompletableFuture<NodeStatus> asked;
@@ -31,7 +33,8 @@ final class Probes {
     private CompletableFuture<ReadOutcome> reading;
 
     /** @param question a query that the state machine answers quickly */
-    Probes(byte[] question) {
+    Probes(byte[] question, BooleanSupplier isStoreFull) {
+        this.isStoreFull = isStoreFull;
         this.question = question;
     }
 
@@ -131,7 +134,8 @@ final class Probes {
             if (now == null || running == null || now.halt() != null || !now.running()) {
                 return CompletableFuture.completedFuture(Reply.health("STOPPED"));
             }
-            if (now.replica().disk() == DiskCondition.FULL && !excluded.contains("NOSPACE")) {
+            boolean full = now.replica().disk() == DiskCondition.FULL || isStoreFull.getAsBoolean();
+            if (full && !excluded.contains("NOSPACE")) {
                 return CompletableFuture.completedFuture(Reply.health("ALARM NOSPACE"));
             }
             if (now.replica().leaderId() == 0) {
