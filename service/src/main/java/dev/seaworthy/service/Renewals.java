@@ -21,6 +21,9 @@ final class Renewals {
     /** The time between the beginnings of two groups in the long run. */
     private static final long GROUP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** How long a group holds up the next one: its leader may hang, and have a successor long before it fails. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** How many groups may begin at once after a quiet time. */
     private static final int BURST = 20;
 
@@ -94,8 +97,10 @@ final class Renewals {
         } catch (Exception e) {
             renewed = CompletableFuture.failedFuture(e);
         }
+        CompletableFuture<SeaworthyRenewResponse> unusedToo = renewed.copy()
+                .completeOnTimeout(null, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
+                .whenComplete((response, failure) -> resume());
         CompletableFuture<SeaworthyRenewResponse> unused = renewed.whenComplete((response, failure) -> {
-            resume();
             int i = 0;
             for (CompletableFuture<Long> answer : group.values()) {
                 if (failure == null) {
