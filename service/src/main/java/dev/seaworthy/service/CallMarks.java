@@ -1,16 +1,20 @@
 package dev.seaworthy.service;
 
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.stub.MetadataUtils;
 
 /** Passes the marks in the headers of a call on to the {@link Services}, as values of its context. */
 final class CallMarks implements ServerInterceptor {
     /** etcd's clients send it for calls that are to end when there is no leader. */
-    static final Metadata.Key<String> HAS_LEADER = Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> HAS_LEADER =
+            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final Context.Key<Boolean> FORWARDED = Context.keyWithDefault("forwarded", false);
     private static final Context.Key<Boolean> REQUIRES_LEADER = Context.keyWithDefault("requires-leader", false);
@@ -20,9 +24,16 @@ final class CallMarks implements ServerInterceptor {
         return FORWARDED.get();
     }
 
-    /** Whether the client wants the current call to end when there is no leader. */
-    static boolean requiresLeader() {
-        return REQUIRES_LEADER.get();
+    /** Whether the client wants a call to end when there is no leader. */
+    static boolean requiresLeader(Context call) {
+        return REQUIRES_LEADER.get(call);
+    }
+
+    /** For clients: a channel whose calls end when their member has no leader, and may thus be cut off. */
+    static Channel requiringLeader(Channel channel) {
+        Metadata mark = new Metadata();
+        mark.put(HAS_LEADER, "true");
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(mark));
     }
 
     @Override

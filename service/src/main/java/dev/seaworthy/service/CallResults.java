@@ -31,20 +31,6 @@ final class CallResults {
         }
     }
 
-    /** Returns a result that, if it fails, comes after something has been undone, whether or not that succeeds. */
-    static <R> CompletableFuture<R> orElse(CompletableFuture<R> result, Supplier<CompletableFuture<?>> undo) {
-        CompletableFuture<R> ended = new CompletableFuture<>();
-        CompletableFuture<R> unused = result.whenComplete((response, failure) -> {
-            if (failure == null) {
-                ended.complete(response);
-            } else {
-                CompletableFuture<?> unusedToo =
-                        undo.get().whenComplete((done, ignored) -> ended.completeExceptionally(failure));
-            }
-        });
-        return ended;
-    }
-
     /** Converts a failure to the status that the client receives. */
     static StatusRuntimeException visible(Throwable failure) {
         Throwable cause =

@@ -41,21 +41,17 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     @Override
     public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> client) {
-        Context call = Context.current();
         CallResults.give(
                 client,
-                () -> line.enter(request.getName(), request.getLease(), request.getValue())
-                        .thenCompose(place -> CallResults.orElse(
-                                line.first(place, call)
-                                        .thenApply(state -> CampaignResponse.newBuilder()
-                                                .setHeader(headers.at(state.revision()))
-                                                .setLeader(LeaderKey.newBuilder()
-                                                        .setName(place.name())
-                                                        .setKey(place.key())
-                                                        .setRev(place.revision())
-                                                        .setLease(place.lease()))
-                                                .build()),
-                                () -> line.giveUp(place))));
+                () -> line.await(request.getName(), request.getLease(), request.getValue())
+                        .thenApply(turn -> CampaignResponse.newBuilder()
+                                .setHeader(headers.at(turn.revision()))
+                                .setLeader(LeaderKey.newBuilder()
+                                        .setName(turn.place().name())
+                                        .setKey(turn.place().key())
+                                        .setRev(turn.place().revision())
+                                        .setLease(turn.place().lease()))
+                                .build()));
     }
 
     @Override

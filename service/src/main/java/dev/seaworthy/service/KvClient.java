@@ -10,6 +10,7 @@ import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
@@ -56,7 +57,7 @@ public final class KvClient implements AutoCloseable {
     private final Map<HostPort, ManagedChannel> channels = new LinkedHashMap<>();
     private final List<HostPort> endpoints;
     private final long timeoutNanos;
-    /** Counts the members that have failed to answer. */
+    /** The position of the member to ask. */
     private final AtomicInteger asked = new AtomicInteger();
 
     /** A client that is nobody, or whoever its certificate says; otherwise like the constructor below. */
@@ -87,7 +88,12 @@ public final class KvClient implements AutoCloseable {
      * @throws KvClientException if no member answers in time, or the request is refused
      */
     public <Q extends Message, R extends Message> R ask(MethodDescriptor<Q, R> method, Q request) {
-        return call(method, request, true);
+        return ask(method, request, CALL_NANOS);
+    }
+
+    /** The same with a limit for each member, after which the next one is asked. */
+    <Q extends Message, R extends Message> R ask(MethodDescriptor<Q, R> method, Q request, long memberNanos) {
+        return callAny(method, request, true, memberNanos);
     }
 
     /**
@@ -96,21 +102,23 @@ public final class KvClient implements AutoCloseable {
      * @throws KvClientException if it was refused, no member could be reached, or the outcome is unknown
      */
     public <Q extends Message, R extends Message> R change(MethodDescriptor<Q, R> method, Q request) {
-        return call(method, request, false);
+        return callAny(method, request, false, CALL_NANOS);
     }
 
-    private <Q extends Message, R extends Message> R call(
-            MethodDescriptor<Q, R> method, Q request, boolean repeatable) {
+    private <Q extends Message, R extends Message> R callAny(
+            MethodDescriptor<Q, R> method, Q request, boolean repeatable, long memberNanos) {
         long deadline = System.nanoTime() + timeoutNanos;
         Map<HostPort, StatusRuntimeException> failures = new LinkedHashMap<>();
-        while (true) {
-            HostPort endpoint = endpoints.get(asked.get() % endpoints.size());
+        for (int attempt = 1; ; attempt++) {
+            int position = asked.get();
+            HostPort endpoint = endpoints.get(position);
             Certainty certainty = new Certainty();
             boolean connected = false;
             try {
-                requireConnection(endpoint, Math.min(CONNECT_NANOS, deadline - System.nanoTime()));
+                requireConnection(
+                        endpoint, Math.min(Math.min(CONNECT_NANOS, memberNanos), deadline - System.nanoTime()));
                 connected = true;
-                return call(endpoint, method, request, certainty, deadline - System.nanoTime());
+                return call(endpoint, method, request, certainty, Math.min(memberNanos, deadline - System.nanoTime()));
             } catch (StatusRuntimeException failure) {
                 boolean notExecuted = certainty.isNotExecuted(failure);
                 // An earlier answer from this member explains more than a later timeout.
@@ -126,14 +134,19 @@ public final class KvClient implements AutoCloseable {
                         || code == Status.Code.UNKNOWN
                         || (repeatable || !connected) && code == Status.Code.DEADLINE_EXCEEDED;
                 long lastStart = deadline - (repeatable || !connected ? PAUSE_NANOS : CHANGE_NANOS_MIN);
-                boolean all = asked.incrementAndGet() % endpoints.size() == 0;
+                leave(position);
                 if (!passing || !(notExecuted || repeatable) || System.nanoTime() > lastStart) {
                     throw KvClientException.of(failures, tooLarge(failure, request), notExecuted, repeatable);
-                } else if (all) {
+                } else if (attempt % endpoints.size() == 0) {
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
             }
         }
+    }
+
+    /** Goes on to the next member, unless another call has: several that fail together must not come full circle. */
+    private void leave(int position) {
+        asked.compareAndSet(position, (position + 1) % endpoints.size());
     }
 
     /**
@@ -188,7 +201,7 @@ public final class KvClient implements AutoCloseable {
      * @return the answer; or a {@link StatusRuntimeException}, after which the mutation may have been executed or not
      */
     public <Q extends Message, R extends Message> CompletableFuture<R> send(MethodDescriptor<Q, R> method, Q request) {
-        ManagedChannel channel = channels.get(endpoints.get(asked.get() % endpoints.size()));
+        ManagedChannel channel = channels.get(endpoints.get(asked.get()));
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(CALL_NANOS, TimeUnit.NANOSECONDS);
         return UnaryCall.send(channel, method, options, request);
     }
@@ -211,7 +224,7 @@ public final class KvClient implements AutoCloseable {
             try {
                 requireConnection(endpoint, isLast ? timeoutNanos : CONNECT_NANOS);
                 Iterator<R> answer = ClientCalls.blockingServerStreamingCall(
-                        channels.get(endpoint), method, CallOptions.DEFAULT, request);
+                        CallMarks.requiringLeader(channels.get(endpoint)), method, CallOptions.DEFAULT, request);
                 while (answer.hasNext()) {
                     R piece = answer.next();
                     begun = true;
@@ -237,7 +250,7 @@ public final class KvClient implements AutoCloseable {
      *
      * @param what the keys, the first revision and the form of the events
      * @param listener takes responses with events, one after another, on a thread that it must not block for long;
-     *     returns false to end the watch
+     *     returns false to end the watch. An exception ends it, too
      */
     public KvWatch watch(WatchCreateRequest what, Predicate<WatchResponse> listener) {
         return new KvWatch(List.copyOf(channels.entrySet()), what, listener);
@@ -256,20 +269,24 @@ public final class KvClient implements AutoCloseable {
     /**
      * Sends a request that may take as long as it likes, and may be repeated, until a member answers.
      *
-     * @throws KvClientException if it is refused, or the {@link io.grpc.Context} of this call is cancelled
+     * @throws KvClientException if it is refused, the thread is interrupted, or the {@link io.grpc.Context} of this
+     *     call is cancelled
      */
     <Q extends Message, R extends Message> R await(MethodDescriptor<Q, R> method, Q request) {
         while (true) {
-            HostPort endpoint = endpoints.get(asked.get() % endpoints.size());
+            int position = asked.get();
+            HostPort endpoint = endpoints.get(position);
             try {
                 requireConnection(endpoint, CONNECT_NANOS);
-                return ClientCalls.blockingUnaryCall(channels.get(endpoint), method, CallOptions.DEFAULT, request);
+                Channel member = CallMarks.requiringLeader(channels.get(endpoint));
+                return ClientCalls.blockingUnaryCall(member, method, CallOptions.DEFAULT, request);
             } catch (StatusRuntimeException failure) {
-                boolean over = Context.current().isCancelled();
+                boolean over = Context.current().isCancelled()
+                        || Thread.currentThread().isInterrupted();
                 if (over || !isPassing(failure.getStatus())) {
                     throw KvClientException.of(Map.of(endpoint, failure), failure, true, true);
                 }
-                asked.incrementAndGet();
+                leave(position);
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }

@@ -36,7 +36,6 @@ public final class KvSession implements AutoCloseable {
     private final KvClient client;
     private final LeaseGrantResponse granted;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
-    private final Thread keeper;
     /**
      * When the last successful renewal was sent, or else the request for the lease: its time to live counts from then.
      */
@@ -49,10 +48,16 @@ public final class KvSession implements AutoCloseable {
                 LeaseGrantRequest.newBuilder()
                         .setTTL(ttl.plusNanos(999_999_999).toSeconds())
                         .build());
-        keeper = new Thread(this::keepAlive, "seaworthy-session-" + Long.toHexString(lease()));
-        keeper.setDaemon(true);
-        keeper.start();
-        endInTime();
+        start(this::keepAlive, "renews");
+        // Not on a shared pool, which the application may keep busy just then.
+        start(this::endInTime, "ends");
+    }
+
+    private void start(Runnable work, String what) {
+        Thread thread = new Thread(work, "seaworthy-session-" + Long.toHexString(lease()) + "-" + what);
+        thread.setDaemon(true);
+        thread.start();
+        CompletableFuture<Void> unused = end.whenComplete((closed, failure) -> LockSupport.unpark(thread));
     }
 
     /** The id of the lease, to attach other keys to it. */
@@ -74,21 +79,28 @@ public final class KvSession implements AutoCloseable {
 
     /** Ends the session when its time is over, even while a renewal still waits for an answer. */
     private void endInTime() {
-        long left = renewedNanos + ttlNanos() - System.nanoTime();
-        if (left <= 0) {
-            end.completeExceptionally(
-                    KvClientException.lost("the session's lease could not be renewed for its time to live"));
-        } else if (!end.isDone()) {
-            CompletableFuture.delayedExecutor(left, TimeUnit.NANOSECONDS).execute(this::endInTime);
+        while (lastsUntil(renewedNanos + ttlNanos())) {
+            if (renewedNanos + ttlNanos() - System.nanoTime() <= 0) {
+                end.completeExceptionally(
+                        KvClientException.lost("the session's lease could not be renewed for its time to live"));
+            }
         }
     }
 
+    /** Waits until that time, or the end of the session. */
+    private boolean lastsUntil(long nanos) {
+        while (!end.isDone() && nanos - System.nanoTime() > 0) {
+            LockSupport.parkNanos(nanos - System.nanoTime());
+        }
+        return !end.isDone();
+    }
+
     private void keepAlive() {
-        while (!end.isDone()) {
-            LockSupport.parkNanos(ttlNanos() / RENEWALS);
-            long sentNanos = System.nanoTime();
+        long sentNanos = renewedNanos;
+        while (lastsUntil(sentNanos + ttlNanos() / RENEWALS)) {
+            sentNanos = System.nanoTime();
             try {
-                if (!end.isDone() && !renew()) {
+                if (!renew()) {
                     end.completeExceptionally(KvClientException.lost("the session's lease has ended"));
                 }
                 renewedNanos = sentNanos;
@@ -101,19 +113,23 @@ public final class KvSession implements AutoCloseable {
     private boolean renew() {
         SeaworthyRenewRequest request =
                 SeaworthyRenewRequest.newBuilder().addIDs(lease()).build();
-        return client.ask(LeaseGrpc.getSeaworthyRenewMethod(), request).getTTLs(0) > 0;
+        // A member that is silent must leave time to ask another.
+        return client.ask(LeaseGrpc.getSeaworthyRenewMethod(), request, ttlNanos() / RENEWALS)
+                        .getTTLs(0)
+                > 0;
     }
 
     /**
      * Waits until this session has the lock of that name. A second call returns at once.
      *
-     * @throws KvClientException if the session ends before that
+     * @throws KvClientException if the session ends before that, or the thread is interrupted. It may have been its
+     *     turn just then: close the session, or call again and release
      */
     public Held lock(ByteString name) {
         LockRequest request =
                 LockRequest.newBuilder().setName(name).setLease(lease()).build();
         ByteString key = await(LockGrpc.getLockMethod(), request).getKey();
-        RangeResponse own = client.ask(
+        RangeResponse own = await(
                 KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(key).build());
         if (own.getKvsCount() == 0) {
             throw KvClientException.lost("the lock was lost again at once");
@@ -125,7 +141,8 @@ public final class KvSession implements AutoCloseable {
      * Waits until this session leads the election of that name.
      *
      * @param value what others are told of the leader
-     * @throws KvClientException if the session ends before that
+     * @throws KvClientException if the session ends before that, or the thread is interrupted. It may have been its
+     *     turn just then: close the session, or call again and release
      */
     public Held campaign(ByteString name, ByteString value) {
         CampaignRequest request = CampaignRequest.newBuilder()
@@ -178,11 +195,10 @@ public final class KvSession implements AutoCloseable {
 
     /** Ends the session and everything held with it, at once if a member can be reached. */
     @Override
-    public void close() {
+    public synchronized void close() {
         if (!end.complete(null)) {
             return;
         }
-        LockSupport.unpark(keeper);
         try {
             client.ask(
                     LeaseGrpc.getLeaseRevokeMethod(),

@@ -9,13 +9,10 @@ import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.node.transport.HostPort;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
-import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +34,6 @@ public final class KvWatch implements AutoCloseable {
     private final WatchCreateRequest what;
     private final Predicate<WatchResponse> listener;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
-    private final Metadata marks = new Metadata();
     // This object's lock also guards everything below.
     private int asked;
     /** The revision from which to go on; 0 before the first answer if the watch begins now. */
@@ -57,13 +53,13 @@ public final class KvWatch implements AutoCloseable {
         this.what = what;
         this.listener = listener;
         next = what.getStartRevision();
-        marks.put(CallMarks.HAS_LEADER, "true");
         open();
     }
 
     /**
      * Completes when the watch has ended: normally if it was closed, with a {@link KvClientException} if a member has
-     * refused it or the revision from which it has to go on has been compacted. Unreachable members do not end it.
+     * refused it or the revision from which it has to go on has been compacted, or with what the listener has thrown.
+     * Unreachable members do not end it.
      */
     public CompletableFuture<Void> end() {
         return end;
@@ -76,9 +72,8 @@ public final class KvWatch implements AutoCloseable {
         Map.Entry<HostPort, ManagedChannel> member = members.get(asked++ % members.size());
         // A channel that could not connect for long would not try again for up to two minutes.
         member.getValue().resetConnectBackoff();
-        ClientCall<WatchRequest, WatchResponse> opened = ClientInterceptors.intercept(
-                        member.getValue(), MetadataUtils.newAttachHeadersInterceptor(marks))
-                .newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+        ClientCall<WatchRequest, WatchResponse> opened =
+                CallMarks.requiringLeader(member.getValue()).newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
         call = opened;
         answered = false;
         MUCH_LATER.execute(() -> requireAnswer(opened));
@@ -116,8 +111,18 @@ public final class KvWatch implements AutoCloseable {
                         : "the events from revision " + what.getStartRevision() + " on have been compacted up to "
                                 + news.getCompactRevision() + ": read the keys, and watch from there";
                 fail(Status.OUT_OF_RANGE.withDescription(reason).asRuntimeException());
-            } else if (news.getEventsCount() > 0 && !listener.test(news)) {
+            } else if (news.getEventsCount() > 0 && !wantsMore(news)) {
                 close();
+            }
+        }
+
+        private boolean wantsMore(WatchResponse news) {
+            try {
+                return listener.test(news);
+            } catch (RuntimeException | Error failure) {
+                // gRPC would only cancel the call, and the watch would go on after the events that were not taken.
+                end.completeExceptionally(failure);
+                return false;
             }
         }
 

@@ -9,7 +9,6 @@ import dev.seaworthy.etcd.lock.LockRequest;
 import dev.seaworthy.etcd.lock.LockResponse;
 import dev.seaworthy.etcd.lock.UnlockRequest;
 import dev.seaworthy.etcd.lock.UnlockResponse;
-import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -28,17 +27,13 @@ final class LockService extends LockGrpc.LockImplBase {
 
     @Override
     public void lock(LockRequest request, StreamObserver<LockResponse> client) {
-        Context call = Context.current();
         CallResults.give(
                 client,
-                () -> line.enter(request.getName(), request.getLease(), ByteString.EMPTY)
-                        .thenCompose(place -> CallResults.orElse(
-                                line.first(place, call)
-                                        .thenApply(state -> LockResponse.newBuilder()
-                                                .setHeader(headers.at(state.revision()))
-                                                .setKey(place.key())
-                                                .build()),
-                                () -> line.giveUp(place))));
+                () -> line.await(request.getName(), request.getLease(), ByteString.EMPTY)
+                        .thenApply(turn -> LockResponse.newBuilder()
+                                .setHeader(headers.at(turn.revision()))
+                                .setKey(turn.place().key())
+                                .build()));
     }
 
     @Override

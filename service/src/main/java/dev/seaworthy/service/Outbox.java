@@ -25,7 +25,7 @@ final class Outbox<R extends MessageLite> {
 
     /**
      * @param connection the thread of the client's connection
-     * @param roomAgain called by that thread when what was waiting here has left
+     * @param roomAgain called by any thread when what was waiting here has left
      */
     Outbox(ServerCallStreamObserver<R> client, Executor connection, Runnable roomAgain) {
         this.client = client;
@@ -46,9 +46,15 @@ final class Outbox<R extends MessageLite> {
 
     /** Sends what was added. */
     void flush() {
-        if (!collected.isEmpty()) {
-            List<R> responses = collected;
-            collected = new ArrayList<>();
+        if (collected.isEmpty()) {
+            return;
+        }
+        List<R> responses = collected;
+        collected = new ArrayList<>();
+        if (unsentBytes.get() == responses.get(0).getSerializedSize()) {
+            // It is the only one, and may be large: encoding it must not hold up the thread's other connections.
+            send(responses);
+        } else {
             onConnection(() -> send(responses));
         }
     }

@@ -19,6 +19,7 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.watch.Watch;
 import io.grpc.Context;
+import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -68,12 +69,33 @@ final class WaitingLine {
     }
 
     /**
-     * Enters the line, or finds the place that this lease has in it already. The place is written in any case, so that
-     * it belongs to the latest call; see {@link #giveUp}.
+     * A place that is the first.
+     *
+     * @param revision a revision of the store at which it is
+     */
+    record Turn(Place place, long revision) {}
+
+    /**
+     * Enters the line for the current call, and completes when it is its turn. If it fails, it leaves the line again;
+     * where that fails too, the outcome is unknown.
      *
      * @param lease 0 for a new one, because clients that share a lease share their place
      */
-    CompletableFuture<Place> enter(ByteString name, long lease, ByteString value) {
+    CompletableFuture<Turn> await(ByteString name, long lease, ByteString value) {
+        Context call = Context.current();
+        return enter(name, lease, value)
+                .thenCompose(place -> first(place, call)
+                        .exceptionallyCompose(failure -> giveUp(place)
+                                .handle((left, stuck) ->
+                                        stuck == null ? failure : EtcdErrors.OUTCOME_UNKNOWN.asRuntimeException())
+                                .thenCompose(CompletableFuture::failedFuture)));
+    }
+
+    /**
+     * Enters the line, or finds the place that this lease has in it already. The place is written in any case, so that
+     * it belongs to the latest call; see {@link #giveUp}.
+     */
+    private CompletableFuture<Place> enter(ByteString name, long lease, ByteString value) {
         if (lease == 0) {
             return grant.apply(
                             LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build())
@@ -123,15 +145,31 @@ final class WaitingLine {
     /**
      * Leaves the line because a call has ended without success. Does nothing if the client has called again since,
      * maybe through another member: a connection can be lost long before this member notices, and the place may be the
-     * first by then.
+     * first by then. Nor does a call that has found the place give up the first one: another may have told the client
+     * that it is its turn.
      */
-    CompletableFuture<ResponseHeader> giveUp(Place place) {
+    private CompletableFuture<ResponseHeader> giveUp(Place place) {
         Compare same = Compare.newBuilder()
                 .setTarget(Compare.CompareTarget.MOD)
                 .setKey(place.key)
                 .setModRevision(place.entered)
                 .build();
-        return Callers.as(place.by, () -> ifHolds(same, delete(place.key), null));
+        RequestOp removal = place.entered == place.revision ? delete(place.key) : deleteUnlessFirst(place);
+        return Callers.as(place.by, () -> ifHolds(same, removal, null));
+    }
+
+    private static RequestOp deleteUnlessFirst(Place place) {
+        KeyRange line = keys(place.name);
+        Compare noneOlder = Compare.newBuilder()
+                .setTarget(Compare.CompareTarget.CREATE)
+                .setKey(ByteString.copyFrom(line.first()))
+                .setRangeEnd(ByteString.copyFrom(line.end()))
+                .setResult(Compare.CompareResult.GREATER)
+                .setCreateRevision(place.revision - 1)
+                .build();
+        return RequestOp.newBuilder()
+                .setRequestTxn(TxnRequest.newBuilder().addCompare(noneOlder).addFailure(delete(place.key)))
+                .build();
     }
 
     static RequestOp delete(ByteString key) {
@@ -163,13 +201,17 @@ final class WaitingLine {
     }
 
     /**
-     * Completes when this place is the first, with the state in which it is. Fails if the place is lost while waiting:
-     * its lease has ended, or somebody has removed the key.
+     * Completes when this place is the first. Fails if the place is lost while waiting: its lease has ended, or
+     * somebody has removed the key.
      *
      * @param call ends the waiting when it is cancelled
      */
-    CompletableFuture<StoreView> first(Place place, Context call) {
+    private CompletableFuture<Turn> first(Place place, Context call) {
         return queries.state(false).thenCompose(state -> {
+            if (call.isCancelled()) {
+                // Nobody would hear that it is its turn.
+                throw Status.CANCELLED.asRuntimeException();
+            }
             RangeReply own = read(state, place.by, Range.of(KeyRange.single(place.key.toByteArray())));
             if (own.pairs().isEmpty() || own.pairs().get(0).createRevision() != place.revision) {
                 throw EtcdErrors.SESSION_EXPIRED.asRuntimeException();
@@ -180,7 +222,7 @@ final class WaitingLine {
                             state, place.by, new Range(keys(place.name), 0, 1, Range.Form.KEYS, older, newestFirst))
                     .pairs();
             if (ahead.isEmpty()) {
-                return CompletableFuture.completedFuture(state);
+                return CompletableFuture.completedFuture(new Turn(place, state.revision()));
             }
             // Everyone waits only for the one ahead, so that not all are woken whenever one leaves.
             KeyRange next = KeyRange.single(ahead.get(0).key());

@@ -4,6 +4,7 @@ import dev.seaworthy.etcd.WatchGrpc;
 import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.service.ops.Meters;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -63,6 +64,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
             List.copyOf(streams.entrySet()).stream()
                     .filter(Map.Entry::getValue)
                     .forEach(stream -> end(stream.getKey(), EtcdErrors.NO_LEADER));
+            watching.lostLeader();
         }
         looks = (looks + 1) % PROGRESS_LOOKS;
         if (looks == 0) {
@@ -74,7 +76,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> observer) {
         ServerCallStreamObserver<WatchResponse> client = (ServerCallStreamObserver<WatchResponse>) observer;
         WatchStream stream = new WatchStream(watching, client, connection.get(), headers, meters);
-        boolean requires = CallMarks.requiresLeader();
+        boolean requires = CallMarks.requiresLeader(Context.current());
         client.disableAutoRequest();
         client.setOnReadyHandler(() -> watching.execute(stream::send));
         client.setOnCancelHandler(() -> watching.execute(() -> end(stream, Status.CANCELLED)));

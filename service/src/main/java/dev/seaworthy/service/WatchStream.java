@@ -121,10 +121,7 @@ final class WatchStream {
         Served served = new Served(id == 0 ? nextId++ : id, wish);
         boolean puts = !wish.getFiltersList().contains(WatchCreateRequest.FilterType.NOPUT);
         boolean deletes = !wish.getFiltersList().contains(WatchCreateRequest.FilterType.NODELETE);
-        long from = wish.getStartRevision();
-        boolean leftOnly = watching.isLeftOnly(from);
-        List<Event> left = leftOnly && puts ? watching.left(from, keys(wish)) : List.of();
-        served.watcher = watching.add(new Watch(keys(wish), leftOnly ? from + 1 : from, puts, deletes), caller, () -> {
+        served.watcher = watching.add(new Watch(keys(wish), wish.getStartRevision(), puts, deletes), caller, () -> {
             // If others are ready already, they are about to be sent, or wait for the client.
             boolean first = ready.isEmpty();
             ready.add(served);
@@ -142,7 +139,6 @@ final class WatchStream {
             ready.add(served);
         }
         outbox.add(response(served.id).setCreated(true).build());
-        send(served, left);
     }
 
     private void refuse(String reason) {
@@ -268,8 +264,15 @@ final class WatchStream {
     private void tellProgress() {
         if (progressAsked) {
             progressAsked = false;
-            outbox.add(response(NO_ID).build());
+            if (watches.values().stream().noneMatch(this::isAhead)) {
+                outbox.add(response(NO_ID).build());
+            }
         }
+    }
+
+    /** Whether news of this member's revision would set a client back, which then would get events twice. */
+    private boolean isAhead(Served served) {
+        return served.wish.getStartRevision() > watching.revision() + 1;
     }
 
     /** Whether there is any watch. */
@@ -280,7 +283,8 @@ final class WatchStream {
     /** Tells idle watches that want it how far they have seen everything. To be called at long intervals. */
     void notifyOfProgress() {
         for (Served served : watches.values()) {
-            if (served.wish.getProgressNotify() && !served.busy && !served.watcher.hasMore() && outbox.hasRoom()) {
+            boolean idle = !served.busy && !served.watcher.hasMore() && !isAhead(served);
+            if (served.wish.getProgressNotify() && idle && outbox.hasRoom()) {
                 outbox.add(response(served.id).build());
             }
             served.busy = false;

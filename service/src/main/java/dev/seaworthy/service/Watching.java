@@ -2,9 +2,6 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.kv.Event;
 import dev.seaworthy.kv.Identity;
-import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.kv.KvReply.RangeReply;
-import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.kv.watch.Watcher;
@@ -24,8 +21,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Follows this member's store for everyone who watches it, on a thread of its own: neither the replica nor other
- * requests ever wait for watchers. What is said to be for that thread must only be called by work passed to
- * {@link #execute}; the rest is thread-safe.
+ * requests ever wait for a watcher that is slow or far behind. What is said to be for that thread must only be called
+ * by work passed to {@link #execute}; the rest is thread-safe.
  */
 final class Watching {
     private final Executor thread;
@@ -40,8 +37,8 @@ final class Watching {
     /** Null if there are none, so that no old state is kept in memory. */
     private Watchers watchers;
 
-    /** Who waits for the next event. */
-    private final Map<Watcher, CompletableFuture<Void>> waiting = new LinkedHashMap<>();
+    /** Who waits for the next event, and in which call. */
+    private final Map<CompletableFuture<Void>, Context> waiting = new LinkedHashMap<>();
 
     private boolean stopped;
 
@@ -111,25 +108,6 @@ final class Watching {
         return watchers.add(watch, by, awakened);
     }
 
-    /**
-     * Whether a revision can only be watched through {@link #left what is left of it}: that of the last compaction, if
-     * this member was restored from a snapshot since.
-     */
-    boolean isLeftOnly(long revision) {
-        return revision != 0 && revision == store.compacted() && revision < store.eventsSince();
-    }
-
-    /** The events of such a revision that pairs tell of. As in etcd, what it removed is not among them. */
-    List<Event> left(long revision, KeyRange keys) {
-        Range.Filter setThen = new Range.Filter(revision, 0, 0, 0);
-        Range range = new Range(keys, revision, 0, Range.Form.PAIRS, setThen, Range.Order.BY_KEY);
-        return store.query(range) instanceof RangeReply reply
-                ? reply.pairs().stream()
-                        .map(pair -> new Event(revision, pair.key(), null, pair))
-                        .toList()
-                : List.of();
-    }
-
     /** Removes a watcher, for the watchers' thread. */
     void remove(Watcher watcher) {
         if (watchers == null) {
@@ -172,11 +150,11 @@ final class Watching {
                 }
             };
             watcher.set(add(watch, Callers.of(call), () -> execute(look)));
-            waiting.put(watcher.get(), happened);
+            waiting.put(happened, call);
             CompletableFuture<Void> unused = happened.whenComplete((done, failure) -> {
                 call.removeListener(gone);
                 execute(() -> {
-                    waiting.remove(watcher.get());
+                    waiting.remove(happened);
                     remove(watcher.get());
                 });
             });
@@ -191,7 +169,14 @@ final class Watching {
      */
     void stop() {
         stopped = true;
-        List.copyOf(waiting.values()).forEach(it -> it.completeExceptionally(EtcdErrors.STOPPED.asRuntimeException()));
+        List.copyOf(waiting.keySet()).forEach(it -> it.completeExceptionally(EtcdErrors.STOPPED.asRuntimeException()));
+    }
+
+    /** Ends the waiting of calls that require a leader, so that they ask another member. For the watchers' thread. */
+    void lostLeader() {
+        List.copyOf(waiting.entrySet()).stream()
+                .filter(it -> CallMarks.requiresLeader(it.getValue()))
+                .forEach(it -> it.getKey().completeExceptionally(EtcdErrors.NO_LEADER.asRuntimeException()));
     }
 
     /** Whether {@link #stop} was called, for the watchers' thread. */
@@ -229,12 +214,9 @@ final class Watching {
         return watchers.isDenied(watcher);
     }
 
-    /**
-     * Returns the revision of the compaction that has removed events before the watcher could take them; 0 if there is
-     * none. Such a watcher gets nothing more and should be removed. For the watchers' thread.
-     */
+    /** Where a watcher that has missed events could start; see {@link Watchers#compacted}. For the watchers' thread. */
     long compacted(Watcher watcher) {
-        return watchers.compacted(watcher) == 0 ? 0 : watchers.store().compacted();
+        return watchers.compacted(watcher);
     }
 
     /** The revision up to which watchers have been told of events, for the watchers' thread. */

@@ -2,6 +2,8 @@ package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.ResponseHeader;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -228,5 +231,18 @@ class KvWatchTest {
                 toIt.shutdownNow();
             }
         }
+    }
+
+    @Test
+    void aListenerThatThrowsEndsTheWatchInsteadOfMissingEvents() {
+        script.add(client -> client.onNext(events(false, "a5")));
+        RuntimeException thrown = new IllegalStateException();
+        KvWatch watch =
+                new KvWatch(List.of(Map.entry(address, channel)), WatchCreateRequest.getDefaultInstance(), response -> {
+                    throw thrown;
+                });
+        ExecutionException end =
+                assertThrows(ExecutionException.class, () -> watch.end().get(20, TimeUnit.SECONDS));
+        assertSame(thrown, end.getCause());
     }
 }

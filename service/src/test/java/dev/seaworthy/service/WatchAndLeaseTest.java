@@ -29,6 +29,7 @@ import dev.seaworthy.etcd.lock.LockRequest;
 import dev.seaworthy.etcd.lock.LockResponse;
 import dev.seaworthy.etcd.lock.UnlockRequest;
 import dev.seaworthy.etcd.mvccpb.Event;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +44,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -282,6 +284,58 @@ class WatchAndLeaseTest {
     }
 
     @Test
+    void callsThatAreGivenUpNeitherReleaseWhatIsHeldNorHoldWhatNobodyWants() throws Exception {
+        long holder = lease();
+        lock(1, "twice", holder).get();
+        for (int i = 0; i < 200; i++) {
+            Future<LockResponse> again = lock(i % 3 + 1, "twice", holder);
+            // Some calls are to end between their write and their read.
+            LockSupport.parkNanos(i * 50_000L);
+            again.cancel(true);
+            assertEquals(1, keys("twice"));
+        }
+        long waiter = lease();
+        ByteString place = text("twice/" + Long.toHexString(waiter));
+        long before = client.change(
+                        KVGrpc.getPutMethod(),
+                        PutRequest.newBuilder().setKey(place).build())
+                .getHeader()
+                .getRevision();
+        Future<LockResponse> waits = lock(1, "twice", waiter);
+        RangeRequest own = RangeRequest.newBuilder().setKey(place).build();
+        while (client.ask(KVGrpc.getRangeMethod(), own).getKvs(0).getModRevision() == before) {
+            Servers.pause();
+        }
+        waits.cancel(true);
+        while (keys("twice") > 1) {
+            Servers.pause();
+        }
+    }
+
+    @Test
+    void aWaiterThatRequiresALeaderIsSentAwayByAMemberThatIsCutOff() throws Exception {
+        try (Servers two = new Servers(home.resolve("cut"), 2, Duration.ofSeconds(3));
+                KvClient other = new KvClient(two.addresses(), Optional.empty(), Duration.ofSeconds(20))) {
+            two.awaitLeader();
+            LockRequest request = LockRequest.newBuilder().setName(text("cut")).build();
+            other.change(LockGrpc.getLockMethod(), request);
+            Future<LockResponse> waits = LockGrpc.newFutureStub(CallMarks.requiringLeader(two.channel(1)))
+                    .lock(request);
+            RangeRequest all = RangeRequest.newBuilder()
+                    .setKey(text("cut/"))
+                    .setRangeEnd(text("cut0"))
+                    .build();
+            while (two.kv(1).range(all).getCount() < 2) {
+                Servers.pause();
+            }
+            two.stop(2);
+            ExecutionException sent = assertThrows(ExecutionException.class, () -> waits.get(20, TimeUnit.SECONDS));
+            // Its place is still there.
+            assertEquals(Status.Code.UNKNOWN, Status.fromThrowable(sent).getCode());
+        }
+    }
+
+    @Test
     void clientsWithoutALeaseExcludeEachOtherToo() throws Exception {
         LockResponse first = lock(1, "none", 0).get();
         Future<LockResponse> second = lock(2, "none", 0);
@@ -297,10 +351,11 @@ class WatchAndLeaseTest {
     @Test
     void aSessionKeepsNothingOfTheLocksItHad() {
         try (KvSession session = client.session(Duration.ofSeconds(60))) {
+            int before = session.end().getNumberOfDependents();
             for (int i = 0; i < 5; i++) {
                 session.release(session.lock(text("often")));
             }
-            assertEquals(0, session.end().getNumberOfDependents());
+            assertEquals(before, session.end().getNumberOfDependents());
         }
     }
 

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.WatchCreateRequest;
+import dev.seaworthy.etcd.WatchProgressRequest;
 import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.kv.Compact;
+import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
@@ -148,23 +150,52 @@ class WatchingTest {
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
         WatchStream stream = new WatchStream(watching, client, connection::add, headers, new Meters());
         WatchCreateRequest.Builder wish = WatchCreateRequest.newBuilder().setKey(ByteString.copyFrom(KEY));
-        stream.handle(WatchRequest.newBuilder().setCreateRequest(wish).build());
-        for (int i = 0; i < 10; i++) {
-            apply(new Put(KEY, new byte[Outbox.ROOM_BYTES], false)).run();
-            work();
-        }
-        assertEquals(2, connection.size(), "the confirmation, and the first event");
-        while (!connection.isEmpty()) {
-            connection.remove().run();
+        for (int i = 0; i < 100; i++) {
+            stream.handle(WatchRequest.newBuilder().setCreateRequest(wish).build());
             client.room = true;
             work();
         }
+        client.responses.clear();
+        apply(new Put(KEY, new byte[Outbox.ROOM_BYTES / 10], false)).run();
+        work();
+        connection.remove().run();
+        assertEquals(10, client.responses.size());
+        for (int i = 0; i < 9; i++) {
+            client.room = true;
+            work();
+            connection.remove().run();
+        }
         assertEquals(
-                LongStream.rangeClosed(2, 11).boxed().toList(),
+                LongStream.range(0, 100).boxed().toList(),
                 client.responses.stream()
-                        .flatMap(response -> response.getEventsList().stream())
-                        .map(event -> event.getKv().getModRevision())
+                        .map(WatchResponse::getWatchId)
+                        .sorted()
                         .toList());
+    }
+
+    @Test
+    void aWatchFromARevisionThatThisMemberLacksIsNotSetBackByNewsOfProgress() {
+        Slow client = new Slow();
+        Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
+        WatchStream stream = new WatchStream(watching, client, Runnable::run, headers, new Meters());
+        WatchCreateRequest.Builder wish = WatchCreateRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("idle"))
+                .setProgressNotify(true)
+                .setStartRevision(machine.revision() + 2);
+        stream.handle(WatchRequest.newBuilder().setCreateRequest(wish).build());
+        WatchRequest ask = WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                .build();
+        for (int told : List.of(0, 2)) {
+            client.responses.clear();
+            client.room = true;
+            stream.handle(ask);
+            client.room = true;
+            stream.notifyOfProgress();
+            assertEquals(told, client.responses.size());
+            apply(new Put(KEY, KEY, false)).run();
+            work();
+        }
     }
 
     @Test
@@ -245,21 +276,20 @@ class WatchingTest {
     }
 
     @Test
-    void theRevisionOfACompactionCanBeWatchedAfterARestartFromASnapshotToo() throws Exception {
+    void aMemberThatHasForgottenWhatARevisionDeletedDoesNotPassItOffAsWhole() throws Exception {
         byte[] other = {'o'};
         apply(new Put(KEY, KEY, false));
         apply(new Put(other, KEY, false));
-        apply(new Put(KEY, KEY, false));
+        apply(new DeleteRange(KeyRange.single(KEY), false));
         apply(new Put(other, KEY, false));
         apply(new Compact(4));
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
         machine.snapshot().writeTo(snapshot);
         KvStateMachine restored = new KvStateMachine();
         restored.restore(new ByteArrayInputStream(snapshot.toByteArray()));
-        for (KvStateMachine each : List.of(machine, restored)) {
-            assertEquals("compacted at 4", seenFrom(3, each));
-            assertEquals("k4 o5 ", seenFrom(4, each));
-            assertEquals("o5 ", seenFrom(5, each));
-        }
+        assertEquals("compacted at 4", seenFrom(3, machine));
+        assertEquals("k4 o5 ", seenFrom(4, machine));
+        assertEquals("compacted at 5", seenFrom(4, restored));
+        assertEquals("o5 ", seenFrom(5, restored));
     }
 }
