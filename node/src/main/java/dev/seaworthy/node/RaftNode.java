@@ -313,7 +313,8 @@ public final class RaftNode implements AutoCloseable {
                     told.accept(outcome);
                 }));
         CompletableFuture<ReadOutcome> unused = answer.whenComplete((outcome, failure) -> turns.taken(outcome));
-        return answer;
+        // If the caller could end this one, by a timeout for example, its answer would never count as taken.
+        return answer.copy();
     }
 
     /**

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,27 @@ class SlowQueriesTest {
             for (CompletableFuture<Integer> read : more) {
                 assertEquals(answerBytes, read.get());
             }
+        }
+    }
+
+    @Test
+    void theAnswersToQueriesThatWereCancelledCountAsTaken() throws Exception {
+        int answerBytes = (int) Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8);
+        CompletableFuture<Void> cancelled = new CompletableFuture<>();
+        try (Cluster cluster = new Cluster(home)) {
+            cluster.with(it -> it.stateMachine(new Answering(
+                            query -> {
+                                cancelled.join();
+                                return new byte[query.length * answerBytes];
+                            },
+                            applied)))
+                    .startAll(1);
+            cluster.leader();
+            cluster.node(1).readLocal(new byte[1]).cancel(false);
+            cancelled.complete(null);
+            assertInstanceOf(
+                    ReadOutcome.Answered.class,
+                    cluster.node(1).readLocal(new byte[0]).get(20, TimeUnit.SECONDS));
         }
     }
 }
