@@ -26,10 +26,10 @@ import java.util.function.Supplier;
  * send, receive and delete them. The log's syncs wait for neither.
  *
  * <p>Snapshots leave the space free that the log's last batches need. If space runs low while a snapshot is being
- * saved, what was written of it is deleted, and saving starts over when there is space again. If it runs low while a
- * snapshot is being received, its pieces are dropped, and the snapshot is reported as unsound once the last piece has
- * arrived, so that it is sent again. A lack of file descriptors has the same consequences, and reads wait for it to
- * end.
+ * saved, what was written of it is deleted, and saving starts over when there is space for more than that. If it runs
+ * low while a snapshot is being received, its pieces are dropped, and the snapshot is reported as unsound once the last
+ * piece has arrived, so that it is sent again. A lack of file descriptors has the same consequences, and reads wait for
+ * it to end.
  */
 final class SnapshotThreads implements SnapshotStore {
     private final SnapshotArchive archive;
@@ -82,7 +82,7 @@ final class SnapshotThreads implements SnapshotStore {
                     }
                     // The draft is deleted, along with any failed write, so the next attempt starts from scratch.
                     postponed.incrementAndGet();
-                    if (!awaitSpace()) {
+                    if (!awaitSpace(sparing.offeredBytes())) {
                         return;
                     }
                 }
@@ -98,8 +98,8 @@ final class SnapshotThreads implements SnapshotStore {
     @Override
     public InputStream open(SnapshotMeta snapshot) {
         try {
-            return CompletableFuture.supplyAsync(() -> patiently(() -> archive.open(snapshot)), pieces)
-                    .join();
+            return new PatientInput(CompletableFuture.supplyAsync(() -> patiently(() -> archive.open(snapshot)), pieces)
+                    .join());
         } catch (RejectedExecutionException e) {
             throw new IllegalStateException("the snapshots are closed", e);
         } catch (CompletionException e) {
@@ -230,10 +230,16 @@ final class SnapshotThreads implements SnapshotStore {
         }
     }
 
-    /** Waits for a while, and until there is space. Returns false if the storage is closed first. */
-    private boolean awaitSpace() {
+    /**
+     * Waits for a while, and until there is space. Returns false if the storage is closed first.
+     *
+     * @param bytes what did not fit; an attempt that gets no further would only fill the disk again
+     */
+    private boolean awaitSpace(long bytes) {
+        long margin = limits.spaceAgainBytes() - limits.fullBytes();
+        long needed = Math.max(limits.spaceAgainBytes(), bytes + limits.snapshotFloorBytes() + margin);
         boolean open = rest();
-        while (open && space.usableBytes() < limits.spaceAgainBytes()) {
+        while (open && space.usableBytes() < needed) {
             open = rest();
         }
         return open;
@@ -305,6 +311,34 @@ final class SnapshotThreads implements SnapshotStore {
         }
     }
 
+    /** A snapshot's content, whose file is opened for every chunk: waits as {@link #patiently} does. */
+    private final class PatientInput extends InputStream {
+        private final InputStream content;
+        private final byte[] one = new byte[1];
+
+        private PatientInput(InputStream content) {
+            this.content = content;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+        }
+
+        @Override
+        public int read(byte[] into, int from, int count) throws IOException {
+            while (true) {
+                try {
+                    return content.read(into, from, count);
+                } catch (IOException e) {
+                    if (!ShortageException.isCauseOf(e) || !rest()) {
+                        throw e;
+                    }
+                }
+            }
+        }
+    }
+
     /** A view whose output is cut off when space runs low. */
     private final class Sparing implements SnapshotView {
         private final SnapshotView view;
@@ -330,6 +364,10 @@ final class SnapshotThreads implements SnapshotStore {
                 }
                 throw new ViewException(e);
             }
+        }
+
+        private long offeredBytes() {
+            return sparing == null ? 0 : sparing.offeredBytes();
         }
 
         private boolean refused() {

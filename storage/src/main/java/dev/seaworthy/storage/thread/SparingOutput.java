@@ -10,6 +10,7 @@ final class SparingOutput extends FilterOutputStream {
 
     private final SpaceGauge space;
     private final long floorBytes;
+    private long offeredBytes;
     private long untilLook;
     private boolean refused;
 
@@ -22,6 +23,11 @@ final class SparingOutput extends FilterOutputStream {
     /** Whether bytes were refused. The free space does not tell: it may have increased again in the meantime. */
     boolean refused() {
         return refused;
+    }
+
+    /** How many bytes were written or refused. */
+    long offeredBytes() {
+        return offeredBytes;
     }
 
     @Override
@@ -37,6 +43,7 @@ final class SparingOutput extends FilterOutputStream {
     }
 
     private void look(int count) throws IOException {
+        offeredBytes += count;
         untilLook -= count;
         if (untilLook <= 0) {
             untilLook = LOOK_BYTES;

@@ -8,6 +8,8 @@ import java.util.List;
 final class FullBlobs implements BlobStore {
     private final BlobStore blobs;
     volatile boolean full;
+    /** Whether the next read finds no file descriptor. */
+    volatile boolean shortage;
 
     FullBlobs(BlobStore blobs) {
         this.blobs = blobs;
@@ -33,6 +35,10 @@ final class FullBlobs implements BlobStore {
 
     @Override
     public byte[] read(String name, long offset, int bytes) {
+        if (shortage) {
+            shortage = false;
+            throw new StoreException(name + ": Too many open files");
+        }
         return blobs.read(name, offset, bytes);
     }
 

@@ -14,9 +14,11 @@ import dev.seaworthy.storage.FileSlotStore;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.SnapshotArchive;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +36,7 @@ class ReceivedSnapshotTest {
     private final Heard heard = new Heard();
     private final AtomicLong space = new AtomicLong(Long.MAX_VALUE);
     private volatile CountDownLatch piecesWait = new CountDownLatch(0);
+    private final Semaphore saverLooks = new Semaphore(0);
     private FullBlobs blobs;
     private ReplicaStorage storage;
 
@@ -67,6 +70,26 @@ class ReceivedSnapshotTest {
         assertArrayEquals(new byte[] {1, 2, 3, 4}, storage.open(snapshot).readAllBytes());
         storage.drop(snapshot);
         assertThrows(IllegalStateException.class, () -> storage.open(snapshot));
+    }
+
+    @Test
+    void aSnapshotThatIsBeingLoadedOutlastsALackOfFileDescriptors() throws Exception {
+        save(1, out -> out.write(7));
+        heard.expect("saved 1");
+        InputStream content = storage.open(snapshotOf(1, new byte[] {7}));
+        blobs.shortage = true;
+        assertEquals(7, content.read());
+        assertEquals(-1, content.read());
+    }
+
+    @Test
+    void aSnapshotThatDidNotFitIsNotWrittenAgainIntoTheSameSpace() throws Exception {
+        space.set(5_000);
+        save(1, out -> out.write(new byte[5_000]));
+        saverLooks.acquire(10);
+        assertEquals(1, storage.statistics().snapshotsPostponed());
+        space.set(7_000);
+        heard.await("saved 1");
     }
 
     @Test
@@ -175,6 +198,9 @@ class ReceivedSnapshotTest {
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
+        }
+        if (Thread.currentThread().getName().equals("storage-snapshots")) {
+            saverLooks.release();
         }
         return space.get();
     }
