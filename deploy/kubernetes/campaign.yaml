@@ -85,7 +85,7 @@ spec:
           command:
             - sh
             - -c
-            - exec /opt/seaworthy/seaworthy sim merge /campaign --wait "$PATIENCE"
+            - exec /opt/seaworthy/seaworthy sim merge /campaign --seeds "$SEEDS" --wait "$PATIENCE"
           envFrom:
             - configMapRef: {name: campaign}
           resources:

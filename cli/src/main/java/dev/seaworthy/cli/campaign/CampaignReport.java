@@ -87,7 +87,10 @@ record CampaignReport(List<TaskResult> results, Path folder) {
         if (seeds.totals().seeds() > 0) {
             CampaignSummary summary = new CampaignSummary(out, paint);
             summary.sum(seeds);
-            summary.findings(seeds, this::replay);
+            // "No violation" would be said of seeds that have not run.
+            if (!seeds.isClean() || results.stream().noneMatch(TaskResult::hasFailed)) {
+                summary.findings(seeds, this::replay);
+            }
         }
         printShare(
                 out, elements(TaskKind.ZOO, "bugs").map(bug -> bug.get("found").asBoolean()), "bug", "found");

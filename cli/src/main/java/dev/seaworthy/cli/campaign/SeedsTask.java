@@ -13,10 +13,8 @@ import dev.seaworthy.sim.campaign.Campaign;
 import dev.seaworthy.sim.campaign.CampaignPlan;
 import dev.seaworthy.sim.campaign.CampaignProgress;
 import dev.seaworthy.sim.campaign.CampaignResult;
-import dev.seaworthy.sim.campaign.EndlessRunException;
 import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.SteeredSimulator;
-import dev.seaworthy.sim.event.Violated;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -68,16 +66,11 @@ final class SeedsTask implements Callable<Integer> {
             String recipe = steer ? " --recipe " + steering.recipe(finding.seed()) : "";
             ObjectNode fields = (ObjectNode) chunk.get("findings").get(i);
             fields.put("scenario", finding.seed() + recipe + options.asArguments());
-            Violated violated = finding.violation().violated();
-            if (!isEndless(violated)) {
+            if (!finding.isEndless()) {
                 fields.put("signature", finding.violation().signature().toString());
             }
         }
         Json.print(spec.commandLine().getOut(), chunk);
         return result.isClean() ? ExitCode.CLEAN : ExitCode.FOUND;
-    }
-
-    private static boolean isEndless(Violated violated) {
-        return violated.thrown() != null && violated.thrown().type().equals(EndlessRunException.class.getName());
     }
 }

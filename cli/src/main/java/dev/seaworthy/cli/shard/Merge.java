@@ -66,6 +66,25 @@ public record Merge(String code, String options, int files, CampaignResult resul
         return false;
     }
 
+    /**
+     * Makes sure that the files in these folders are not left from another campaign.
+     *
+     * @throws ShardException where one has other seeds or other code, or is damaged
+     */
+    public static void requireOf(List<Path> folders, long fromSeed, long toSeed, String code) throws ShardException {
+        for (Path file : files(folders)) {
+            ShardContent content = ShardContent.read(file);
+            ShardPlan plan = content == null ? null : content.plan();
+            if (plan != null
+                    && !(plan.fromSeed() == fromSeed
+                            && plan.toSeed() == toSeed
+                            && plan.code().equals(code))) {
+                throw new ShardException(file + " is " + plan + ", not of seeds " + fromSeed + ".." + toSeed
+                        + " and code " + code + ": give each campaign a folder of its own");
+            }
+        }
+    }
+
     /** The files, each once, in an order that does not depend on that of the folders. */
     private static TreeSet<Path> files(List<Path> folders) throws ShardException {
         TreeSet<Path> files = new TreeSet<>();
@@ -117,14 +136,18 @@ public record Merge(String code, String options, int files, CampaignResult resul
         }
     }
 
-    private static List<String> missing(List<ShardContent> contents) {
+    private static List<String> missing(List<ShardContent> contents) throws ShardException {
         List<String> missing = new ArrayList<>();
         TreeMap<String, ShardPlan> campaigns = new TreeMap<>();
         TreeMap<String, TreeSet<Integer>> present = new TreeMap<>();
         for (ShardContent content : contents) {
             ShardPlan plan = content.plan();
             String campaign = "seeds " + plan.fromSeed() + ".." + plan.toSeed() + " in " + plan.shards() + " shards";
-            campaigns.put(campaign, plan);
+            ShardPlan other = campaigns.put(campaign, plan);
+            if (other != null && other.chunkSeeds() != plan.chunkSeeds()) {
+                throw new ShardException("the shards of " + campaign + " ran with chunks of " + other.chunkSeeds()
+                        + " and of " + plan.chunkSeeds() + " seeds, which leaves seeds out: use one --chunk for all");
+            }
             present.computeIfAbsent(campaign, name -> new TreeSet<>()).add(plan.shard());
             int done = content.chunks().size();
             if (done < plan.ownChunks()) {

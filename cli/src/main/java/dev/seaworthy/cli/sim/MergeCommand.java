@@ -9,6 +9,7 @@ import dev.seaworthy.cli.common.Figures;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.Paint;
 import dev.seaworthy.cli.common.Surroundings;
+import dev.seaworthy.cli.shard.CodeIdentity;
 import dev.seaworthy.cli.shard.Merge;
 import dev.seaworthy.cli.shard.ShardException;
 import dev.seaworthy.sim.campaign.CampaignResult;
@@ -52,6 +53,13 @@ public final class MergeCommand implements Callable<Integer> {
             description = "Wait at most this long, such as 12h, until all shards are done.")
     private Duration patience = Duration.ZERO;
 
+    @Option(
+            names = "--seeds",
+            paramLabel = "A..B",
+            converter = SeedRange.Converter.class,
+            description = "Refuse files that are not of a campaign of these seeds, with this command's own code.")
+    private SeedRange seeds;
+
     @Option(names = "--json", description = "Print one JSON object and nothing else.")
     private boolean json;
 
@@ -64,6 +72,9 @@ public final class MergeCommand implements Callable<Integer> {
         Merge merge;
         try {
             awaitShards();
+            if (seeds != null) {
+                Merge.requireOf(folders, seeds.from(), seeds.to(), CodeIdentity.of(surroundings.home()));
+            }
             merge = Merge.of(folders);
         } catch (ShardException unusable) {
             throw new BadInputException(unusable.getMessage(), unusable);

@@ -79,7 +79,9 @@ final class OutputFolder {
         try {
             Scenario scenario = simulator.scenario(finding.seed(), portfolio);
             save(finding, scenario);
-            simulator.run(scenario, new Timeline(lines, new Shown(false)));
+            if (!finding.isEndless()) {
+                simulator.run(scenario, new Timeline(lines, new Shown(false)));
+            }
         } catch (BadInputException unwritable) {
             throw unwritable;
         } catch (RuntimeException | AssertionError | StackOverflowError crash) {

@@ -66,6 +66,16 @@ class KubernetesJobTest {
         assertEquals(TimeUnit.MINUTES.toNanos(3 * 40), clock.get());
     }
 
+    @Test
+    void whatAnotherCampaignHasLeftOnTheVolumeIsNoResult() throws Exception {
+        Shell.run(PLANTED, "sim", "--seeds", "11..20", "--shard", "1/1", "--out", volume.toString())
+                .expect(0);
+
+        String err = Shell.run(PLANTED, arguments("sim merge", 0)).expect(2).err();
+
+        assertTrue(err.contains("not of seeds 11..1000"), err);
+    }
+
     private String[] arguments(String start, int index) throws IOException {
         Matcher command = Pattern.compile("exec /opt/seaworthy/seaworthy (" + start + ".*)")
                 .matcher(Files.readString(MANIFESTS));

@@ -159,6 +159,14 @@ class ShardCommandTest {
     }
 
     @Test
+    void shardsWithDifferentChunksAreNoCompleteCampaign() {
+        shard(folder, "1/2", "11..30");
+        Shell.run(PLANTED, "sim", "--seeds", "11..30", "--shard", "2/2", "--chunk", "20", "--out", folder.toString())
+                .expect(0);
+        assertRefused("use one --chunk", "sim", "merge", folder.toString());
+    }
+
+    @Test
     void campaignsOfOtherSeedsGoTogether() {
         shard(folder.resolve("a"), "1/1", "6..50");
         shard(folder.resolve("b"), "1/1", "51..99");

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.campaign;
 
 import dev.seaworthy.sim.Violation;
+import dev.seaworthy.sim.event.Violated;
 
 /**
  * A seed whose run broke a property.
@@ -8,4 +9,10 @@ import dev.seaworthy.sim.Violation;
  * @param seed the seed
  * @param violation what it broke
  */
-public record Finding(long seed, Violation violation) {}
+public record Finding(long seed, Violation violation) {
+    /** Whether the run did not end, so that repeating it would not end either. */
+    public boolean isEndless() {
+        Violated violated = violation.violated();
+        return violated.thrown() != null && violated.thrown().type().equals(EndlessRunException.class.getName());
+    }
+}
