@@ -122,6 +122,7 @@ final class Housekeeping {
                 .build();
         return update(request).whenComplete((done, failure) -> {
             if (failure == null) {
+                addresses.announced();
                 LOG.info("node {} has moved to {}", node.self().nodeId(), addresses.configuredUrls());
             } else if (!toldOfMove) {
                 toldOfMove = true;

@@ -83,10 +83,12 @@ final class MemberAddresses {
 
     synchronized void on(MemberDirectory now) {
         directory = now;
-        MemberRecord own = now.of(self);
-        if (moved() && own != null && options.peers().get(self).equals(MemberUrls.first(own.peerUrls()))) {
-            announced = options.peers().get(self);
-        }
+        tell();
+    }
+
+    /** The cluster has taken the address in the configuration file. A record that says so could be an old one. */
+    synchronized void announced() {
+        announced = options.peers().get(self);
         tell();
     }
 

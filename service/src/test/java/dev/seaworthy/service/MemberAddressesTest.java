@@ -67,7 +67,7 @@ class MemberAddressesTest {
     }
 
     @Test
-    void aMemberHasMovedIfItsFileSaysSoUntilItsRecordDoes() {
+    void aMemberHasMovedIfItsFileSaysSoUntilTheClusterHasTakenIt() {
         assertFalse(started(SELF_AT, WRONG, Map.of()).moved(), "the first run");
         HostPort next = new HostPort("127.0.0.1", 7004);
         assertTrue(started(next, WRONG, Map.of()).moved());
@@ -75,6 +75,8 @@ class MemberAddressesTest {
         assertTrue(moved.moved(), "the cluster has not heard of it yet");
         assertEquals(List.of("http://" + next), moved.configuredUrls());
         moved.on(MemberDirectory.NONE.with(new MemberRecord(SELF, "one", List.of("http://" + next), List.of(), false)));
+        assertTrue(moved.moved(), "it may have been there before, and go through its log");
+        moved.announced();
         assertFalse(moved.moved());
         assertFalse(started(next, WRONG, Map.of()).moved());
     }

@@ -139,8 +139,10 @@ public final class InitCommand implements Callable<Integer> {
         long disk = NewCluster.positive(new SecureRandom());
         MemberUpdateRequest binding =
                 MemberUpdateRequest.newBuilder().setID(id).setDiskID(disk).build();
-        boolean bound = asked.change(ClusterGrpc.getMemberUpdateMethod(), binding).getMembersList().stream()
-                .anyMatch(it -> it.getID() == id && it.getDiskID() == disk);
+        // An earlier attempt that broke off can have left this node without its address in the first list.
+        List<dev.seaworthy.etcd.Member> members =
+                asked.change(ClusterGrpc.getMemberUpdateMethod(), binding).getMembersList();
+        boolean bound = members.stream().anyMatch(it -> it.getID() == id && it.getDiskID() == disk);
         if (!bound) {
             throw new BadInputException("the cluster does not accept disk " + disk + " for node " + id
                     + ": its members run an older release, or another 'init --join' for this node ran at "
@@ -149,7 +151,7 @@ public final class InitCommand implements Callable<Integer> {
         TreeMap<Long, HostPort> peerAddresses = new TreeMap<>();
         TreeMap<Long, HostPort> clientAddresses = new TreeMap<>();
         HostPortConverter reading = new HostPortConverter();
-        for (dev.seaworthy.etcd.Member member : list.getMembersList()) {
+        for (dev.seaworthy.etcd.Member member : members) {
             boolean own = member.getID() == id;
             // Who has not been started yet, the log will tell of.
             if (member.getPeerURLsCount() > 0 && (own || member.getClientURLsCount() > 0)) {
