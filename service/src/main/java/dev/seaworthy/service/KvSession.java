@@ -129,12 +129,28 @@ public final class KvSession implements AutoCloseable {
         LockRequest request =
                 LockRequest.newBuilder().setName(name).setLease(lease()).build();
         ByteString key = await(LockGrpc.getLockMethod(), request).getKey();
-        RangeResponse own = await(
-                KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(key).build());
+        RangeResponse own = read(key);
         if (own.getKvsCount() == 0) {
             throw KvClientException.lost("the lock was lost again at once");
         }
         return new Held(name, key, own.getKvs(0).getCreateRevision());
+    }
+
+    /** Does not give up while the session lasts, because the caller could not release what it has. */
+    private RangeResponse read(ByteString key) {
+        while (true) {
+            try {
+                return client.ask(
+                        KVGrpc.getRangeMethod(),
+                        RangeRequest.newBuilder().setKey(key).build());
+            } catch (KvClientException failure) {
+                if (failure.kind() == KvClientException.Kind.REFUSED
+                        || end.isDone()
+                        || Thread.currentThread().isInterrupted()) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     /**

@@ -21,7 +21,10 @@ import dev.seaworthy.kv.watch.Watch;
 import io.grpc.Context;
 import io.grpc.Status;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -31,6 +34,10 @@ import java.util.function.Function;
 final class WaitingLine {
     /** How long a place lasts if its client names no lease, as in etcd. */
     private static final long TTL_SECONDS = 60;
+
+    private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+    private static final Set<Status.Code> PASSING =
+            Set.of(Status.Code.UNAVAILABLE, Status.Code.RESOURCE_EXHAUSTED, Status.Code.UNKNOWN);
 
     private final Function<TxnRequest, CompletableFuture<TxnResponse>> transact;
     private final Function<LeaseGrantRequest, CompletableFuture<LeaseGrantResponse>> grant;
@@ -77,7 +84,7 @@ final class WaitingLine {
 
     /**
      * Enters the line for the current call, and completes when it is its turn. If it fails, it leaves the line again;
-     * where that fails too, the outcome is unknown.
+     * where that has to wait for a leader, the outcome is unknown.
      *
      * @param lease 0 for a new one, because clients that share a lease share their place
      */
@@ -86,9 +93,31 @@ final class WaitingLine {
         return enter(name, lease, value)
                 .thenCompose(place -> first(place, call)
                         .exceptionallyCompose(failure -> giveUp(place)
-                                .handle((left, stuck) ->
-                                        stuck == null ? failure : EtcdErrors.OUTCOME_UNKNOWN.asRuntimeException())
+                                .handle((left, stuck) -> stuck == null ? failure : stillWaits(place, failure, stuck))
                                 .thenCompose(CompletableFuture::failedFuture)));
+    }
+
+    /** Goes on giving up a place, and returns what its client is told. */
+    private Throwable stillWaits(Place place, Throwable failure, Throwable stuck) {
+        giveUpLater(place, stuck);
+        return isPassing(failure) ? EtcdErrors.OUTCOME_UNKNOWN.asRuntimeException() : failure;
+    }
+
+    /** A place that nobody wants would hold up the line for as long as its lease is kept alive. */
+    private void giveUpLater(Place place, Throwable stuck) {
+        if (isPassing(stuck)) {
+            // On a thread that ends with the member.
+            LATER.execute(() -> watching.execute(() -> {
+                CompletableFuture<ResponseHeader> unused = giveUp(place).exceptionally(again -> {
+                    giveUpLater(place, again);
+                    return null;
+                });
+            }));
+        }
+    }
+
+    private static boolean isPassing(Throwable failure) {
+        return PASSING.contains(Status.fromThrowable(failure).getCode());
     }
 
     /**

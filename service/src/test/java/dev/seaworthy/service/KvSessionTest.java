@@ -84,6 +84,11 @@ class KvSessionTest {
         CountDownLatch renewed = new CountDownLatch(3);
         HostPort healthy = member(new LeaseGrpc.LeaseImplBase() {
             @Override
+            public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> client) {
+                new Silent().leaseGrant(request, client);
+            }
+
+            @Override
             public void seaworthyRenew(SeaworthyRenewRequest request, StreamObserver<SeaworthyRenewResponse> client) {
                 client.onNext(SeaworthyRenewResponse.newBuilder().addTTLs(7).build());
                 client.onCompleted();

@@ -310,6 +310,7 @@ class WatchAndLeaseTest {
         while (keys("twice") > 1) {
             Servers.pause();
         }
+        assertEquals(0, client.ask(KVGrpc.getRangeMethod(), own).getCount());
     }
 
     @Test
@@ -330,8 +331,14 @@ class WatchAndLeaseTest {
             }
             two.stop(2);
             ExecutionException sent = assertThrows(ExecutionException.class, () -> waits.get(20, TimeUnit.SECONDS));
-            // Its place is still there.
+            // Its place is still there, until there is a leader again.
             assertEquals(Status.Code.UNKNOWN, Status.fromThrowable(sent).getCode());
+            two.start(2);
+            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+            while (other.ask(KVGrpc.getRangeMethod(), all).getCount() > 1) {
+                assertTrue(System.nanoTime() < end, "it is left to its lease");
+                Servers.pause();
+            }
         }
     }
 

@@ -6,6 +6,8 @@ import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.common.Version;
+import dev.seaworthy.etcd.MaintenanceGrpc;
+import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.election.ElectionGrpc;
 import dev.seaworthy.etcd.election.LeaderRequest;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
@@ -13,6 +15,8 @@ import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -30,6 +34,8 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExit codes: ",
         footer = "that of the program; 2 refused, 4 no member can be reached, or the leadership was lost.")
 public final class ElectCommand implements Callable<Integer> {
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the election, as UTF-8.")
     private String name;
 
@@ -61,10 +67,8 @@ public final class ElectCommand implements Callable<Integer> {
         LeaderRequest request = LeaderRequest.newBuilder().setName(election).build();
         long[] told = {0};
         while (true) {
-            boolean[] answered = {false};
             try {
                 client.read(ElectionGrpc.getObserveMethod(), request, leader -> {
-                    answered[0] = true;
                     // Another member begins with what the last one has told already. A successor's may be older.
                     if (leader.getKv().getModRevision() != told[0]) {
                         told[0] = leader.getKv().getModRevision();
@@ -73,9 +77,12 @@ public final class ElectCommand implements Callable<Integer> {
                     }
                 });
             } catch (KvClientException broken) {
-                if (!answered[0]) {
+                if (broken.kind() == KvClientException.Kind.REFUSED) {
                     throw broken;
                 }
+                // Members without a leader are waited for; this fails if none answers at all.
+                client.ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+                LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
     }

@@ -9,53 +9,82 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * A program that must run only while something is held, and whatever it has started and not left behind. Thread-safe.
- */
+/** A program that must run only while something is held, and its descendants as far as they were seen. Thread-safe. */
 final class HeldProgram {
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Process process;
-    /** Noted before the program is told to end, because nothing tells afterwards whose they were. */
+    private final List<String> command;
+    /** Noted while the program runs, because nothing tells afterwards whose they were. */
     private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
 
-    /** @throws BadInputException if it cannot be started */
-    HeldProgram(List<String> command, KvSession.Held held) {
+    private volatile Process process;
+    private boolean stopped;
+
+    HeldProgram(List<String> command) {
+        this.command = command;
+    }
+
+    /**
+     * Starts it; returns false instead if {@link #stop} was called.
+     *
+     * @throws BadInputException if it cannot be started
+     */
+    synchronized boolean start(KvSession.Held held) {
+        if (stopped) {
+            return false;
+        }
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("SEAWORTHY_KEY", held.key().toStringUtf8());
         builder.environment().put("SEAWORTHY_REVISION", Long.toString(held.revision()));
         try {
             process = builder.start();
+            return true;
         } catch (IOException e) {
             throw new BadInputException("cannot run " + command.get(0) + ": " + e.getMessage(), e);
         }
     }
 
-    /** Waits for its exit code, and for the end of a {@link #stop} that is under way. */
+    /** Waits until the program, which has been started, and its descendants have ended. Returns its exit code. */
     int await() throws InterruptedException {
-        process.waitFor();
-        synchronized (this) {
-            return process.exitValue();
+        while (!process.waitFor(POLL_NANOS, TimeUnit.NANOSECONDS)) {
+            look();
         }
+        awaitDescendants();
+        return process.exitValue();
     }
 
     /** Tells the program to end, then what it has left running, and waits for all. */
     synchronized void stop() {
-        process.descendants().forEach(descendants::add);
-        process.destroy();
-        process.onExit().join();
-        descendants.forEach(ProcessHandle::destroy);
-        // One that has ended counts as alive until somebody reaps it, which in a container nobody may do.
-        while (descendants.stream()
-                .anyMatch(it -> it.isAlive() && it.info().command().isPresent())) {
+        stopped = true;
+        if (process != null) {
+            look();
+            process.destroy();
+            process.onExit().join();
+            descendants.forEach(ProcessHandle::destroy);
+            awaitDescendants();
+        }
+    }
+
+    /** Kills all at once, because somebody else may hold the same by now. The program must have been started. */
+    void kill() {
+        look();
+        process.destroyForcibly();
+        descendants.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private void awaitDescendants() {
+        for (look(); !descendants.isEmpty(); look()) {
             LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
-    /** Kills all at once, because somebody else may hold the same by now. */
-    void kill() {
-        process.descendants().forEach(descendants::add);
-        process.destroyForcibly();
-        descendants.forEach(ProcessHandle::destroyForcibly);
+    private void look() {
+        if (process.isAlive()) {
+            process.descendants().forEach(descendants::add);
+        } else {
+            List.copyOf(descendants).forEach(orphan -> orphan.descendants().forEach(descendants::add));
+        }
+        // One that has ended counts as alive until somebody reaps it, which in a container nobody may do.
+        descendants.removeIf(it -> !it.isAlive() || it.info().commandLine().isEmpty());
     }
 }

@@ -9,10 +9,8 @@ import dev.seaworthy.service.KvSession;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
@@ -34,9 +32,9 @@ final class HoldingOptions {
      */
     int hold(KvClient client, Function<KvSession, KvSession.Held> take, List<String> program, ClientOptions options) {
         KvSession session = client.session(ttl);
-        AtomicReference<HeldProgram> running = new AtomicReference<>();
+        HeldProgram running = new HeldProgram(program);
         Thread release = new Thread(() -> {
-            Optional.ofNullable(running.get()).ifPresent(HeldProgram::stop);
+            running.stop();
             session.close();
         });
         Runtime.getRuntime().addShutdownHook(release);
@@ -49,13 +47,14 @@ final class HoldingOptions {
                 session.end().join();
                 return ExitCode.CLEAN;
             }
-            HeldProgram started = new HeldProgram(program, held);
-            running.set(started);
+            if (!running.start(held)) {
+                return ExitCode.UNAVAILABLE;
+            }
             CompletableFuture<Void> killed = session.end().exceptionally(lost -> {
-                started.kill();
+                running.kill();
                 return null;
             });
-            int code = started.await();
+            int code = running.await();
             if (!session.end().isCompletedExceptionally()) {
                 return code;
             }

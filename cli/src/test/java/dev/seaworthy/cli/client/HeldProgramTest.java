@@ -2,6 +2,7 @@ package dev.seaworthy.cli.client;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.service.KvSession;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A shell whose child does the work, as in {@code sh -c 'job; cleanup'}. */
 @Timeout(20)
 class HeldProgramTest {
+    private static final KvSession.Held HELD = new KvSession.Held(ByteString.EMPTY, ByteString.EMPTY, 1);
+
     @TempDir
     Path home;
 
@@ -24,9 +27,9 @@ class HeldProgramTest {
         Files.writeString(
                 home.resolve("job"),
                 "trap '" + onTerm + "' TERM; echo $$ > pid; mv pid works; for i in $(seq 600); do sleep 0.05; done");
-        HeldProgram program = new HeldProgram(
-                List.of("sh", "-c", "cd \"$0\"; sh job >/dev/null 2>&1; true", home.toString()),
-                new KvSession.Held(ByteString.EMPTY, ByteString.EMPTY, 1));
+        HeldProgram program =
+                new HeldProgram(List.of("sh", "-c", "cd \"$0\"; sh job >/dev/null 2>&1; true", home.toString()));
+        assertTrue(program.start(HELD));
         while (!Files.exists(home.resolve("works"))) {
             TimeUnit.MILLISECONDS.sleep(10);
         }
@@ -49,5 +52,12 @@ class HeldProgramTest {
             TimeUnit.MILLISECONDS.sleep(10);
         }
         assertNotEquals(0, program.await());
+    }
+
+    @Test
+    void whatIsToldToEndBeforeItBeginsDoesNotBegin() {
+        HeldProgram program = new HeldProgram(List.of("true"));
+        program.stop();
+        assertFalse(program.start(HELD));
     }
 }
