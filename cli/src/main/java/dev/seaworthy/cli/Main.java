@@ -108,6 +108,9 @@ public final class Main implements Runnable {
         int code = ExitCode.INTERNAL_ERROR;
         try {
             code = commandLine(surroundings).setOut(out).setErr(err).execute(arguments);
+        } catch (OutOfMemoryError full) {
+            err.println("seaworthy: out of memory (" + full.getMessage()
+                    + "): give it a larger heap, as with SEAWORTHY_JAVA_OPTS=-Xmx4g");
         } catch (Error failure) {
             // Not an Exception, so picocli lets it pass, and the JVM would end with the exit code of a violation.
             reportBug("seaworthy", failure, err);

@@ -20,6 +20,8 @@ import java.util.function.Consumer;
  */
 public final class StoreView {
     private static final int CHANGES_PER_BATCH = 10_000;
+    /** A lease and its places in two trees. */
+    private static final long LEASE_BYTES = 160;
 
     private final long revision;
     private final long compacted;
@@ -64,9 +66,9 @@ public final class StoreView {
         return live.size();
     }
 
-    /** About how many bytes of memory the store takes: all pairs, and their earlier versions since the compaction. */
+    /** About how many bytes of memory the store takes: all pairs, their versions since the compaction, and leases. */
     public long footprint() {
-        return footprint;
+        return footprint + LEASE_BYTES * leaseCount();
     }
 
     /** Whether {@linkplain LeaseCommand.Enable leases are allowed}. */

@@ -44,6 +44,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     private final Requests requests;
     private final Queries queries;
     private final CapabilityGate gate;
+    private final StoreRoom room;
     private final Headers headers;
     private final LongSupplier clusterNanos;
     private final Meters meters;
@@ -54,6 +55,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
             Requests requests,
             Queries queries,
             CapabilityGate gate,
+            StoreRoom room,
             Headers headers,
             LongSupplier clusterNanos,
             ScheduledExecutorService timer,
@@ -61,6 +63,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         this.requests = requests;
         this.queries = queries;
         this.gate = gate;
+        this.room = room;
         this.headers = headers;
         this.clusterNanos = clusterNanos;
         this.meters = meters;
@@ -137,6 +140,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
             Q request,
             LeaseCommand command,
             BiFunction<ResponseHeader, LeaseReply, R> form) {
+        room.require(command);
         // Members renew the leases of many users at once.
         byte[] bytes = KvCodec.encode(command instanceof LeaseCommand.Renew ? command : Callers.signed(command));
         return requests.carryOut(new Mutation<>(

@@ -3,6 +3,7 @@ package dev.seaworthy.service;
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvOperation;
+import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.Transaction;
@@ -27,6 +28,7 @@ record StoreRoom(Supplier<StoreView> store, long bytesMax) {
 
     private static boolean adds(KvCommand command) {
         return command instanceof Put
+                || command instanceof LeaseCommand.Grant
                 || command instanceof Transaction transaction
                         && (adds(transaction.then()) || adds(transaction.otherwise()));
     }

@@ -12,6 +12,7 @@ import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Transaction;
 import io.grpc.StatusRuntimeException;
@@ -54,5 +55,15 @@ class StoreRoomTest {
         assertDoesNotThrow(() -> room.require(compaction));
         apply(compaction);
         assertDoesNotThrow(() -> room.require(put));
+    }
+
+    @Test
+    void leasesTakeRoomToo() {
+        apply(new LeaseCommand.Enable());
+        for (long id = 1; id <= 100; id++) {
+            apply(new LeaseCommand.Grant(id, 60));
+        }
+        refuses(new LeaseCommand.Grant(101, 60));
+        assertDoesNotThrow(() -> room.require(new LeaseCommand.Renew(List.of(1L))));
     }
 }

@@ -14,10 +14,10 @@ import java.util.function.DoubleConsumer;
 /** Measures a store while it applies commands, and makes its state available to any thread. */
 public final class MeteredStateMachine implements StateMachine {
     /**
-     * The {@linkplain StoreView#footprint footprint} above which nothing is added to the store, in bytes. It leaves
-     * room in the heap for requests, answers, recent entries of the log, and for the collector.
+     * The {@linkplain StoreView#footprint footprint} above which nothing is added to the store, in bytes. A member that
+     * installs a snapshot has the old state and the new one in its heap, besides requests and entries of the log.
      */
-    public static final long FOOTPRINT_MAX = Runtime.getRuntime().maxMemory() / 10 * 6;
+    public static final long FOOTPRINT_MAX = Runtime.getRuntime().maxMemory() / 3;
 
     private static final double NANOS = 1e9;
 
