@@ -8,6 +8,7 @@ import dev.seaworthy.kv.watch.Watcher;
 import dev.seaworthy.kv.watch.Watchers;
 import io.grpc.Context;
 import io.grpc.Status;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ import java.util.concurrent.atomic.AtomicReference;
  * by work passed to {@link #execute}; the rest is thread-safe.
  */
 final class Watching {
+    private static final int CONVERTED_MAX = 16;
+
     private final Executor thread;
     private final AtomicBoolean called = new AtomicBoolean();
     /** The last states before compactions and changes of permissions, which watchers have to see. */
@@ -42,11 +45,10 @@ final class Watching {
 
     private boolean stopped;
 
-    /** The event that was sent last, and its message: with many watches of one key, the next one sent is the same. */
-    private Event latest;
+    /** Events that were sent lately, by revision: with many watches of one key, the same ones are sent next. */
+    private final Converted[] converted = new Converted[CONVERTED_MAX];
 
-    private boolean latestPrevious;
-    private dev.seaworthy.etcd.mvccpb.Event message;
+    private record Converted(Event event, boolean previous, dev.seaworthy.etcd.mvccpb.Event message) {}
 
     /**
      * @param store the state before the first call of {@link #moved}
@@ -117,8 +119,7 @@ final class Watching {
         if (watchers.size() == 0) {
             watched = false;
             watchers = null;
-            latest = null;
-            message = null;
+            Arrays.fill(converted, null);
             turned.clear();
         }
     }
@@ -201,12 +202,13 @@ final class Watching {
      */
     @SuppressWarnings("ReferenceEquality") // records of arrays: equal ones need not be the same event
     dev.seaworthy.etcd.mvccpb.Event message(Event event, boolean previous) {
-        if (event != latest || previous != latestPrevious) {
-            message = ToEtcd.event(event, previous);
-            latest = event;
-            latestPrevious = previous;
+        int slot = (int) (event.revision() % CONVERTED_MAX);
+        Converted known = converted[slot];
+        if (known == null || known.event != event || known.previous != previous) {
+            known = new Converted(event, previous, ToEtcd.event(event, previous));
+            converted[slot] = known;
         }
-        return message;
+        return known.message;
     }
 
     /** Whether a watcher's user may not see the keys; see {@link Watchers#isDenied}. For the watchers' thread. */
