@@ -40,8 +40,10 @@ final class Watching {
     /** Null if there are none, so that no old state is kept in memory. */
     private Watchers watchers;
 
-    /** Who waits for the next event, and in which call. */
-    private final Map<CompletableFuture<Void>, Context> waiting = new LinkedHashMap<>();
+    /** Who waits for the next event. */
+    private final Map<Watcher, Waiter> waiting = new LinkedHashMap<>();
+
+    private record Waiter(CompletableFuture<Void> happened, Context call) {}
 
     private boolean stopped;
 
@@ -151,11 +153,11 @@ final class Watching {
                 }
             };
             watcher.set(add(watch, Callers.of(call), () -> execute(look)));
-            waiting.put(happened, call);
+            waiting.put(watcher.get(), new Waiter(happened, call));
             CompletableFuture<Void> unused = happened.whenComplete((done, failure) -> {
                 call.removeListener(gone);
                 execute(() -> {
-                    waiting.remove(happened);
+                    waiting.remove(watcher.get());
                     remove(watcher.get());
                 });
             });
@@ -170,14 +172,15 @@ final class Watching {
      */
     void stop() {
         stopped = true;
-        List.copyOf(waiting.keySet()).forEach(it -> it.completeExceptionally(EtcdErrors.STOPPED.asRuntimeException()));
+        List.copyOf(waiting.values())
+                .forEach(it -> it.happened.completeExceptionally(EtcdErrors.STOPPED.asRuntimeException()));
     }
 
     /** Ends the waiting of calls that require a leader, so that they ask another member. For the watchers' thread. */
     void lostLeader() {
-        List.copyOf(waiting.entrySet()).stream()
-                .filter(it -> CallMarks.requiresLeader(it.getValue()))
-                .forEach(it -> it.getKey().completeExceptionally(EtcdErrors.NO_LEADER.asRuntimeException()));
+        List.copyOf(waiting.values()).stream()
+                .filter(it -> CallMarks.requiresLeader(it.call))
+                .forEach(it -> it.happened.completeExceptionally(EtcdErrors.NO_LEADER.asRuntimeException()));
     }
 
     /** Whether {@link #stop} was called, for the watchers' thread. */
