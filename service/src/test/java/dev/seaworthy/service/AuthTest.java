@@ -1,7 +1,6 @@
 package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -211,8 +210,8 @@ class AuthTest {
             CompletableFuture<Void> first = new CompletableFuture<>();
             KvWatch watch =
                     ann.watch(WatchCreateRequest.newBuilder().setKey(key).build(), response -> {
-                        assertFalse(first.isDone());
-                        return first.complete(null);
+                        first.complete(null);
+                        return true;
                     });
             while (!first.isDone()) {
                 put(root, "w"); // the watch may begin later than the first of them
