@@ -308,7 +308,13 @@ class MemberCommandTest {
 
     private void start(LocalCluster cluster) throws Exception {
         cluster.startAll();
-        assertTrue(cluster.awaitLeader(PATIENCE) != 0);
+        if (cluster.awaitLeader(PATIENCE) == 0) {
+            StringBuilder logs = new StringBuilder("there is no leader");
+            for (long node : cluster.clients().keySet()) {
+                logs.append('\n').append(Files.readString(cluster.logOf(node)));
+            }
+            throw new AssertionError(logs);
+        }
         endpoints = cluster.clients().values().stream().map(HostPort::toString).collect(Collectors.joining(","));
     }
 
