@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
@@ -62,6 +63,17 @@ public final class WatchBench implements Callable<Integer> {
     @Option(names = "--watches", split = ",", paramLabel = "N", description = "How many watch; default: 0,1,1000.")
     private List<Integer> watches = List.of(0, 1, 1_000);
 
+    @Option(
+            names = "--pauses",
+            split = ",",
+            paramLabel = "MS",
+            description = "From the answer to a put until the next; without a pause, that competes with the events of "
+                    + "the one before. Default: 0,10.")
+    private List<Integer> pauses = List.of(0, 10);
+
+    /** How many watch, how many put, and how many milliseconds these pause. */
+    private record Mix(int watches, int clients, int pauseMillis) {}
+
     /** How long puts and events have taken, in nanoseconds. */
     private record Times(Histogram puts, Histogram events) {
         Times() {
@@ -83,18 +95,13 @@ public final class WatchBench implements Callable<Integer> {
             for (Servers system : systems) {
                 // Until the compilers of a JVM have done their work, which a single client would take minutes for.
                 int warming = system.equals(seaworthy) ? WARMING_SECONDS : 2;
-                run(system, WARMING_WATCHES, WARMING_CLIENTS, warming, new Times());
-                run(system, Collections.max(watches), 1, warming, new Times());
+                run(system, new Mix(WARMING_WATCHES, WARMING_CLIENTS, 0), warming, new Times());
+                run(system, new Mix(Collections.max(watches), 1, 0), warming, new Times());
             }
-            System.out.println("system     watches |  put p50      p99 | event p50      p99");
+            System.out.println("system     watches pause |  put p50      p99 | event p50      p99");
             for (int count : watches) {
-                List<Times> all = systems.stream().map(system -> new Times()).toList();
-                for (int turn = 0; turn < turns * systems.size(); turn++) {
-                    int place = turn % systems.size();
-                    run(systems.get(place), count, 1, seconds, all.get(place));
-                }
-                for (int i = 0; i < systems.size(); i++) {
-                    print(systems.get(i).name(), count, all.get(i));
+                for (int pause : pauses) {
+                    compare(systems, new Mix(count, 1, pause));
                 }
             }
             return 0;
@@ -103,12 +110,24 @@ public final class WatchBench implements Callable<Integer> {
         }
     }
 
-    private static void print(String system, int count, Times times) {
+    private void compare(List<Servers> systems, Mix mix) throws Exception {
+        List<Times> all = systems.stream().map(system -> new Times()).toList();
+        for (int turn = 0; turn < turns * systems.size(); turn++) {
+            int place = turn % systems.size();
+            run(systems.get(place), mix, seconds, all.get(place));
+        }
+        for (int i = 0; i < systems.size(); i++) {
+            print(systems.get(i).name(), mix, all.get(i));
+        }
+    }
+
+    private static void print(String system, Mix mix, Times times) {
         System.out.printf(
                 Locale.ROOT,
-                "%-10s %7d | %8.2f %8.2f | %9.2f %8.2f%n",
+                "%-10s %7d %5d | %8.2f %8.2f | %9.2f %8.2f%n",
                 system,
-                count,
+                mix.watches,
+                mix.pauseMillis,
                 millis(times.puts, MEDIAN),
                 millis(times.puts, P99),
                 millis(times.events, MEDIAN),
@@ -119,11 +138,12 @@ public final class WatchBench implements Callable<Integer> {
         return nanos.getValueAtPercentile(percentile) / NANOS_PER_MILLI;
     }
 
-    private static void run(Servers servers, int count, int clients, int seconds, Times times) throws Exception {
+    private static void run(Servers servers, Mix mix, int seconds, Times times) throws Exception {
+        int count = mix.watches;
         int leader = servers.awaitLeader();
         List<ManagedChannel> channels = new ArrayList<>();
         CountDownLatch created = new CountDownLatch(count);
-        ExecutorService threads = Executors.newFixedThreadPool(clients);
+        ExecutorService threads = Executors.newFixedThreadPool(mix.clients);
         try {
             for (int i = 0; i < count; i += WATCHES_PER_STREAM) {
                 ManagedChannel channel = Servers.connect(
@@ -137,8 +157,8 @@ public final class WatchBench implements Callable<Integer> {
             KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(servers.channels().get(leader));
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
             List<CompletableFuture<Void>> all = new ArrayList<>();
-            for (int i = 0; i < clients; i++) {
-                all.add(CompletableFuture.runAsync(() -> put(kv, end, times.puts), threads));
+            for (int i = 0; i < mix.clients; i++) {
+                all.add(CompletableFuture.runAsync(() -> put(kv, end, mix.pauseMillis, times.puts), threads));
             }
             all.forEach(CompletableFuture::join);
         } finally {
@@ -147,7 +167,7 @@ public final class WatchBench implements Callable<Integer> {
         }
     }
 
-    private static void put(KVGrpc.KVBlockingStub kv, long end, Histogram times) {
+    private static void put(KVGrpc.KVBlockingStub kv, long end, int pauseMillis, Histogram times) {
         for (long now = System.nanoTime(); now < end; now = System.nanoTime()) {
             PutRequest put = PutRequest.newBuilder()
                     .setKey(KEY)
@@ -157,6 +177,7 @@ public final class WatchBench implements Callable<Integer> {
                 throw new IllegalStateException("an answer without a header");
             }
             times.recordValue(System.nanoTime() - now);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
         }
     }
 
