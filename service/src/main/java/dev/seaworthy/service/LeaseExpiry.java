@@ -19,6 +19,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class LeaseExpiry {
     private static final long EVERY_MILLIS = 200;
+    /**
+     * While there are leases, the log gets an entry at least this often. The next leader's time goes on from the last
+     * entry, so whatever has passed since would be added to every lease.
+     */
+    private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
     private static final LeaseCommand EXPIRE = new LeaseCommand.Expire();
 
     private final RaftNode node;
@@ -40,9 +46,9 @@ final class LeaseExpiry {
     }
 
     private void look() {
-        if (!store.view().hasDueLease(store.clusterNanos())
-                || node.leaderId() != node.self().nodeId()
-                || busy.getAndSet(true)) {
+        boolean wanted = store.view().hasDueLease(store.clusterNanos())
+                || store.view().leaseCount() > 0 && store.idleNanos() > IDLE_NANOS_MAX;
+        if (!wanted || node.leaderId() != node.self().nodeId() || busy.getAndSet(true)) {
             return;
         }
         CompletableFuture<ProposalOutcome> unused = requests.propose(KvCodec.encode(EXPIRE))

@@ -215,6 +215,25 @@ class WatchAndLeaseTest {
     }
 
     @Test
+    void theTimeThatPassedInAnIdleClusterCountsForALeaseUnderTheNextLeader() throws Exception {
+        try (Servers one = new Servers(home.resolve("idle"), 1, Duration.ofSeconds(20));
+                KvClient own = new KvClient(one.addresses(), Optional.empty(), Duration.ofSeconds(20))) {
+            LeaseGrantRequest grant =
+                    LeaseGrantRequest.newBuilder().setTTL(1000).build();
+            long lease = own.change(LeaseGrpc.getLeaseGrantMethod(), grant).getID();
+            LeaseTimeToLiveRequest ask =
+                    LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
+            long fresh = own.ask(LeaseGrpc.getLeaseTimeToLiveMethod(), ask).getTTL();
+            while (own.ask(LeaseGrpc.getLeaseTimeToLiveMethod(), ask).getTTL() > fresh - 7) {
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
+            one.stop(1);
+            one.start(1);
+            assertTrue(own.ask(LeaseGrpc.getLeaseTimeToLiveMethod(), ask).getTTL() <= fresh - 4);
+        }
+    }
+
+    @Test
     void aLockIsPassedOnInTheOrderOfTheLineWhileLeadersChange() throws Exception {
         List<Long> revisions = new ArrayList<>();
         List<CompletableFuture<Void>> holders = new ArrayList<>();

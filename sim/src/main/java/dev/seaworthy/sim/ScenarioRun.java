@@ -268,7 +268,7 @@ public final class ScenarioRun {
 
     private void checkSettled() {
         settled = liveness.isSettled(world.now(), snapshot)
-                && world.leases().haveEnded(world.now())
+                && world.leases().haveEnded(world.now(), world.oracles().elections())
                 && world.watching().haveSeenAll();
         if (!settled) {
             world.queue().schedule(world.now() + LOOK_EVERY_NANOS, EventKind.LOOK, 0, 0, null);

@@ -32,6 +32,8 @@ public final class MeteredStateMachine implements StateMachine {
     /** What has to be added to {@link System#nanoTime} to get about the cluster time of now. */
     private volatile long clockNanos;
 
+    private volatile long appliedNanos = System.nanoTime();
+
     /** Learns of every new state, on the thread that applies commands. Must not block. */
     public interface Listener {
         void moved(StoreView before, StoreView now);
@@ -53,6 +55,11 @@ public final class MeteredStateMachine implements StateMachine {
     /** About the cluster time of now; too early if this member lags, too late if there was no leader for a while. */
     public long clusterNanos() {
         return System.nanoTime() + clockNanos;
+    }
+
+    /** How long ago the last command was applied, or else this object made. */
+    public long idleNanos() {
+        return System.nanoTime() - appliedNanos;
     }
 
     /** The state after the last command applied. */
@@ -86,6 +93,7 @@ public final class MeteredStateMachine implements StateMachine {
         byte[] answer = store.apply(index, timeNanos, command);
         applied.accept((System.nanoTime() - begun) / NANOS);
         clockNanos = timeNanos - begun;
+        appliedNanos = begun;
         boolean hadOutgrown = hasOutgrownFirstRelease;
         look();
         if (hasOutgrownFirstRelease && !hadOutgrown) {

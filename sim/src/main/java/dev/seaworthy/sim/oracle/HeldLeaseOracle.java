@@ -17,7 +17,8 @@ import java.util.TreeMap;
  * in true time from the moment at which its client began the last renewal that was acknowledged. Nothing is promised if
  * a clock runs too fast, or leaps forward in that time.
  *
- * <p>At the end of a run, when nobody renews leases any more, all of them must end soon after their time.
+ * <p>At the end of a run, when nobody renews leases any more, all of them must end soon after their time. A new leader
+ * begins to count anew, because the time of the log knows nothing of what passed after its last entry.
  *
  * <p>Times are virtual nanoseconds. Not thread safe.
  */
@@ -30,6 +31,8 @@ public final class HeldLeaseOracle {
     private static final long SECOND_NANOS = 1_000_000_000;
     /** How long after its time a lease may end, in longest election timeouts. */
     private static final int ENDS_WITHIN_TIMEOUTS = 20;
+    /** How many new leaders may prolong the wait, so that it ends. */
+    private static final int NEW_LEADERS_MAX = 100;
 
     private final boolean areClocksGood;
     private final long endsWithinNanos;
@@ -40,6 +43,8 @@ public final class HeldLeaseOracle {
 
     private long leaptNanos = -1;
     private long restSinceNanos = -1;
+    private long electionsSeen = -1;
+    private int newLeaders;
 
     /** A lease from its grant to its end. */
     private static final class Known {
@@ -141,9 +146,14 @@ public final class HeldLeaseOracle {
     /**
      * Whether there are no leases. Called repeatedly from the time on at which everything else is at rest; reports a
      * violation if a lease stays for too long.
+     *
+     * @param elections how many leaders there have been
      */
-    public boolean haveEnded(long now) {
-        restSinceNanos = restSinceNanos < 0 ? now : restSinceNanos;
+    public boolean haveEnded(long now, long elections) {
+        if (elections != electionsSeen && newLeaders++ <= NEW_LEADERS_MAX) {
+            electionsSeen = elections;
+            restSinceNanos = now;
+        }
         for (Known lease : known.values()) {
             // Twice its time, because clocks may run slowly.
             if (now - restSinceNanos > 2 * lease.ttlNanos + endsWithinNanos) {
@@ -154,7 +164,7 @@ public final class HeldLeaseOracle {
                         lease.id,
                         " is still there ",
                         (now - restSinceNanos) / 1_000_000,
-                        " ms after the last operation, although it lasts for only ",
+                        " ms after the last operation and election, although it lasts for only ",
                         lease.ttlNanos / 1_000_000,
                         " ms");
             }

@@ -84,12 +84,13 @@ class HeldLeaseOracleTest {
 
     @Test
     void aLeaseThatStaysForGoodIsReported() {
-        assertFalse(oracle.haveEnded(0));
-        assertFalse(oracle.haveEnded(2_000 * MILLI));
+        assertFalse(oracle.haveEnded(0, 1));
+        assertFalse(oracle.haveEnded(2_000 * MILLI, 1));
+        assertFalse(oracle.haveEnded(50_000 * MILLI, 2));
         assertEquals(List.of(), violations);
-        assertFalse(oracle.haveEnded(100_000 * MILLI));
+        assertFalse(oracle.haveEnded(100_000 * MILLI, 2));
         assertEquals(List.of("STAYS"), violations);
         execute(100_000, 100_000, new LeaseCommand.Expire());
-        assertTrue(oracle.haveEnded(100_000 * MILLI));
+        assertTrue(oracle.haveEnded(100_000 * MILLI, 2));
     }
 }

@@ -80,6 +80,14 @@ class LivenessOracleTest {
     }
 
     @Test
+    void clusterThatWasAtRestHasItsTimeAgain() {
+        assertTrue(oracle.isSettled(HEAL + CONVERGENCE_BOUND, cluster));
+        cluster.applied[3] = 4;
+        assertFalse(oracle.isSettled(HEAL + 2 * CONVERGENCE_BOUND, cluster));
+        assertEquals(List.of(), violations);
+    }
+
+    @Test
     void replicaInAnotherStateIsReported() {
         cluster.digest[2] = 8;
         assertFalse(oracle.isSettled(HEAL, cluster));
