@@ -136,8 +136,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 client,
                 () -> queries.state(true).thenCombine(node.status(), (state, now) -> {
                     AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(headers.at(state.revision()));
-                    if (now.replica().disk() == DiskCondition.FULL
-                            || state.footprint() > MeteredStateMachine.FOOTPRINT_MAX) {
+                    if (now.replica().disk() == DiskCondition.FULL || MeteredStateMachine.isFull(state)) {
                         response.addAlarms(AlarmMember.newBuilder()
                                 .setMemberID(node.self().nodeId())
                                 .setAlarm(AlarmType.NOSPACE));

@@ -4,16 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.seaworthy.client.Login;
-import dev.seaworthy.engine.host.SnapshotView;
-import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.etcd.AuthEnableRequest;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthRoleAddRequest;
 import dev.seaworthy.etcd.AuthUserAddRequest;
 import dev.seaworthy.etcd.AuthUserGrantRoleRequest;
 import dev.seaworthy.etcd.AuthUserRevokeRoleRequest;
-import dev.seaworthy.etcd.AuthenticateRequest;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.LeaseGrantRequest;
 import dev.seaworthy.etcd.LeaseGrpc;
@@ -26,13 +22,10 @@ import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.node.transport.HostPort;
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
-import io.grpc.stub.MetadataUtils;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -99,8 +92,9 @@ class AuthAtMembersTest {
         MemberAddRequest add = MemberAddRequest.newBuilder()
                 .addPeerURLs("http://" + servers.freePeer(4))
                 .build();
-        servers.join(
-                ClusterGrpc.newBlockingStub(as("root", leader)).memberAdd(add).getMember());
+        servers.join(ClusterGrpc.newBlockingStub(servers.as("root", leader))
+                .memberAdd(add)
+                .getMember());
         awaitVoterAtItsAddresses(4);
         servers.stop(follower);
         servers.move(follower);
@@ -138,7 +132,7 @@ class AuthAtMembersTest {
         }
         servers.start(1);
         servers.start(2);
-        Channel root = as("root", servers.awaitFollower());
+        Channel root = servers.as("root", servers.awaitFollower());
         AuthGrpc.newBlockingStub(root).userRevokeRole(REVOKE);
         LeaseGrantRequest minute = LeaseGrantRequest.newBuilder().setTTL(60).build();
         assertEquals(60, LeaseGrpc.newBlockingStub(root).leaseGrant(minute).getTTL());
@@ -148,9 +142,9 @@ class AuthAtMembersTest {
     void aQueryAtALaggingFollowerIsJudgedByThePermissionsThatItWaitedFor() throws Exception {
         restartFollowerToGetStuck(Map.of());
         enable();
-        var ann = StateMachineGrpc.newFutureStub(as("ann", follower));
+        var ann = StateMachineGrpc.newFutureStub(servers.as("ann", follower));
         ann.query(QueryRequest.getDefaultInstance()).get();
-        Channel root = as("root", leader);
+        Channel root = servers.as("root", leader);
         makeFollowerLag(root);
         AuthGrpc.newBlockingStub(root).userRevokeRole(REVOKE);
 
@@ -187,19 +181,6 @@ class AuthAtMembersTest {
         AuthGrpc.newBlockingStub(servers.channel(leader)).authEnable(ENABLE);
     }
 
-    private Channel as(String user, long node) {
-        AuthenticateRequest login =
-                AuthenticateRequest.newBuilder().setName(user).setPassword("pw").build();
-        Metadata token = new Metadata();
-        token.put(
-                Login.TOKEN,
-                AuthGrpc.newBlockingStub(servers.channel(node))
-                        .withWaitForReady()
-                        .authenticate(login)
-                        .getToken());
-        return ClientInterceptors.intercept(servers.channel(node), MetadataUtils.newAttachHeadersInterceptor(token));
-    }
-
     private HealthCheckResponse.ServingStatus health(long node) {
         return HealthGrpc.newBlockingStub(servers.channel(node))
                 .check(HealthCheckRequest.getDefaultInstance())
@@ -229,27 +210,5 @@ class AuthAtMembersTest {
                 .setFirstUnanswered(1)
                 .build());
         stuck.join();
-    }
-
-    /** A state machine without state. */
-    private record Idle(Runnable onCommand) implements StateMachine {
-        @Override
-        public byte[] apply(long index, long timeNanos, byte[] command) {
-            onCommand.run();
-            return command;
-        }
-
-        @Override
-        public byte[] query(byte[] query) {
-            return query;
-        }
-
-        @Override
-        public SnapshotView snapshot() {
-            return out -> {};
-        }
-
-        @Override
-        public void restore(InputStream in) {}
     }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthRoleAddRequest;
@@ -22,7 +21,6 @@ import dev.seaworthy.node.transport.TransportSecurity;
 import dev.seaworthy.storage.DataDirectory;
 import io.grpc.Channel;
 import java.io.File;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +54,8 @@ class FirstReleaseTest {
     void soIsTheFirstCommandForAStateMachine() throws Exception {
         OpenRequest open = OpenRequest.getDefaultInstance();
         assertOutgrows(
-                Echo::new, member -> StateMachineGrpc.newBlockingStub(member).open(open));
+                () -> new Idle(() -> {}),
+                member -> StateMachineGrpc.newBlockingStub(member).open(open));
     }
 
     /** @param application the state machine beside the store; null for none */
@@ -100,26 +99,5 @@ class FirstReleaseTest {
             }
             return "";
         }
-    }
-
-    /** A state machine without state. */
-    private static final class Echo implements StateMachine {
-        @Override
-        public byte[] apply(long index, long timeNanos, byte[] command) {
-            return command;
-        }
-
-        @Override
-        public byte[] query(byte[] query) {
-            return query;
-        }
-
-        @Override
-        public SnapshotView snapshot() {
-            return out -> {};
-        }
-
-        @Override
-        public void restore(InputStream in) {}
     }
 }

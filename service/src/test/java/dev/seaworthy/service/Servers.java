@@ -1,8 +1,11 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Login;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.etcd.AuthGrpc;
+import dev.seaworthy.etcd.AuthenticateRequest;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
@@ -11,7 +14,11 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.http.HttpDoor;
 import dev.seaworthy.service.ops.OpsOptions;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -241,6 +248,20 @@ final class Servers implements AutoCloseable {
                 throw new AssertionError(e);
             }
         });
+    }
+
+    /** A channel to a node for a user whose password is {@code pw}. */
+    Channel as(String user, long node) {
+        AuthenticateRequest login =
+                AuthenticateRequest.newBuilder().setName(user).setPassword("pw").build();
+        Metadata token = new Metadata();
+        token.put(
+                Login.TOKEN,
+                AuthGrpc.newBlockingStub(channel(node))
+                        .withWaitForReady()
+                        .authenticate(login)
+                        .getToken());
+        return ClientInterceptors.intercept(channel(node), MetadataUtils.newAttachHeadersInterceptor(token));
     }
 
     /** Waits until all running nodes agree on a leader among them. */

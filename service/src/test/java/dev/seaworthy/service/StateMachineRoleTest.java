@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.client.Certainty;
-import dev.seaworthy.client.Login;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.etcd.AuthEnableRequest;
@@ -13,7 +12,6 @@ import dev.seaworthy.etcd.AuthRoleAddRequest;
 import dev.seaworthy.etcd.AuthUserAddRequest;
 import dev.seaworthy.etcd.AuthUserGrantRoleRequest;
 import dev.seaworthy.etcd.AuthUserRevokeRoleRequest;
-import dev.seaworthy.etcd.AuthenticateRequest;
 import dev.seaworthy.etcd.machine.CloseRequest;
 import dev.seaworthy.etcd.machine.ExecuteRequest;
 import dev.seaworthy.etcd.machine.OpenRequest;
@@ -21,13 +19,9 @@ import dev.seaworthy.etcd.machine.OpenResponse;
 import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.node.transport.HostPort;
-import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
-import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
-import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,7 +59,7 @@ class StateMachineRoleTest {
     @Test
     void anOpenSessionIsOfNoUseWithoutTheRoleWhichRootDoesNotNeed() throws Exception {
         start(1);
-        var ann = StateMachineGrpc.newFutureStub(as("ann", leader));
+        var ann = StateMachineGrpc.newFutureStub(servers.as("ann", leader));
         long session = ann.open(OPEN).get().getSession();
         ExecuteRequest.Builder command = ExecuteRequest.newBuilder()
                 .setClusterId(Servers.CLUSTER)
@@ -81,7 +75,7 @@ class StateMachineRoleTest {
                 .setClusterId(Servers.CLUSTER)
                 .setSession(session)
                 .build()));
-        var root = StateMachineGrpc.newBlockingStub(as("root", leader));
+        var root = StateMachineGrpc.newBlockingStub(servers.as("root", leader));
         assertEquals(
                 1, root.query(QueryRequest.getDefaultInstance()).getResult().byteAt(0));
         assertEquals(2, root.execute(command.build()).getResult().byteAt(0));
@@ -103,7 +97,8 @@ class StateMachineRoleTest {
                     follower,
                     new ServiceTuning(Map.of(), routes, ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1)),
                     Counter::new);
-            var answer = StateMachineGrpc.newFutureStub(as("ann", follower)).open(OPEN);
+            var answer =
+                    StateMachineGrpc.newFutureStub(servers.as("ann", follower)).open(OPEN);
             waiting.get();
             revoke();
             assertDenied(answer);
@@ -145,24 +140,11 @@ class StateMachineRoleTest {
     }
 
     private void revoke() {
-        AuthGrpc.newBlockingStub(as("root", leader))
+        AuthGrpc.newBlockingStub(servers.as("root", leader))
                 .userRevokeRole(AuthUserRevokeRoleRequest.newBuilder()
                         .setName("ann")
                         .setRole(ROLE)
                         .build());
-    }
-
-    private Channel as(String user, long node) {
-        AuthenticateRequest login =
-                AuthenticateRequest.newBuilder().setName(user).setPassword("pw").build();
-        Metadata token = new Metadata();
-        token.put(
-                Login.TOKEN,
-                AuthGrpc.newBlockingStub(servers.channel(node))
-                        .withWaitForReady()
-                        .authenticate(login)
-                        .getToken());
-        return ClientInterceptors.intercept(servers.channel(node), MetadataUtils.newAttachHeadersInterceptor(token));
     }
 
     private static void assertDenied(Future<?> answer) {

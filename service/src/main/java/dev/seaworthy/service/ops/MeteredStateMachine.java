@@ -62,6 +62,11 @@ public final class MeteredStateMachine implements StateMachine {
         return System.nanoTime() - appliedNanos;
     }
 
+    /** Whether a state has taken more than {@link #FOOTPRINT_MAX}. */
+    public static boolean isFull(StoreView state) {
+        return state.footprint() > FOOTPRINT_MAX;
+    }
+
     /** The state after the last command applied. */
     public StoreView view() {
         return view;
