@@ -205,9 +205,12 @@ final class LogScan implements OrderedStore.Visitor {
         }
     }
 
-    /** Removes all entries after {@code end}: they were truncated and have reappeared, or cannot be trusted. */
+    /**
+     * Removes the entries after {@code end}: they were truncated and have reappeared, or cannot be trusted. Those that
+     * the snapshot covers stay, since it vouches for them and the log must reach it.
+     */
     private void cutAfter(long end) {
-        long kept = Math.max(end, terms.base().index());
+        long kept = Math.max(end, head.covered().index());
         while (terms.lastIndex() > kept) {
             strays.add(KeyLayout.entryKey(terms.lastIndex()));
             LogEntry removed = entries.remove(entries.size() - 1);
