@@ -15,7 +15,9 @@ import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.Verdict;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Damages a machine's disk while the machine is down: loses entries, flips bits. The simulated world knows what the
@@ -49,8 +51,14 @@ final class DiskDamage {
     private final SimNode node;
     private final World world;
 
-    /** Whether the next start must detect damage. */
-    private boolean lost;
+    private enum Loss {
+        HEADER,
+        UNACKNOWLEDGED_SUFFIX,
+        OTHER
+    }
+
+    /** What the next start must detect. */
+    private final Set<Loss> losses = EnumSet.noneOf(Loss.class);
 
     /** Whether it may conclude that entries are lost, because the evidence to the contrary is gone. */
     private boolean doubtful;
@@ -75,8 +83,12 @@ final class DiskDamage {
         // Short suffixes are more likely than long ones.
         long count = world.draws().logUniform(1, last - first + 1, Concern.DAMAGE, node.id(), cause, SUFFIX);
         long from = last - count + 1;
+        Loss loss = from > storage().acknowledgedIndex() ? Loss.UNACKNOWLEDGED_SUFFIX : Loss.OTHER;
+        if (mayLeaveNoTrace(loss)) {
+            return;
+        }
         world.tell(() -> new DiskEvent.EntriesLost(node.id(), from, last, 0));
-        losesFrom(from);
+        losesFrom(from, loss);
         storage().loseFrom(from);
         world.oracles().onDurable(node.id());
     }
@@ -95,17 +107,17 @@ final class DiskDamage {
             // Nothing is lost if later batches have replaced all that this one wrote to the log.
             if (changed.stream().anyMatch(this::belongsToTheLog)) {
                 // It is unknown here which entries the later batches depend on, so the whole log may be affected.
-                losesFrom(storage().firstIndex());
+                losesFrom(storage().firstIndex(), Loss.OTHER);
             }
             world.oracles().onDurable(node.id());
             return;
         }
         node.powerDown();
         List<byte[]> headers = headers();
-        if (headers.size() > 1 && below(HOLES_PER_LOST_HEADER, cause, WHAT) == 0) {
+        if (headers.size() > 1 && below(HOLES_PER_LOST_HEADER, cause, WHAT) == 0 && !mayLeaveNoTrace(Loss.HEADER)) {
             byte[] key = headers.get((int) below(headers.size(), cause, WHERE));
             world.tell(() -> new DiskEvent.HeaderLost(node.id()));
-            losesFrom(storage().firstIndex());
+            losesFrom(storage().firstIndex(), Loss.HEADER);
             disk().erase(key, Arrays.copyOf(key, key.length + 1));
             world.oracles().onDurable(node.id());
             return;
@@ -118,19 +130,20 @@ final class DiskDamage {
         long from = first + below(last - first, cause, WHERE);
         long count = world.draws().logUniform(1, last - from, Concern.DAMAGE, node.id(), cause, COUNT);
         world.tell(() -> new DiskEvent.EntriesLost(node.id(), from, from + count - 1, last));
-        losesFrom(cutAt(from));
+        losesFrom(cutAt(from), Loss.OTHER);
         disk().erase(KeyLayout.entryKey(from), KeyLayout.entryKey(from + count));
         world.oracles().onDurable(node.id());
     }
 
     /** Whether there is damage that no process has seen yet. */
     boolean isUnjudged() {
-        return lost || doubtful;
+        return !losses.isEmpty() || doubtful;
     }
 
     /** Checks the verdict of a process that starts. */
     void judged(Verdict verdict) {
         boolean damaged = verdict instanceof Verdict.Damaged;
+        boolean lost = !losses.isEmpty();
         if (lost != damaged && !(doubtful && damaged)) {
             world.report(
                     "Recovery",
@@ -145,14 +158,24 @@ final class DiskDamage {
 
     /** The damage so far no longer matters to the next start. */
     void forget() {
-        lost = false;
+        losses.clear();
         doubtful = false;
     }
 
+    /**
+     * A batch that was never acknowledged and loses both its header and its entries is gone as if the power had failed
+     * a moment earlier. No start can detect that, and none has to.
+     */
+    private boolean mayLeaveNoTrace(Loss next) {
+        Set<Loss> all = EnumSet.of(next);
+        all.addAll(losses);
+        return all.equals(EnumSet.of(Loss.HEADER, Loss.UNACKNOWLEDGED_SUFFIX));
+    }
+
     /** The disk may have lost entries from {@code index} (inclusive) on. */
-    private void losesFrom(long index) {
+    private void losesFrom(long index, Loss loss) {
         world.oracles().onLost(node.id(), index);
-        lost = true;
+        losses.add(loss);
     }
 
     /** Whether a key is not that of a compacted entry that only waits for its deletion. */
@@ -197,7 +220,7 @@ final class DiskDamage {
 
     private void rotEntry(long index, int cause) {
         tellRot("entry " + index);
-        losesFrom(cutAt(index));
+        losesFrom(cutAt(index), Loss.OTHER);
         flip(KeyLayout.entryKey(index), cause);
     }
 
@@ -215,7 +238,7 @@ final class DiskDamage {
         List<byte[]> headers = headers();
         byte[] key = headers.get((int) below(headers.size(), cause, WHERE));
         tellRot("the header of a batch");
-        losesFrom(storage().firstIndex());
+        losesFrom(storage().firstIndex(), Loss.OTHER);
         flip(key, cause);
     }
 

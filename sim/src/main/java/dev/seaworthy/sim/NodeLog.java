@@ -30,12 +30,19 @@ final class NodeLog implements LogStore {
     private final DiskWatch watch = new DiskWatch(StorageLimits.DEFAULT);
     private DiskCondition condition = DiskCondition.OK;
     private boolean refused;
+    private long acknowledgedIndex;
 
-    NodeLog(SimNode node, World world, DurableLogStore store) {
+    /** @param foundIndex the last index of the log when it was opened */
+    NodeLog(SimNode node, World world, DurableLogStore store, long foundIndex) {
         this.node = node;
         this.world = world;
         this.store = store;
         storage = node.storage();
+        acknowledgedIndex = foundIndex;
+    }
+
+    long acknowledgedIndex() {
+        return acknowledgedIndex;
     }
 
     @Override
@@ -118,6 +125,10 @@ final class NodeLog implements LogStore {
         world.happened(TriggerEvent.SYNC_STARTED, node.id());
         storage.work().sync(identity, () -> {
             storage.disk().syncThrough(written);
+            if (!batch.entries().isEmpty()) {
+                acknowledgedIndex =
+                        batch.entries().get(batch.entries().size() - 1).index();
+            }
             world.oracles().onDurable(node.id());
             if (world.isTraced()) {
                 world.tell(

@@ -110,8 +110,8 @@ final class NodeStorage {
         disk.setFull(false);
         SimStore opened = disk.open();
         store = DurableLogStore.open(opened, disk.slots(), opened.verdict(), MarkSync.BEFORE_ACKNOWLEDGING);
-        log = new NodeLog(node, world, store);
         Restored restored = store.restored();
+        log = new NodeLog(node, world, store, restored.lastIndex());
         archive = new SnapshotArchive(blobs.open());
         archive.keepOnly(restored.start() == null ? null : restored.start().snapshot());
         // Opening includes a sync, which takes no virtual time.
@@ -220,6 +220,11 @@ final class NodeStorage {
     long lastIndex() {
         byte[] key = disk.lastKey(FIRST_ENTRY, AFTER_ENTRIES);
         return key == null ? 0 : KeyLayout.indexOf(key);
+    }
+
+    /** No entry after this index was reported durable to the newest process, or found by it. */
+    long acknowledgedIndex() {
+        return log == null ? 0 : log.acknowledgedIndex();
     }
 
     /** Damages the log by erasing the entries from {@code index} (inclusive) on. */
