@@ -14,8 +14,11 @@ import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DataReplacement;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.FileOwner;
+import dev.seaworthy.storage.Inspection;
+import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.Verdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +83,12 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Option(names = "--confirm", paramLabel = "WORDS", description = "The words \"" + WORDS + "\".")
     private String confirmation;
+
+    @Option(
+            names = "--accept-damage",
+            description = "Go on even if this node's log has lost entries, with the part before the damage. Skips the "
+                    + "inspection, which needs space for a copy of the log.")
+    private boolean acceptDamage;
 
     @Override
     public Integer call() {
@@ -166,6 +175,9 @@ public final class RecoverCommand implements Callable<Integer> {
         Path keptConfig = keptConfig();
         requireNew(replacement.kept(), Files.exists(replacement.kept()));
         requireNew(keptConfig, Files.exists(keptConfig) && Files.mismatch(config, keptConfig) >= 0);
+        if (!acceptDamage) {
+            requireWhole(data);
+        }
         ServedStateMachine state = emptyState();
         EntryId last = MemberData.replay(data, state);
         if (last.index() == 0) {
@@ -179,6 +191,24 @@ public final class RecoverCommand implements Callable<Integer> {
         new MemberData(identity, alone, last, state).writeTo(replacement.made(), DataDirectory.logStoreOf(data));
         Directories.replace(keptConfig, Files.readAllBytes(config));
         return state;
+    }
+
+    /** Opening a damaged log cuts it, and in a cluster of one no leader would bring the rest back. */
+    private static void requireWhole(Path data) {
+        Inspection found = Inspector.inspect(data);
+        if (found.verdict() instanceof Verdict.Damaged damaged) {
+            throw lossIn(data, found, damaged.why());
+        }
+        if (found.verdict().opens() && found.hardState().recovering()) {
+            throw lossIn(data, found, "an earlier start found it damaged");
+        }
+    }
+
+    private static BadInputException lossIn(Path data, Inspection found, String why) {
+        return new BadInputException("the log in " + data + " can be read up to entry "
+                + found.log().last().index() + ", and may have lost acknowledged entries after it: " + why
+                + ". Nothing was changed. Prefer another survivor or a backup that has more. Otherwise copy the "
+                + "directory, since its log will be cut there, and repeat the command with --accept-damage");
     }
 
     private static void requireNew(Path kept, boolean isThere) {

@@ -1,5 +1,7 @@
 package dev.seaworthy.cli.node;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +17,8 @@ import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.service.MemberData;
 import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.Inspection;
+import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
@@ -22,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,36 +35,86 @@ class RecoverCommandTest {
     private static final String PEERS = "1=127.0.0.1:1,2=127.0.0.1:2,3=127.0.0.1:3";
     private static final String CLIENTS = "1=127.0.0.1:4,2=127.0.0.1:5,3=127.0.0.1:6";
 
-    /** Segments may have been chosen because LevelDB's native library does not run on the machine. */
-    @Test
-    void aLogInSegmentsIsRecoveredIntoSegmentsWithoutLevelDb(@TempDir Path home) throws IOException {
+    @TempDir
+    Path home;
+
+    private Path data;
+    private String config;
+    private StoreIdentity before;
+
+    @BeforeEach
+    void writeThreeKeys() {
         Shell.run("init", "--dir", home.toString(), "--peers", PEERS, "--clients", CLIENTS, "--log-store", "segments")
                 .expect(0);
         Path node = NewCluster.nodeFolder(home, 1);
-        Path data = node.resolve("data");
-        StoreIdentity before = DataDirectory.identityOf(data);
+        data = node.resolve("data");
+        config = node.resolve(NodeFile.NAME).toString();
+        before = DataDirectory.identityOf(data);
         try (DataDirectory directory = DataDirectory.open(data, before)) {
-            byte[] put = KvCodec.encode(new Put(new byte[] {'k'}, new byte[] {'v'}, false));
-            List<LogEntry> entries = List.of(new LogEntry(1, 3, EntryKind.COMMAND, put));
-            directory.log().write(new StorageBatch(1, new HardState(3, null, 0, false), 0, null, entries));
+            for (int index = 1; index <= 3; index++) {
+                byte[] put = KvCodec.encode(new Put(("key-" + index).getBytes(UTF_8), new byte[] {'v'}, false));
+                List<LogEntry> entries = List.of(new LogEntry(index, 3, EntryKind.COMMAND, put));
+                directory.log().write(new StorageBatch(index, new HardState(3, null, 0, false), 0, null, entries));
+            }
         }
+    }
 
-        String config = node.resolve(NodeFile.NAME).toString();
-        Shell.Outcome recovered = Shell.run(
-                        "recover", "--force-new-cluster", "--config", config, "--confirm", RecoverCommand.WORDS)
-                .expect(0);
+    /** Segments may have been chosen because LevelDB's native library does not run on the machine. */
+    @Test
+    void aLogInSegmentsIsRecoveredIntoSegmentsWithoutLevelDb() throws IOException {
+        Shell.Outcome recovered = recover().expect(0);
 
-        assertTrue(recovered.out().contains("with 1 key at revision 2"), recovered::out);
+        assertTrue(recovered.out().contains("with 3 keys at revision 4"), recovered::out);
         assertNotEquals(before.clusterId(), DataDirectory.identityOf(data).clusterId());
         assertEquals(LogStoreKind.SEGMENTS, DataDirectory.logStoreOf(data));
         ServedStateMachine state = new ServedStateMachine(records -> {});
-        assertEquals(new EntryId(3, 1), MemberData.replay(data, state));
-        assertEquals(1, state.store().size());
+        assertEquals(new EntryId(3, 3), MemberData.replay(data, state));
+        assertEquals(3, state.store().size());
         try (Stream<Path> files = Files.walk(home)) {
             assertEquals(
                     List.of(),
                     files.filter(it -> it.endsWith("CURRENT") || it.endsWith("native"))
                             .toList());
         }
+    }
+
+    @Test
+    void aDamagedLogIsLeftAloneUntilItsLossIsAccepted() throws IOException {
+        damageTheSecondKey();
+        Inspection damaged = Inspector.inspect(data);
+
+        Shell.Outcome refused = recover().expect(2);
+
+        assertTrue(refused.err().contains("entry 1, and may have lost"), refused::err);
+        assertTrue(refused.err().contains("--accept-damage"), refused::err);
+        assertEquals(damaged, Inspector.inspect(data));
+        Shell.Outcome recovered = recover("--accept-damage").expect(0);
+        assertTrue(recovered.out().contains("with 1 key at revision 2"), recovered::out);
+    }
+
+    @Test
+    void aLossThatAnEarlierStartHasClearedAwayStillCounts() throws IOException {
+        damageTheSecondKey();
+        DataDirectory.open(data, before).close();
+
+        Shell.Outcome refused = recover().expect(2);
+
+        assertTrue(refused.err().contains("an earlier start found"), refused::err);
+        assertEquals(before, DataDirectory.identityOf(data));
+    }
+
+    private void damageTheSecondKey() throws IOException {
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String content = Files.readString(file, ISO_8859_1);
+                Files.writeString(file, content.replace("key-2", "key-?"), ISO_8859_1);
+            }
+        }
+    }
+
+    private Shell.Outcome recover(String... more) {
+        Stream<String> always =
+                Stream.of("recover", "--force-new-cluster", "--config", config, "--confirm", RecoverCommand.WORDS);
+        return Shell.run(Stream.concat(always, Stream.of(more)).toArray(String[]::new));
     }
 }
