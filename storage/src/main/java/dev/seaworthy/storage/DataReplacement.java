@@ -65,9 +65,22 @@ public final class DataReplacement {
     }
 
     private static DataReplacement beside(Path data, Mover mover) {
-        Path name = data.getFileName();
+        Path named = named(data);
+        Path name = named.getFileName();
         return new DataReplacement(
-                data, data.resolveSibling(name + "-" + KEPT), data.resolveSibling(name + "-" + MADE), mover);
+                named, named.resolveSibling(name + "-" + KEPT), named.resolveSibling(name + "-" + MADE), mover);
+    }
+
+    /** The directory by a path that ends in its name: what lies beside {@code .} would lie in it. */
+    private static Path named(Path data) {
+        if (!data.endsWith(".") && !data.endsWith("..") && !data.endsWith("")) {
+            return data;
+        }
+        try {
+            return data.toRealPath();
+        } catch (IOException missing) {
+            return data.toAbsolutePath().normalize();
+        }
     }
 
     private static DataReplacement inside(Path data, Mover mover) {

@@ -27,6 +27,17 @@ class DataReplacementTest {
     }
 
     @Test
+    void aDirectoryMayBeNamedByADot() throws Exception {
+        Path data = root.resolve("data");
+        fill(data, OLD);
+        DataReplacement replacement = DataReplacement.of(data.resolve("."));
+        fill(replacement.made(), NEW);
+        replace(replacement);
+        assertHolds(data, NEW);
+        assertHolds(root.resolve("data-before-recovery"), OLD);
+    }
+
+    @Test
     void aMountPointIsReplacedWhereverThatIsInterrupted() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(root.resolve("data"), "size=256m")) {
             Files.createDirectory(disk.directory().resolve("lost+found"));
