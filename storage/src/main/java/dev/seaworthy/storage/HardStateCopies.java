@@ -8,19 +8,23 @@ import dev.seaworthy.engine.core.HardState;
  * new as every state that was acted on: losing one copy is harmless. Used by one thread at a time.
  */
 public final class HardStateCopies {
-    private static final Slot[] SLOTS = {Slot.HARD_STATE_A, Slot.HARD_STATE_B};
+    private static final Slot[] A_FIRST = {Slot.HARD_STATE_A, Slot.HARD_STATE_B};
+    private static final Slot[] B_FIRST = {Slot.HARD_STATE_B, Slot.HARD_STATE_A};
 
     private final SlotStore slots;
     private HardStateRecord newest;
+    /** An unreadable copy comes first, so that an interrupted save cannot take the only readable one. */
+    private Slot[] order;
 
-    private HardStateCopies(SlotStore slots, HardStateRecord newest) {
+    private HardStateCopies(SlotStore slots, HardStateRecord newest, Slot[] order) {
         this.slots = slots;
         this.newest = newest;
+        this.order = order;
     }
 
     /** The copies of a store that is being initialized. */
     static HardStateCopies none(SlotStore slots) {
-        return new HardStateCopies(slots, new HardStateRecord(0, HardState.INITIAL));
+        return new HardStateCopies(slots, new HardStateRecord(0, HardState.INITIAL), A_FIRST);
     }
 
     /** @throws AmnesiaException if neither copy can be read */
@@ -31,7 +35,7 @@ public final class HardStateCopies {
         if (newest == null) {
             throw new AmnesiaException("neither copy of the hard state (term and vote) can be read");
         }
-        return new HardStateCopies(slots, newest);
+        return new HardStateCopies(slots, newest, newest(null, b) == null ? B_FIRST : A_FIRST);
     }
 
     /**
@@ -57,9 +61,10 @@ public final class HardStateCopies {
     void save(HardState state) {
         newest = new HardStateRecord(newest.sequence() + 1, state);
         byte[] record = newest.encode();
-        for (Slot slot : SLOTS) {
+        for (Slot slot : order) {
             slots.write(slot, record);
             slots.sync(slot);
         }
+        order = A_FIRST;
     }
 }

@@ -40,7 +40,9 @@ final class LogWriter {
         base = scan.base();
         last = scan.last();
         startChecksum = scan.head().startChecksum();
-        garbageFrom = header == null ? base.entry().index() + 1 : header.garbageFrom();
+        // After a loss, the log may begin earlier than its newest header says.
+        long first = base.entry().index() + 1;
+        garbageFrom = header == null ? first : Math.min(first, header.garbageFrom());
     }
 
     /** The header of the batch that initializes a store. */

@@ -2,6 +2,7 @@ package dev.seaworthy.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -146,6 +147,32 @@ class AfterLossTest {
         DurableLogStore again = DurableLogStore.open(store(), slots);
         assertEquals(new Verdict.Clean(), again.verdict());
         assertEquals(new EntryId(4, 9), lastOf(again.restored()));
+    }
+
+    @Test
+    void entriesThatComeBackAfterALostCompactionAreDeletedByTheNextOne() {
+        byte[] earlierStart = disk.get(KeyLayout.LOG_START);
+        LogStart later = new LogStart(LogModel.snapshot(6, 3, 5), new EntryId(3, 6));
+        DurableLogStore.open(store(), slots).write(new StorageBatch(1, null, 0, later, List.of()));
+        disk.put(KeyLayout.LOG_START, earlierStart);
+        DurableLogStore log = DurableLogStore.open(store(), slots);
+        assertEquals(4, log.restored().lastIndex());
+        log.write(new StorageBatch(1, null, 0, null, List.of(entry(5, 2), entry(6, 3))));
+        log.write(new StorageBatch(2, null, 0, later, List.of()));
+        assertNull(disk.ceilingKey(KeyLayout.entryKey(0)));
+    }
+
+    /** A power failure may tear the copy that is being written. */
+    @Test
+    void theOnlyReadableCopyOfTheHardStateIsOverwrittenLast() {
+        for (Slot lost : List.of(Slot.HARD_STATE_A, Slot.HARD_STATE_B)) {
+            slots.clear(lost);
+            slots.steps().clear();
+            assertEquals(STATE, DurableLogStore.open(store(), slots).restored().hardState());
+            assertEquals(
+                    List.of("write " + lost.fileName(), "sync " + lost.fileName()),
+                    slots.steps().subList(0, 2));
+        }
     }
 
     private static EntryId lastOf(Restored restored) {
