@@ -61,7 +61,7 @@ public final class Inspector {
     private static long copiedBytes(Path log) throws IOException {
         long bytes = 0;
         if (Files.exists(log)) {
-            for (Path file : Directories.files(log, Inspector::isCopied)) {
+            for (Path file : Directories.files(log.toRealPath(), Inspector::isCopied)) {
                 bytes += Files.size(file);
             }
         }
@@ -80,7 +80,8 @@ public final class Inspector {
             }
         }
         if (Files.exists(kind.in(directory))) {
-            Directories.copy(kind.in(directory), kind.in(copy), Inspector::isCopied);
+            // The folder may be a link to another disk.
+            Directories.copy(kind.in(directory).toRealPath(), kind.in(copy), Inspector::isCopied);
         }
     }
 

@@ -196,10 +196,14 @@ public final class RecoverCommand implements Callable<Integer> {
     /** Opening a damaged log cuts it, and in a cluster of one no leader would bring the rest back. */
     private static void requireWhole(Path data) {
         Inspection found = Inspector.inspect(data);
+        if (found.verdict() instanceof Verdict.Amnesia amnesia) {
+            throw new BadInputException("cannot create a cluster from " + data + ": " + amnesia.why()
+                    + ". Use another survivor, or a backup");
+        }
         if (found.verdict() instanceof Verdict.Damaged damaged) {
             throw lossIn(data, found, damaged.why());
         }
-        if (found.verdict().opens() && found.hardState().recovering()) {
+        if (found.hardState().recovering()) {
             throw lossIn(data, found, "an earlier start found it damaged");
         }
     }

@@ -103,6 +103,17 @@ class RecoverCommandTest {
         assertEquals(before, DataDirectory.identityOf(data));
     }
 
+    @Test
+    void aLogThatWasMovedToAnotherDiskIsInspectedThere() throws IOException {
+        damageTheSecondKey();
+        Path log = data.resolve("segments");
+        Files.createSymbolicLink(log, Files.move(log, home.resolve("elsewhere")));
+
+        Shell.Outcome refused = recover().expect(2);
+
+        assertTrue(refused.err().contains("entry 1, and may have lost"), refused::err);
+    }
+
     private void damageTheSecondKey() throws IOException {
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
