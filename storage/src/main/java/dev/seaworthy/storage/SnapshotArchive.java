@@ -48,7 +48,8 @@ public final class SnapshotArchive implements AutoCloseable {
      */
     public SnapshotMeta save(
             EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view) {
-        try (SnapshotWriter out = new SnapshotWriter(blobs, last)) {
+        SnapshotWriter out = new SnapshotWriter(blobs, last);
+        try {
             view.writeTo(out);
             Digest digest = out.finish();
             SnapshotMeta snapshot = new SnapshotMeta(
@@ -57,6 +58,8 @@ public final class SnapshotArchive implements AutoCloseable {
             return snapshot;
         } catch (IOException e) {
             throw new StoreException("the state after entry " + last.index() + " could not be written out: " + e, e);
+        } finally {
+            out.release();
         }
     }
 
@@ -85,7 +88,7 @@ public final class SnapshotArchive implements AutoCloseable {
     /** Discards a partly received snapshot, if there is one. A durable snapshot with the same content stays. */
     public void abandon() {
         if (received != null) {
-            received.close();
+            received.release();
             received = null;
             receiving = null;
         }

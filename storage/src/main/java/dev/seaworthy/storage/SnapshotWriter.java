@@ -71,9 +71,8 @@ final class SnapshotWriter extends OutputStream {
         blobs.syncNames();
     }
 
-    /** Discards the draft unless it was published. */
-    @Override
-    public void close() {
+    /** Discards the draft unless it was published. Closing does nothing: a state machine may do that. */
+    void release() {
         draft.close();
     }
 

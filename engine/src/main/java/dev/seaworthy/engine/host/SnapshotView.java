@@ -9,8 +9,10 @@ import java.io.OutputStream;
  */
 public interface SnapshotView {
     /**
-     * Writes the whole state. Equal states write equal bytes. Called again only if an earlier call failed.
+     * Writes the whole state. Equal states write equal bytes. Called again only if an earlier call failed, or
+     * {@code out} did.
      *
+     * @param out may be closed, or left open
      * @throws IOException if {@code out} fails
      */
     void writeTo(OutputStream out) throws IOException;

@@ -364,6 +364,10 @@ final class SnapshotThreads implements SnapshotStore {
                 }
                 throw new ViewException(e);
             }
+            if (sparing.refused()) {
+                // As a PrintWriter does, the view has swallowed the exception: the state would have a hole.
+                throw new IOException("a part of the state was refused for lack of space");
+            }
         }
 
         private long offeredBytes() {

@@ -22,11 +22,14 @@ import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -381,6 +384,28 @@ class ReplicaStorageTest {
                 space.set(Long.MAX_VALUE);
                 throw new UncheckedIOException(e);
             }
+        });
+        heard.expect("saved 1");
+    }
+
+    @Test
+    void aStateMachineThatSwallowsTheRefusalLeavesNoSnapshotWithAHole() throws Exception {
+        space.set(501);
+        AtomicInteger attempts = new AtomicInteger();
+        save(1, out -> {
+            attempts.incrementAndGet();
+            new PrintStream(out, true, StandardCharsets.UTF_8).print("state");
+            space.set(Long.MAX_VALUE);
+        });
+        heard.expect("saved 1");
+        assertEquals(2, attempts.get());
+    }
+
+    @Test
+    void aStateMachineMayCloseTheStreamOfItsSnapshot() throws Exception {
+        save(1, out -> {
+            out.write(1);
+            out.close();
         });
         heard.expect("saved 1");
     }
