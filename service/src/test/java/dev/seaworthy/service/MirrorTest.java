@@ -206,6 +206,26 @@ class MirrorTest {
     }
 
     @Test
+    void aWriteOfOthersIsNotTakenForTheRemovalOfAKeyThatNeverCame() {
+        target.change(KVGrpc.getPutMethod(), pair("first", "3", 0));
+        target.change(KVGrpc.getPutMethod(), pair("first", "4", 0));
+        put("lock", "1", 0);
+        delete("lock", "");
+        String told = assertThrows(MoveException.class, this::follow).getMessage();
+        assertTrue(told.startsWith("revision 6 is not the same in both clusters"), told);
+    }
+
+    @Test
+    void clustersThatOnlyEndInTheSameRevisionAreNotTakenForEqual() {
+        target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
+        target.change(KVGrpc.getPutMethod(), pair("b", "1", 0));
+        put("first", "3", 0);
+        put("b", "1", 0);
+        String told = assertThrows(MoveException.class, this::follow).getMessage();
+        assertTrue(told.startsWith("at revision 6, the old cluster has 3 keys and the new one 4"), told);
+    }
+
+    @Test
     void aWriteOfOthersBetweenTwoRevisionsIsNoticed() {
         put("a", "1", 0);
         put("b", "1", 0);

@@ -179,8 +179,11 @@ final class Copy {
      */
     void requireSame(Revision revision) {
         Event event = revision.events().get(0);
-        var here = target.pair(event.getKv().getKey(), revision.number());
-        boolean same = Revision.isPut(event) ? event.getKv().equals(here) : here == null;
+        ByteString key = event.getKv().getKey();
+        var here = target.pair(key, revision.number());
+        boolean same = Revision.isPut(event)
+                ? event.getKv().equals(here)
+                : here == null && !target.lacked(key, revision.number() - 1);
         if (!same) {
             throw MoveException.divided(revision.number());
         }

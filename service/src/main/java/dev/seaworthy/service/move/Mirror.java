@@ -106,6 +106,13 @@ public final class Mirror {
         if (target.revision() != reached) {
             throw MoveException.divided(reached + 1);
         }
+        // A watch that goes on at the very revision of a compaction gets that revision from etcd without its removals.
+        long expected = source.count(reached);
+        long found = target.count(reached);
+        if (found != expected) {
+            throw new MoveException("at revision " + reached + ", the old cluster has " + expected
+                    + " keys and the new one " + found + MoveException.ANEW);
+        }
         return true;
     }
 

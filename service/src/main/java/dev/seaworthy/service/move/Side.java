@@ -57,6 +57,20 @@ record Side(KvClient client, Consumer<String> waiting) {
         return found.getKvsCount() == 0 ? null : found.getKvs(0);
     }
 
+    /** Whether a key is known not to have existed at a revision; false if that has been compacted. */
+    boolean lacked(ByteString key, long revision) {
+        return askUnlessCompacted(KVGrpc.getRangeMethod(), key(key, revision)) && pair(key, revision) == null;
+    }
+
+    /** The number of keys at a revision. */
+    long count(long revision) {
+        RangeRequest all = key(SOME_KEY, revision).toBuilder()
+                .setRangeEnd(SOME_KEY)
+                .setCountOnly(true)
+                .build();
+        return ask(KVGrpc.getRangeMethod(), all).getCount();
+    }
+
     private static RangeRequest key(ByteString key, long revision) {
         return RangeRequest.newBuilder().setKey(key).setRevision(revision).build();
     }
