@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.storage.Directories;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -136,7 +137,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes)
      * Writes the content of a snapshot of etcd as one of ours, or that of one of ours as one of etcd.
      *
      * @param from a file that {@link #read} accepts
-     * @param to the file to create, or to replace
+     * @param to the file to create, or to replace; only its owner can read it
      * @throws IOException if a file cannot be read or written, or is not a valid snapshot
      */
     public static void convert(Path from, Path to) throws IOException {
@@ -150,6 +151,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes)
             isOurs = in.readLong() == MAGIC;
         }
         try (FileChannel file = FileChannel.open(to, CREATE, TRUNCATE_EXISTING, WRITE)) {
+            Directories.keepPrivate(to);
             OutputStream out = Channels.newOutputStream(file);
             if (isOurs) {
                 EtcdSnapshot.write(file, state.store().view());

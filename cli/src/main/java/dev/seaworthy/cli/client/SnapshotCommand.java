@@ -2,6 +2,7 @@ package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
@@ -9,7 +10,9 @@ import dev.seaworthy.cli.common.Figures;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.node.AddressMap;
+import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
+import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.TakeSnapshotRequest;
 import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.kv.members.ServedStateMachine;
@@ -23,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,6 +46,9 @@ import picocli.CommandLine.Spec;
         footer = "0 success, or valid; 1 the file is not a valid snapshot; 2 bad usage; 4 no member "
                 + "can be reached, or none leads.")
 public final class SnapshotCommand implements Runnable {
+    private static final RangeRequest ANY_KEY =
+            RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1])).build();
+
     @Spec
     private CommandSpec spec;
 
@@ -62,14 +69,18 @@ public final class SnapshotCommand implements Runnable {
             throw new BadInputException(file + " exists already");
         }
         Path part = file.resolveSibling(file.getFileName() + ".part");
+        AtomicLong acknowledged = new AtomicLong();
         int code = options.run(client -> {
+            // A member of an etcd sends what it has, however far it is behind. This read lets it catch up.
+            acknowledged.set(
+                    client.ask(KVGrpc.getRangeMethod(), ANY_KEY).getHeader().getRevision());
             StateTransfer.download(client, part);
             return ExitCode.CLEAN;
         });
         if (code != ExitCode.CLEAN) {
             return code;
         }
-        return named(part, file, options.json());
+        return named(part, file, acknowledged.get(), options.json());
     }
 
     @Command(
@@ -108,14 +119,18 @@ public final class SnapshotCommand implements Runnable {
     int verify(
             @Parameters(paramLabel = "FILE", description = "The file.") Path file,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
-        return verify(file, file, json);
+        return verify(file, file, 0, json);
     }
 
-    private int verify(Path file, Path name, boolean json) {
+    private int verify(Path file, Path name, long revisionMin, boolean json) {
         ServedStateMachine state = new ServedStateMachine(records -> {});
         Backup backup = read(file, state);
         if (backup == null) {
             return ExitCode.FOUND;
+        }
+        if (state.store().revision() < revisionMin) {
+            return unsound(file + " has revision " + state.store().revision() + ", but the cluster had reached "
+                    + revisionMin + ": the member that sent it is behind; name another one first");
         }
         PrintWriter out = spec.commandLine().getOut();
         ObjectNode found = Json.object()
@@ -157,18 +172,21 @@ public final class SnapshotCommand implements Runnable {
         }
         Path part = to.resolveSibling(to.getFileName() + ".part");
         try {
+            if (Files.exists(part) && Files.isSameFile(from, part)) {
+                throw new BadInputException(to + " is first written as " + part + ": choose another name for it");
+            }
             Backup.convert(from, part);
         } catch (NoSuchFileException e) {
             throw new BadInputException("there is no file or folder " + e.getMessage(), e);
         } catch (IOException e) {
-            return unsound(e);
+            return unsound(e.getMessage());
         }
-        return named(part, to, json);
+        return named(part, to, 0, json);
     }
 
     /** Gives a file its name if it is sound. */
-    private int named(Path part, Path file, boolean json) {
-        int verdict = verify(part, file, json);
+    private int named(Path part, Path file, long revisionMin, boolean json) {
+        int verdict = verify(part, file, revisionMin, json);
         if (verdict == ExitCode.CLEAN) {
             try {
                 Directories.rename(part, file);
@@ -179,10 +197,10 @@ public final class SnapshotCommand implements Runnable {
         return verdict;
     }
 
-    private int unsound(IOException why) {
+    private int unsound(String why) {
         spec.commandLine()
                 .getErr()
-                .println("seaworthy snapshot: " + Shown.inMessages().text(why.getMessage()));
+                .println("seaworthy snapshot: " + Shown.inMessages().text(why));
         return ExitCode.FOUND;
     }
 
@@ -193,7 +211,7 @@ public final class SnapshotCommand implements Runnable {
         } catch (NoSuchFileException e) {
             throw new BadInputException("there is no file " + file, e);
         } catch (IOException e) {
-            int unused = unsound(e);
+            int unused = unsound(e.getMessage());
             return null;
         }
     }
