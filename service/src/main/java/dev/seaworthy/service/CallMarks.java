@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Context;
@@ -8,6 +9,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 
 /** Passes the marks in the headers of a call on to the {@link Services}, as values of its context. */
@@ -18,6 +20,12 @@ final class CallMarks implements ServerInterceptor {
 
     private static final Context.Key<Boolean> FORWARDED = Context.keyWithDefault("forwarded", false);
     private static final Context.Key<Boolean> REQUIRES_LEADER = Context.keyWithDefault("requires-leader", false);
+
+    private final String clusterId;
+
+    CallMarks(long clusterId) {
+        this.clusterId = Long.toString(clusterId);
+    }
 
     /** Whether another member has forwarded the current call. */
     static boolean isForwarded() {
@@ -39,7 +47,14 @@ final class CallMarks implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        boolean forwarded = headers.containsKey(Forwarding.FORWARDED);
+        String origin = headers.get(Forwarding.FORWARDED);
+        boolean forwarded = origin != null;
+        if (forwarded && !origin.equals(clusterId) && !origin.equals("true")) {
+            StatusRuntimeException refusal = Certainty.notExecuted(EtcdErrors.noLeader(
+                    "the leader's client address belongs to cluster " + clusterId + ", not to " + origin));
+            call.close(refusal.getStatus(), refusal.getTrailers());
+            return new ServerCall.Listener<>() {};
+        }
         boolean requiresLeader = headers.containsKey(HAS_LEADER);
         if (!forwarded && !requiresLeader) {
             // Most calls have no mark and need no context of their own.

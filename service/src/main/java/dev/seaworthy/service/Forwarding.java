@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
 final class Forwarding implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Forwarding.class);
 
-    /** Present on a request that another member has forwarded. */
+    /** Present on a request that another member has forwarded: the id of its cluster, or "true" from 0.1.0. */
     static final Metadata.Key<String> FORWARDED =
             Metadata.Key.of("seaworthy-forwarded", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -90,13 +90,14 @@ final class Forwarding implements AutoCloseable {
      * @param tokens returns what proves to the leader who sent a call, or null if nobody has said
      */
     Forwarding(
+            long clusterId,
             LongFunction<HostPort> clientAddresses,
             Function<HostPort, ManagedChannel> connect,
             Function<Context, String> tokens) {
         this.tokens = tokens;
         this.clientAddresses = clientAddresses;
         this.connect = connect;
-        mark.put(FORWARDED, "true");
+        mark.put(FORWARDED, Long.toString(clusterId));
     }
 
     /** Whether the client address of this node is known. */

@@ -21,6 +21,7 @@ import dev.seaworthy.kv.Transaction;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Converts clients' requests to commands and queries of the store. Invalid requests are refused with etcd's errors, as
@@ -102,15 +103,18 @@ final class FromEtcd {
         }
     }
 
-    /** Whether all ranges in the transaction may be answered from this member's possibly stale state. */
+    /**
+     * Whether a transaction that only reads may be answered from this member's possibly stale state. Unlike in etcd,
+     * one that only compares may not: nobody has asked for that.
+     */
     static boolean isSerializable(TxnRequest request) {
-        return isSerializable(request.getSuccessList()) && isSerializable(request.getFailureList());
+        List<RangeRequest> ranges = ranges(request).toList();
+        return !ranges.isEmpty() && ranges.stream().allMatch(RangeRequest::getSerializable);
     }
 
-    private static boolean isSerializable(List<RequestOp> operations) {
-        return operations.stream()
-                .allMatch(it -> it.hasRequestRange() && it.getRequestRange().getSerializable()
-                        || it.hasRequestTxn() && isSerializable(it.getRequestTxn()));
+    private static Stream<RangeRequest> ranges(TxnRequest readOnly) {
+        return Stream.concat(readOnly.getSuccessList().stream(), readOnly.getFailureList().stream())
+                .flatMap(it -> it.hasRequestTxn() ? ranges(it.getRequestTxn()) : Stream.of(it.getRequestRange()));
     }
 
     private static List<KvOperation> operations(List<RequestOp> requests, int depth) {

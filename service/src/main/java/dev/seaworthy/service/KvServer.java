@@ -113,7 +113,10 @@ public final class KvServer implements AutoCloseable {
             ends.push(node::stopNow);
             Callers callers = new Callers(store::view, store::clusterNanos);
             Forwarding forwarding = new Forwarding(
-                    addresses::client, address -> Doors.connect(address, tls, threads.clients()), callers::token);
+                    identity.clusterId(),
+                    addresses::client,
+                    address -> Doors.connect(address, tls, threads.clients()),
+                    callers::token);
             ends.push(forwarding::close);
             RequestLimits limits = RequestLimits.of(options.requestTimeout());
             requests = new Requests(node, forwarding, applied, threads::near, limits, meters);
@@ -138,7 +141,7 @@ public final class KvServer implements AutoCloseable {
             CaughtUp caughtUp = new CaughtUp(queries);
             List<ServerInterceptor> interceptors = List.of(
                     unread,
-                    new CallMarks(),
+                    new CallMarks(identity.clusterId()),
                     callers,
                     caughtUp,
                     meters.calls(services.all().stream()

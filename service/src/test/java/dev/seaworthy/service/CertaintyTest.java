@@ -187,7 +187,8 @@ class CertaintyTest {
     }
 
     private static StatusRuntimeException forward(HostPort leader) throws Exception {
-        try (Forwarding forwarding = new Forwarding(node -> leader, CertaintyTest::connect, call -> null)) {
+        try (Forwarding forwarding =
+                new Forwarding(Servers.CLUSTER, node -> leader, CertaintyTest::connect, call -> null)) {
             ExecutionException failure = assertThrows(
                     ExecutionException.class,
                     () -> forwarding

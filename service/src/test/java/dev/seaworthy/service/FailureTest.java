@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.AlarmRequest;
+import dev.seaworthy.etcd.Compare;
 import dev.seaworthy.etcd.HashKVRequest;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MemberListRequest;
@@ -18,7 +19,10 @@ import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.StatusResponse;
+import dev.seaworthy.etcd.TxnRequest;
+import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.node.transport.HostPort;
+import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -31,6 +35,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,11 +92,21 @@ class FailureTest {
         servers.stop(other);
         servers.stop(leader);
         assertEquals(1, servers.kv(follower).range(LOCAL_GET).getCount());
-        // Both requests wait for a leader until they time out, so run them concurrently.
+        TxnRequest.Builder local = TxnRequest.newBuilder();
+        local.addSuccessBuilder().setRequestRange(LOCAL_GET);
+        assertTrue(servers.kv(follower).txn(local.build()).getSucceeded());
+        // These requests wait for a leader until they time out, so run them concurrently.
         CompletableFuture<StatusRuntimeException> read = CompletableFuture.supplyAsync(() -> assertThrows(
                 StatusRuntimeException.class, () -> servers.kv(follower).range(GET)));
+        TxnRequest onlyCompares = TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder().setKey(GET.getKey()))
+                .build();
+        Future<TxnResponse> comparison =
+                KVGrpc.newFutureStub(servers.channel(follower)).txn(onlyCompares);
         StatusRuntimeException write = assertThrows(
                 StatusRuntimeException.class, () -> servers.kv(follower).put(PUT));
+        Throwable unanswered = assertThrows(ExecutionException.class, comparison::get);
+        assertEquals(Status.Code.UNAVAILABLE, Status.fromThrowable(unanswered).getCode());
         // A client that retries on UNAVAILABLE must not execute anything twice.
         assertTrue(
                 write.getStatus().getCode() == Status.Code.UNKNOWN
@@ -98,6 +114,19 @@ class FailureTest {
                                 && write.getTrailers().containsKey(Certainty.NOT_EXECUTED),
                 write::toString);
         assertEquals(Status.Code.UNAVAILABLE, read.join().getStatus().getCode());
+    }
+
+    @Test
+    void aWriteThatIsForwardedByAnotherClusterIsRefused() throws Exception {
+        long leader = servers.awaitLeader();
+        try (Forwarding foreign = new Forwarding(
+                Servers.CLUSTER + 1, servers::address, address -> servers.channel(leader), call -> null)) {
+            Future<?> put = foreign.send(leader, KVGrpc.getPutMethod(), PUT, Context.ROOT, Long.MAX_VALUE);
+            Throwable refusal = assertThrows(ExecutionException.class, put::get).getCause();
+            assertTrue(refusal.getMessage().contains("belongs to cluster 77, not to 78"), refusal::toString);
+            assertTrue(Status.trailersFromThrowable(refusal).containsKey(Certainty.NOT_EXECUTED));
+            assertEquals(0, servers.kv(leader).range(GET).getCount());
+        }
     }
 
     @Test

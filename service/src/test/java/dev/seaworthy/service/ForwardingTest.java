@@ -54,6 +54,7 @@ class ForwardingTest {
         AtomicInteger knocks = new AtomicInteger();
         try (ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 Forwarding forwarding = new Forwarding(
+                        Servers.CLUSTER,
                         node -> new HostPort("127.0.0.1", door.getLocalPort()),
                         ForwardingTest::connect,
                         call -> null)) {
@@ -83,6 +84,7 @@ class ForwardingTest {
         CountDownLatch reads = new CountDownLatch(1);
         try (ServerSocket door = new ServerSocket();
                 Forwarding forwarding = new Forwarding(
+                        Servers.CLUSTER,
                         node -> new HostPort("127.0.0.1", door.getLocalPort()),
                         ForwardingTest::connectNarrowly,
                         call -> null)) {
@@ -140,6 +142,7 @@ class ForwardingTest {
         AtomicInteger accepted = new AtomicInteger();
         try (ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 Forwarding forwarding = new Forwarding(
+                        Servers.CLUSTER,
                         node -> new HostPort("127.0.0.1", door.getLocalPort()),
                         ForwardingTest::connect,
                         call -> null)) {

@@ -53,7 +53,7 @@ class MembershipChangesTest {
                         .directory(data)
                         .stateMachine(new ServedStateMachine(addresses::on))
                         .start();
-                Forwarding forwarding = new Forwarding(id -> null, address -> null, call -> null)) {
+                Forwarding forwarding = new Forwarding(Servers.CLUSTER, id -> null, address -> null, call -> null)) {
             RequestLimits limits = RequestLimits.of(options.requestTimeout());
             AppliedRevisions applied = new AppliedRevisions(new KvStateMachine()::view, Runnable::run);
             Requests requests = new Requests(node, forwarding, applied, threads::near, limits, new Meters());

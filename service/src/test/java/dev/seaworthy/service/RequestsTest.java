@@ -68,7 +68,7 @@ class RequestsTest {
                 .listen(HostPort.anyLoopback())
                 .addresses(Map.of())
                 .start();
-        forwarding = new Forwarding(id -> null, address -> null, call -> null);
+        forwarding = new Forwarding(Servers.CLUSTER, id -> null, address -> null, call -> null);
         AppliedRevisions applied = new AppliedRevisions(new KvStateMachine()::view, Runnable::run);
         RequestLimits limits = new RequestLimits(timeout, COUNT_MAX, BYTES_MAX);
         return new Requests(node, forwarding, applied, threads::near, limits, new Meters());
