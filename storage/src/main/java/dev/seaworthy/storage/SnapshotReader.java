@@ -100,6 +100,21 @@ final class SnapshotReader {
         private int size;
         private int at;
         private long next;
+        /** Why the next chunk could not be read; null unless the last attempt has failed. */
+        private StoreException failure;
+
+        @Override
+        public int available() {
+            return (int) Math.min(Integer.MAX_VALUE, snapshot.bytes() - next + size - at);
+        }
+
+        /** Repeats a failure that the reader may have taken for the end, as a {@code Scanner} does. */
+        @Override
+        public void close() throws IOException {
+            if (failure != null) {
+                throw new IOException(failure.getMessage(), failure);
+            }
+        }
 
         @Override
         public int read() throws IOException {
@@ -125,7 +140,9 @@ final class SnapshotReader {
             if (at == size && next < snapshot.bytes()) {
                 try {
                     chunk = sealedChunk(next);
+                    failure = null;
                 } catch (StoreException e) {
+                    failure = e;
                     throw new IOException(e.getMessage(), e);
                 }
                 size = chunkBytes(next);

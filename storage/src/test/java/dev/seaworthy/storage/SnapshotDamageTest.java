@@ -111,12 +111,12 @@ class SnapshotDamageTest {
     @Test
     void damageThatComesWhileItIsReadIsAnErrorOfTheStream() throws IOException {
         SnapshotMeta snapshot = save(9, SnapshotArchiveTest.content(3 * SnapshotFormat.CHUNK_BYTES));
-        try (InputStream in = archive.open(snapshot)) {
-            assertEquals(1000, in.readNBytes(1000).length);
-            disk.bytes(SnapshotFormat.nameOf(snapshot))[(int) SnapshotFormat.chunkAt(2)] ^= 1;
-            String message = assertThrows(IOException.class, in::readAllBytes).getMessage();
-            assertTrue(message.contains("chunk 2 has a wrong checksum"), message);
-        }
+        InputStream in = archive.open(snapshot);
+        assertEquals(1000, in.readNBytes(1000).length);
+        disk.bytes(SnapshotFormat.nameOf(snapshot))[(int) SnapshotFormat.chunkAt(2)] ^= 1;
+        String message = assertThrows(IOException.class, in::readAllBytes).getMessage();
+        assertTrue(message.contains("chunk 2 has a wrong checksum"), message);
+        assertEquals(message, assertThrows(IOException.class, in::close).getMessage());
     }
 
     @Test

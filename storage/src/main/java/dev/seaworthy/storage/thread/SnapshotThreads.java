@@ -267,7 +267,7 @@ final class SnapshotThreads implements SnapshotStore {
             }
             try {
                 work.run();
-            } catch (RuntimeException | Error e) {
+            } catch (Exception | Error e) {
                 teller.tellFailure(failure, e);
             }
         };
@@ -318,6 +318,16 @@ final class SnapshotThreads implements SnapshotStore {
 
         private PatientInput(InputStream content) {
             this.content = content;
+        }
+
+        @Override
+        public int available() throws IOException {
+            return content.available();
+        }
+
+        @Override
+        public void close() throws IOException {
+            content.close();
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.seaworthy.storage.thread;
 import static dev.seaworthy.storage.thread.ReplicaStorageTest.CONFIGURATION;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.engine.core.EntryId;
@@ -15,8 +16,10 @@ import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.SnapshotArchive;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Scanner;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -80,6 +83,30 @@ class ReceivedSnapshotTest {
         blobs.shortage = true;
         assertEquals(7, content.read());
         assertEquals(-1, content.read());
+        content.close();
+    }
+
+    @Test
+    void aStateMachineIsToldHowMuchOfASnapshotIsAvailable() throws Exception {
+        byte[] state = new byte[100_000];
+        save(1, out -> out.write(state));
+        heard.expect("saved 1");
+        try (InputStream content = storage.open(snapshotOf(1, state))) {
+            assertEquals(100_000, content.available());
+            assertEquals(70_000, content.readNBytes(70_000).length);
+            assertEquals(30_000, content.available());
+        }
+    }
+
+    @Test
+    void aReadErrorThatAStateMachineSwallowsComesBackWhenTheSnapshotIsClosed() throws Exception {
+        save(1, out -> out.write(7));
+        heard.expect("saved 1");
+        SnapshotMeta snapshot = snapshotOf(1, new byte[] {7});
+        InputStream content = storage.open(snapshot);
+        Files.write(directory.resolve("snapshots").resolve(SnapshotArchive.nameOf(snapshot)), new byte[100]);
+        assertFalse(new Scanner(content, StandardCharsets.UTF_8).hasNext());
+        assertThrows(IOException.class, content::close);
     }
 
     @Test
