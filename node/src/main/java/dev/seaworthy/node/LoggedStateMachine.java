@@ -33,7 +33,7 @@ final class LoggedStateMachine implements StateMachine {
         long begun = System.nanoTime();
         try {
             return inner.apply(index, timeNanos, command);
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             LOG.error(
                     "node {}: the state machine threw an exception while it applied entry {}, a command of {} bytes."
                             + " Every replica that reaches this entry halts. The entry stays in the log and is applied"
@@ -54,7 +54,7 @@ final class LoggedStateMachine implements StateMachine {
         long begun = System.nanoTime();
         try {
             return inner.query(query);
-        } catch (RuntimeException e) {
+        } catch (Exception | StackOverflowError e) {
             failed.say(more -> LOG.warn(
                     "node {}: the state machine threw an exception during a query of {} bytes, which has failed{}",
                     nodeId,

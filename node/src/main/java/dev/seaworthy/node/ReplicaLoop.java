@@ -234,7 +234,7 @@ final class ReplicaLoop {
                 setTimer();
                 over = false;
             }
-        } catch (RuntimeException | Error e) {
+        } catch (Exception | Error e) {
             // There may be no memory to do more about it here.
             thrown = e;
         }

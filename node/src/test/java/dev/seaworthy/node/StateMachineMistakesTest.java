@@ -9,6 +9,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
@@ -17,6 +18,7 @@ import dev.seaworthy.engine.session.SessionedStateMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -58,9 +60,11 @@ class StateMachineMistakesTest {
         private final CounterMachine counter = new CounterMachine();
         private long pauseNanos;
         private boolean forgetful;
+        private volatile Throwable thrown;
 
         @Override
         public byte[] apply(long index, long timeNanos, byte[] command) {
+            throwIfAsked(thrown);
             long end = System.nanoTime() + pauseNanos;
             while (System.nanoTime() < end) {
                 LockSupport.parkNanos(end - System.nanoTime());
@@ -70,6 +74,7 @@ class StateMachineMistakesTest {
 
         @Override
         public byte[] query(byte[] query) {
+            throwIfAsked(thrown);
             if (query.length > 0) {
                 throw new IllegalStateException("no such question");
             }
@@ -91,6 +96,14 @@ class StateMachineMistakesTest {
         @Override
         public long lastApplied() {
             return forgetful ? 0 : counter.lastApplied();
+        }
+    }
+
+    /** Throws checked exceptions, too, without declaring them, as other languages of the JVM do. */
+    @SuppressWarnings("unchecked")
+    private static <T extends Throwable> void throwIfAsked(Throwable thrown) throws T {
+        if (thrown != null) {
+            throw (T) thrown;
         }
     }
 
@@ -137,6 +150,32 @@ class StateMachineMistakesTest {
                         .getThrowableProxy()
                         .getMessage());
         assertEquals(1, lines.list.size());
+    }
+
+    @Test
+    void aQueryThatOverflowsTheStackOrThrowsACheckedExceptionFailsAlone() throws Exception {
+        Careless machine = new Careless();
+        RaftNode node = start(machine, 1000);
+        assertEquals(1, cluster.add(1));
+        for (Throwable thrown : List.of(new StackOverflowError(), new IOException("checked"))) {
+            machine.thrown = thrown;
+            assertInstanceOf(
+                    ReadOutcome.Failed.class, node.readLocal(new byte[0]).get());
+            machine.thrown = null;
+            assertInstanceOf(
+                    ReadOutcome.Answered.class, node.readLocal(new byte[0]).get());
+        }
+    }
+
+    @Test
+    void aCheckedExceptionInApplyHaltsTheNodeLikeAnyOther() throws Exception {
+        Careless machine = new Careless();
+        RaftNode node = start(machine, 1000);
+        assertEquals(1, cluster.add(1));
+        machine.thrown = new IOException("checked");
+        node.propose(CounterMachine.POISON).get();
+        Patience.until(() -> node.status().get().halt() != null);
+        assertEquals(HaltCode.STATE_MACHINE_FAILED, node.status().get().halt().code());
     }
 
     @Test

@@ -108,7 +108,7 @@ final class Applier {
         if (entry.kind() == EntryKind.COMMAND) {
             try {
                 result = DefensiveCopies.apply(ports.stateMachine(), entry.index(), entry.timeNanos(), entry.payload());
-            } catch (RuntimeException e) {
+            } catch (Exception e) { // other languages throw checked exceptions without declaring them
                 return "the state machine failed at entry " + entry.index() + " of term " + entry.term() + ": " + e;
             }
             if (result == null) {

@@ -144,7 +144,7 @@ final class PendingReads {
         byte[] result;
         try {
             result = DefensiveCopies.query(stateMachine, read.query());
-        } catch (RuntimeException e) {
+        } catch (Exception | StackOverflowError e) {
             // A failed query has changed nothing, so the replica need not halt.
             fail(List.of(read), Reason.QUERY_FAILED, HardState.NOBODY);
             return;

@@ -25,8 +25,8 @@ public interface StateMachine {
     byte[] apply(long index, long timeNanos, byte[] command);
 
     /**
-     * Answers a query without changing the state. If this throws, only that query fails. The arrays are copied as in
-     * {@link #apply}.
+     * Answers a query without changing the state. If this throws an exception or overflows the stack, only that query
+     * fails. The arrays are copied as in {@link #apply}.
      */
     byte[] query(byte[] query);
 

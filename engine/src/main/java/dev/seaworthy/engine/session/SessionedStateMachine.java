@@ -107,6 +107,10 @@ public final class SessionedStateMachine implements StateMachine, Digested {
         if (table.isOverrun(session, execute.sequence())) {
             return SessionReply.of(Status.OVERRUN);
         }
+        if (inner.lastApplied() >= lastApplied) {
+            throw new IllegalStateException("the state machine has applied entry " + inner.lastApplied()
+                    + " already: behind sessions, it must start empty and not persist its state by itself");
+        }
         // The decoded command is a copy already.
         byte[] given = Objects.requireNonNull(
                 inner.apply(lastApplied, timeNanos, execute.command()), "a state machine's result");

@@ -33,6 +33,14 @@ class SessionedStateMachineTest {
     }
 
     @Test
+    void aStateThatOutlivedItsProcessDoesNotGetItsCommandsAgain() {
+        assertArrayEquals(text("a"), journal.apply(2, 0, text("a")));
+        long client = open();
+        assertThrows(IllegalStateException.class, () -> execute(client, 1, "a"));
+        assertArrayEquals(text("a"), journal.lines());
+    }
+
+    @Test
     void openingTwiceOpensTwo() {
         assertEquals(1, open());
         assertEquals(2, open());
