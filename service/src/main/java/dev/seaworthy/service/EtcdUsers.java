@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.authpb.UserAddOptions;
 import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.kv.AuthState;
+import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.Permission;
 import dev.seaworthy.kv.Role;
 import dev.seaworthy.kv.StoreDraft;
@@ -16,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -44,10 +47,15 @@ final class EtcdUsers {
             var role = dev.seaworthy.etcd.authpb.Role.parseFrom(value);
             roles.add(role.getName().toStringUtf8());
             draft.add(new AuthCommand.AddRole(role.getName().toStringUtf8()));
-            for (var permission : role.getKeyPermissionList()) {
-                draft.add(new AuthCommand.GrantPermission(
-                        role.getName().toStringUtf8(), FromEtcd.permission(permission)));
-            }
+            // etcd can hold several permissions for the same keys, which add up. A second grant would replace the
+            // first.
+            Map<KeyRange, Permission.Access> permitted = new LinkedHashMap<>();
+            role.getKeyPermissionList().stream()
+                    .map(FromEtcd::permission)
+                    .forEach(it -> permitted.merge(
+                            it.keys(), it.access(), (one, other) -> one == other ? one : Permission.Access.READWRITE));
+            permitted.forEach((keys, access) -> draft.add(
+                    new AuthCommand.GrantPermission(role.getName().toStringUtf8(), new Permission(keys, access))));
         });
         database.read(USERS, (name, value) -> {
             var user = dev.seaworthy.etcd.authpb.User.parseFrom(value);

@@ -138,23 +138,35 @@ class EtcdSnapshotTest {
     }
 
     @Test
-    void aPermissionThatNobodyKnowsIsRefusedLikeDamage() throws IOException {
-        Path later = home.resolve("later");
-        byte[] role = Role.newBuilder()
-                .setName(ByteString.copyFromUtf8("r"))
-                .addKeyPermission(
-                        dev.seaworthy.etcd.authpb.Permission.newBuilder().setPermTypeValue(9))
-                .build()
-                .toByteArray();
-        try (FileChannel out =
-                FileChannel.open(later, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+    void aPermissionThatNobodyKnowsIsRefusedLikeDamage() {
+        IOException refusal = assertThrows(IOException.class, () -> roleWith(9));
+        assertTrue(refusal.getMessage().contains("permission"), refusal::getMessage);
+    }
+
+    @Test
+    void twoPermissionsForTheSameKeysAddUp() throws IOException {
+        assertEquals(List.of(Permission.Access.READWRITE), roleWith(0, 1));
+        assertEquals(List.of(Permission.Access.WRITE), roleWith(1, 1));
+    }
+
+    /** What a role may do that has permissions of these types in etcd, all for the same keys. */
+    private List<Permission.Access> roleWith(int... types) throws IOException {
+        Path file = Files.createTempFile(home, "roles", "");
+        Role.Builder role = Role.newBuilder().setName(ByteString.copyFromUtf8("r"));
+        for (int type : types) {
+            role.addKeyPermissionBuilder().setPermTypeValue(type);
+        }
+        try (FileChannel out = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             BoltWriter database = new BoltWriter(out);
-            database.write("authRoles", entries -> entries.entry(new byte[] {'r'}, role));
+            database.write(
+                    "authRoles",
+                    entries -> entries.entry(new byte[] {'r'}, role.build().toByteArray()));
             database.write("key", entries -> {});
             database.finish();
         }
-        IOException refusal = assertThrows(IOException.class, () -> EtcdSnapshot.read(later, Files.size(later)));
-        assertTrue(refusal.getMessage().contains("permission"), refusal::getMessage);
+        return EtcdSnapshot.read(file, Files.size(file)).view().auth().role("r").permissions().stream()
+                .map(Permission::access)
+                .toList();
     }
 
     private static StoreView state(Path file) throws IOException {
