@@ -19,7 +19,9 @@ import dev.seaworthy.kv.Identity;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** etcd's Cluster service: lists the members with their addresses, and changes the membership. */
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
@@ -87,10 +89,13 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
             Parser<R> response) {
         boolean wasForwarded = CallMarks.isForwarded();
         Identity caller = Callers.current();
+        // A new leader may not yet have applied that the caller has lost the right to do this.
+        Supplier<CompletionStage<ProposalOutcome>> ifPermitted =
+                () -> queries.stateForRoot(caller, true).thenCompose(state -> change.apply(request));
         return requests.carryOut(new Mutation<>(
                 method,
                 request,
-                () -> queries.stateForRoot(caller, true).thenCompose(state -> change.apply(request)),
+                () -> queries.stateForRoot(caller, true).thenCompose(state -> changes.whenCurrent(ifPermitted)),
                 bytes -> parsed(response, bytes),
                 wasForwarded));
     }

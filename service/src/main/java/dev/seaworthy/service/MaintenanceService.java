@@ -170,6 +170,13 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                                                 : EtcdErrors.TRANSFER_TIMED_OUT)
                                         .asRuntimeException();
                             }
+                            // Having handed over does not say who has won. A read waits for the election.
+                            return queries.state(false);
+                        })
+                        .thenCompose(state -> {
+                            if (node.leaderId() != request.getTargetID()) {
+                                throw EtcdErrors.TRANSFER_TIMED_OUT.asRuntimeException();
+                            }
                             return header();
                         })
                         .thenApply(header -> MoveLeaderResponse.newBuilder()

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -84,13 +85,18 @@ final class MembershipChanges {
     }
 
     CompletableFuture<ProposalOutcome> remove(MemberRemoveRequest request) {
-        return attempt(now -> change(now, now.removing(request.getID()))
-                .thenApply(MembershipChanges::committed)
-                .thenCompose(done -> forget(request.getID()))
-                .thenCompose(done -> made(list -> MemberRemoveResponse.newBuilder()
-                        .setHeader(list.header())
-                        .addAllMembers(list.members())
-                        .build())));
+        return attempt(now -> {
+            Configuration target = now.removing(request.getID());
+            // A number counts as used only once it has had a record.
+            boolean known = now.directory().of(request.getID()) != null;
+            return introduce(known ? null : now.introduction(now.member(request.getID())))
+                    .thenCompose(done -> change(now, target).thenApply(MembershipChanges::committed))
+                    .thenCompose(done -> forget(request.getID()))
+                    .thenCompose(done -> made(list -> MemberRemoveResponse.newBuilder()
+                            .setHeader(list.header())
+                            .addAllMembers(list.members())
+                            .build()));
+        });
     }
 
     CompletableFuture<ProposalOutcome> promote(MemberPromoteRequest request) {
@@ -124,11 +130,7 @@ final class MembershipChanges {
             MemberRecord said = new MemberRecord(
                     member, request.getName(), request.getPeerURLsList(), request.getClientURLsList(), false);
             // First completes the record from the configuration files. This never overwrites a concurrent change.
-            MemberRecord introduction = now.introduction(member);
-            CompletableFuture<MemberRecord> introduced = introduction == null
-                    ? CompletableFuture.completedFuture(null)
-                    : record(new MemberCommand.Introduce(introduction));
-            return introduced
+            return introduce(now.introduction(member))
                     .thenCompose(done -> record(new MemberCommand.Describe(said)))
                     .thenCompose(done -> updated());
         });
@@ -151,6 +153,18 @@ final class MembershipChanges {
                     return committed(outcome);
                 })
                 .thenCompose(done -> updated());
+    }
+
+    /** @param introduction null if there is nothing to add to the member's record */
+    private CompletableFuture<MemberRecord> introduce(MemberRecord introduction) {
+        return introduction == null
+                ? CompletableFuture.completedFuture(null)
+                : record(new MemberCommand.Introduce(introduction));
+    }
+
+    /** Goes on if this member leads, once it has applied everything that was acknowledged so far. */
+    CompletableFuture<ProposalOutcome> whenCurrent(Supplier<CompletionStage<ProposalOutcome>> next) {
+        return attempt(now -> next.get());
     }
 
     /** The steps of a request, given the current membership. */

@@ -90,6 +90,15 @@ class MembershipViewTest {
     }
 
     @Test
+    void theNumberOfAMemberThatNeverCameIsNotGivenAgain() throws Exception {
+        // Before there is a leader to whom it could introduce itself.
+        servers.stop(3);
+        long leader = servers.awaitLeader();
+        assertEquals(2, remove(leader, 3).getMembersCount());
+        assertEquals(4, add(leader, 4, true).getID());
+    }
+
+    @Test
     void ofTwoThatWereMadeForOneMemberTheClusterTakesTheLast() throws Exception {
         long leader = servers.awaitLeader();
         Member added = add(leader, 4, true);
