@@ -56,9 +56,9 @@ class CombinedDamageTest {
         DurableLogStore.init(new MemoryStore(disk), slots, LogModel.CONFIGURATION);
         DurableLogStore log = DurableLogStore.open(new MemoryStore(disk), slots);
         for (StorageBatch batch : LIFE) {
-            past.add(copyOf(disk));
+            past.add(MemoryStore.copyOf(disk));
             log.write(batch);
-            whole = DurableLogStore.open(new MemoryStore(copyOf(disk)), slots.copy())
+            whole = DurableLogStore.open(new MemoryStore(MemoryStore.copyOf(disk)), slots.copy())
                     .restored();
             combine(wrongs(), new ArrayList<>());
         }
@@ -96,7 +96,7 @@ class CombinedDamageTest {
     }
 
     private void check(List<Wrong> wrongs) {
-        NavigableMap<byte[], byte[]> damaged = copyOf(disk);
+        NavigableMap<byte[], byte[]> damaged = MemoryStore.copyOf(disk);
         wrongs.forEach(wrong -> damaged.compute(wrong.key(), (key, sound) -> wrong.value()));
         try {
             opensSoundly(damaged, slots.copy());
@@ -149,12 +149,6 @@ class CombinedDamageTest {
     private String describe(Wrong wrong) {
         String how = Arrays.equals(wrong.value(), UNREADABLE) ? " unreadable" : " outdated";
         return KeyLayout.describe(wrong.key()) + (wrong.value() == null ? " missing" : how);
-    }
-
-    private static NavigableMap<byte[], byte[]> copyOf(NavigableMap<byte[], byte[]> disk) {
-        NavigableMap<byte[], byte[]> copy = MemoryStore.emptyDisk();
-        copy.putAll(disk);
-        return copy;
     }
 
     private static LogStart start(long index, long term, EntryId base) {

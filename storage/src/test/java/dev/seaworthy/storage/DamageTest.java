@@ -14,7 +14,6 @@ import dev.seaworthy.engine.host.StorageBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,7 +127,7 @@ class DamageTest {
             byte[] content = slots.bytes(slot);
             for (int at = 0; at < content.length; at++) {
                 content[at] ^= 1;
-                DurableLogStore log = DurableLogStore.open(new MemoryStore(copyOf(disk)), slots.copy());
+                DurableLogStore log = DurableLogStore.open(new MemoryStore(MemoryStore.copyOf(disk)), slots.copy());
                 HardState found = log.restored().hardState();
                 if (log.verdict() instanceof Verdict.Damaged) {
                     assertEquals(state(2).afterLoss(), found);
@@ -180,7 +179,7 @@ class DamageTest {
 
     /** Opens a copy: it is either refused, or reported as damaged with a prefix of the original log. */
     private void assertSeen() {
-        MemoryStore copy = new MemoryStore(copyOf(disk));
+        MemoryStore copy = new MemoryStore(MemoryStore.copyOf(disk));
         MemorySlots copied = slots.copy();
         try (DurableLogStore log = DurableLogStore.open(copy, copied)) {
             assertInstanceOf(Verdict.Damaged.class, log.verdict());
@@ -192,14 +191,6 @@ class DamageTest {
         } catch (StoreException refused) {
             assertEquals(0, copy.writes(), "nothing was written: " + refused.getMessage());
         }
-    }
-
-    private static NavigableMap<byte[], byte[]> copyOf(NavigableMap<byte[], byte[]> disk) {
-        NavigableMap<byte[], byte[]> copy = MemoryStore.emptyDisk();
-        for (Map.Entry<byte[], byte[]> pair : disk.entrySet()) {
-            copy.put(pair.getKey(), pair.getValue().clone());
-        }
-        return copy;
     }
 
     private static HardState state(long term) {

@@ -25,6 +25,13 @@ class MemoryStore implements OrderedStore {
         return new TreeMap<>(Arrays::compareUnsigned);
     }
 
+    /** An independent copy of a disk. */
+    static NavigableMap<byte[], byte[]> copyOf(NavigableMap<byte[], byte[]> disk) {
+        NavigableMap<byte[], byte[]> copy = emptyDisk();
+        disk.forEach((key, value) -> copy.put(key, value.clone()));
+        return copy;
+    }
+
     /** Makes every write from now on fail with this exception. */
     void failWith(RuntimeException failure) {
         this.failure = failure;

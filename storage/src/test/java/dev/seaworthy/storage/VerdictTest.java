@@ -38,7 +38,7 @@ class VerdictTest {
 
     @Test
     void aLastBatchThatWasAcknowledgedAndIsGoneIsDamage() {
-        NavigableMap<byte[], byte[]> before = copyOf(disk);
+        NavigableMap<byte[], byte[]> before = MemoryStore.copyOf(disk);
         write(null, 0, null, entry(4, 3), entry(5, 3));
         disk = before;
         assertDamaged(4, 5, "was acknowledged");
@@ -55,7 +55,7 @@ class VerdictTest {
 
     @Test
     void aLastBatchThatWasNeverAcknowledgedIsNoLoss() {
-        NavigableMap<byte[], byte[]> before = copyOf(disk);
+        NavigableMap<byte[], byte[]> before = MemoryStore.copyOf(disk);
         MemorySlots marks = slots.copy();
         write(null, 0, null, entry(4, 3));
         disk = before;
@@ -69,7 +69,7 @@ class VerdictTest {
 
     @Test
     void aTornWriteBelowThatWasAcknowledgedIsDamage() {
-        NavigableMap<byte[], byte[]> before = copyOf(disk);
+        NavigableMap<byte[], byte[]> before = MemoryStore.copyOf(disk);
         write(null, 0, null, entry(4, 3));
         disk = before;
         DurableLogStore opened =
@@ -80,7 +80,7 @@ class VerdictTest {
 
     @Test
     void anotherBatchInThePlaceOfTheAcknowledgedOneIsDamage() {
-        NavigableMap<byte[], byte[]> before = copyOf(disk);
+        NavigableMap<byte[], byte[]> before = MemoryStore.copyOf(disk);
         MemorySlots marks = slots.copy();
         write(null, 0, null, entry(4, 3));
         NavigableMap<byte[], byte[]> other = disk;
@@ -89,13 +89,13 @@ class VerdictTest {
         slots = marks;
         log = open();
         disk = other;
-        assertEquals(new Verdict.Clean(), new Opened(copyOf(disk), acknowledged.copy()).verdict());
-        assertInstanceOf(Verdict.Damaged.class, new Opened(copyOf(disk), slots).verdict());
+        assertEquals(new Verdict.Clean(), new Opened(MemoryStore.copyOf(disk), acknowledged.copy()).verdict());
+        assertInstanceOf(Verdict.Damaged.class, new Opened(MemoryStore.copyOf(disk), slots).verdict());
     }
 
     @Test
     void aBatchLostFromTheMiddleIsDamage() {
-        NavigableMap<byte[], byte[]> before = copyOf(disk);
+        NavigableMap<byte[], byte[]> before = MemoryStore.copyOf(disk);
         write(null, 0, null, entry(4, 3));
         Map<byte[], byte[]> lost = changes(before);
         write(null, 0, null, entry(5, 3));
@@ -106,7 +106,7 @@ class VerdictTest {
     @Test
     void aLostBatchThatLeavesNoHoleIsDamage() {
         write(null, 0, null, entry(4, 2), entry(5, 2));
-        NavigableMap<byte[], byte[]> before = copyOf(disk);
+        NavigableMap<byte[], byte[]> before = MemoryStore.copyOf(disk);
         write(null, 4, null, entry(4, 3));
         NavigableMap<byte[], byte[]> lost = changes(before);
         write(null, 0, null, entry(5, 3), entry(6, 3));
@@ -119,7 +119,7 @@ class VerdictTest {
     @Test
     void anEntryThatWasTruncatedAndCameBackIsDamage() {
         write(null, 0, null, entry(4, 2), entry(5, 2));
-        NavigableMap<byte[], byte[]> before = copyOf(disk);
+        NavigableMap<byte[], byte[]> before = MemoryStore.copyOf(disk);
         write(null, 5, null);
         restore(KeyLayout.entryKey(5), before);
         assertDamaged(5, 5, "is stored, though the log ended before it");
@@ -129,7 +129,7 @@ class VerdictTest {
     @Test
     void anOlderEntryInThePlaceOfANewerOneIsDamage() {
         write(null, 0, null, entry(4, 2));
-        NavigableMap<byte[], byte[]> before = copyOf(disk);
+        NavigableMap<byte[], byte[]> before = MemoryStore.copyOf(disk);
         write(null, 4, null, entry(4, 3));
         restore(KeyLayout.entryKey(4), before);
         assertDamaged(4, 4, "is not the one that was last");
@@ -149,12 +149,13 @@ class VerdictTest {
         Slot newest = Slot.MARK_A;
         MemorySlots sound = slots.copy();
         slots.bytes(Slot.MARK_B)[3] ^= 1;
-        assertInstanceOf(Verdict.Damaged.class, new Opened(copyOf(disk), slots.copy()).verdict(), "a fifth batch?");
+        assertInstanceOf(
+                Verdict.Damaged.class, new Opened(MemoryStore.copyOf(disk), slots.copy()).verdict(), "a fifth batch?");
         slots = sound;
         slots.bytes(newest)[3] ^= 1;
         assertEquals(
                 new Verdict.Clean(),
-                new Opened(copyOf(disk), slots.copy()).verdict(),
+                new Opened(MemoryStore.copyOf(disk), slots.copy()).verdict(),
                 "the batch it may name is there");
         slots.bytes(Slot.MARK_B)[3] ^= 1;
         assertDamaged(5, 4, "no mark of the last batch");
@@ -162,7 +163,7 @@ class VerdictTest {
 
     @Test
     void aMarkThatMayHaveFollowedTheLastBatchFoundIsDamage() {
-        NavigableMap<byte[], byte[]> before = copyOf(disk);
+        NavigableMap<byte[], byte[]> before = MemoryStore.copyOf(disk);
         write(null, 0, null, entry(4, 3));
         disk = before;
         slots.bytes(Slot.MARK_A)[3] ^= 1;
@@ -186,7 +187,7 @@ class VerdictTest {
 
     /** Interrupts an opening after some marks and some bytes of the next; returns whether that one is unreadable. */
     private boolean openInterrupted(int marks, int bytes) {
-        NavigableMap<byte[], byte[]> found = copyOf(disk);
+        NavigableMap<byte[], byte[]> found = MemoryStore.copyOf(disk);
         MemorySlots torn = slots.copy();
         MemorySlots whole = slots.copy();
         assertEquals(new Verdict.Clean(), new Opened(found, whole).verdict());
@@ -208,11 +209,11 @@ class VerdictTest {
         for (Slot slot : List.of(Slot.HARD_STATE_A, Slot.HARD_STATE_B)) {
             MemorySlots damaged = slots.copy();
             damaged.bytes(slot)[12] ^= 1;
-            assertEquals(new Verdict.Clean(), new Opened(copyOf(disk), damaged).verdict());
+            assertEquals(new Verdict.Clean(), new Opened(MemoryStore.copyOf(disk), damaged).verdict());
             assertEquals(VOTE, HardStateRecord.decodeOrNull(damaged.bytes(slot)).state(), "it is mended");
             MemorySlots unreadable = slots.copy();
             unreadable.makeUnreadable(slot);
-            assertEquals(new Verdict.Clean(), new Opened(copyOf(disk), unreadable).verdict());
+            assertEquals(new Verdict.Clean(), new Opened(MemoryStore.copyOf(disk), unreadable).verdict());
         }
     }
 
@@ -283,7 +284,7 @@ class VerdictTest {
         write(null, 0, new LogStart(LogModel.snapshot(1_000, 3, 5), new EntryId(3, 900)));
         int stored = disk.size();
         assertTrue(disk.containsKey(KeyLayout.entryKey(900)), "not all at once");
-        assertEquals(new Verdict.Clean(), new Opened(copyOf(disk), slots.copy()).verdict());
+        assertEquals(new Verdict.Clean(), new Opened(MemoryStore.copyOf(disk), slots.copy()).verdict());
         log = open();
         ioSeq = 0;
         for (long index = 1_004; disk.containsKey(KeyLayout.entryKey(900)); index++) {
@@ -341,12 +342,6 @@ class VerdictTest {
         } else {
             disk.remove(key);
         }
-    }
-
-    private static NavigableMap<byte[], byte[]> copyOf(NavigableMap<byte[], byte[]> disk) {
-        NavigableMap<byte[], byte[]> copy = MemoryStore.emptyDisk();
-        copy.putAll(disk);
-        return copy;
     }
 
     private DurableLogStore open() {
