@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
@@ -32,7 +33,7 @@ record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOp
     Judged open(SlotStore slots) {
         return switch (kind) {
             case LEVELDB -> {
-                LevelDbLogFiles files = LevelDbLogFiles.open(path(), slots, levelDb);
+                LevelDbLogFiles files = openLevelDb(slots);
                 yield new Judged(files.store(), files.verdict());
             }
             case SEGMENTS -> {
@@ -41,6 +42,21 @@ record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOp
                 yield new Judged(store, store.verdict());
             }
         };
+    }
+
+    /** Segments need less free space than LevelDB, so an interrupted migration may have taken what it needs to open. */
+    private LevelDbLogFiles openLevelDb(SlotStore slots) {
+        try {
+            return LevelDbLogFiles.open(path(), slots, levelDb);
+        } catch (DiskFullException full) {
+            try {
+                Directories.delete(LogStoreKind.SEGMENTS.in(data));
+            } catch (IOException left) {
+                full.addSuppressed(left);
+                throw full;
+            }
+            return LevelDbLogFiles.open(path(), slots, levelDb);
+        }
     }
 
     /** Closing a hole rewrites the log. If that cannot save the replica, restoring the file still can. */

@@ -2,10 +2,13 @@ package dev.seaworthy.storage;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
 import java.io.BufferedReader;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -23,9 +26,11 @@ class DiskFullTest {
 
     @Test
     void aWriterThatFillsTheDiskIsRefusedAndGoesOnWhenThereIsRoom() throws Exception {
-        try (SmallDisk disk = SmallDisk.mount(root.resolve("disk"), "size=16m")) {
+        // In 12 MiB, tables grow to less than 6 MiB. A compaction that is under way doubles them, and the store wants
+        // as much again to be free, so less than 26 MiB would not be room at every moment.
+        try (SmallDisk disk = SmallDisk.mount(root.resolve("disk"), "size=32m")) {
             Path data = disk.directory().resolve("data");
-            Path other = Files.write(disk.directory().resolve("other"), new byte[4 << 20]);
+            Path other = Files.write(disk.directory().resolve("other"), new byte[20 << 20]);
             int written = runFiller(data, other);
             assertHolds(data, written);
         }
@@ -60,6 +65,19 @@ class DiskFullTest {
             assertEquals(null, store.get(new byte[] {1}));
             store.write(new WriteBatch().put(new byte[] {3}, new byte[1]), true);
             assertNotNull(store.get(new byte[] {3}));
+        }
+    }
+
+    @Test
+    void whatAnInterruptedMigrationHasCopiedMakesRoomForTheLog() throws Exception {
+        try (SmallDisk disk = SmallDisk.mount(root.resolve("disk"), "size=100m")) {
+            Path data = disk.directory().resolve("data");
+            StoreIdentity identity = new StoreIdentity(1, new Member(1, 1));
+            DataDirectory.init(data, identity, Configuration.NONE);
+            Path copy = Files.createDirectory(LogStoreKind.SEGMENTS.in(data));
+            Files.write(copy.resolve("0000000000000001.segment"), new byte[32 << 20]);
+            DataDirectory.open(data, identity).close();
+            assertFalse(Files.exists(copy));
         }
     }
 
