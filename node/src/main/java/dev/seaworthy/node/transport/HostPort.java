@@ -6,7 +6,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * The address of a node: a host name or IP address, and a port. Names are resolved again for each connection attempt.
+ * The address of a node: a host name or IP address, and a port. Names are looked up again for each connection attempt,
+ * in the cache of the JVM.
  *
  * @param host a name, an IPv4 address, or an IPv6 address without brackets
  * @param port 0 to 65535; 0 is valid only for listening, on any free port

@@ -13,7 +13,9 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -158,7 +160,7 @@ final class InboundConnection extends ByteToMessageDecoder {
             return;
         }
         peer = hello.from().member();
-        address = hello.address();
+        address = reachable(hello.address());
         founders = hello.founders();
         capabilities = hello.from().capabilities();
         timer.cancel(false);
@@ -168,6 +170,15 @@ final class InboundConnection extends ByteToMessageDecoder {
         wiring.counters().accepted.increment();
         LOG.info("{}: {} connected from {}", wiring.name(), Wiring.name(peer), remote);
         inbounds.welcomed(this);
+    }
+
+    /** A peer that listens at all addresses of its machine is reached at the one from which it has called. */
+    private HostPort reachable(HostPort advertised) {
+        InetAddress literal =
+                advertised == null ? null : NetUtil.createInetAddressFromIpAddressString(advertised.host());
+        return literal != null && literal.isAnyLocalAddress() && remote instanceof InetSocketAddress caller
+                ? new HostPort(caller.getAddress().getHostAddress(), advertised.port())
+                : advertised;
     }
 
     private HelloAnswer verdict(Hello hello) {

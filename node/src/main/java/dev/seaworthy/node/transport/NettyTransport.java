@@ -182,7 +182,8 @@ public final class NettyTransport implements Transport, AutoCloseable {
         }
         server = bound.channel();
         listening = HostPort.of((InetSocketAddress) server.localAddress());
-        callBack.compareAndSet(null, listening);
+        // The name, if there is one: a certificate may have no addresses.
+        callBack.compareAndSet(null, new HostPort(listen.host(), listening.port()));
         loop.scheduleAtFixedRate(this::tend, TEND_NANOS, TEND_NANOS, TimeUnit.NANOSECONDS);
         if (tls != null) {
             long every = security.files().reload().toNanos();

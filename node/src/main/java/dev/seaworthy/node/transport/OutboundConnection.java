@@ -12,13 +12,14 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An outgoing connection: sends the hello, then writes only frames and periodic keep-alive probes. Used only by the
+ * An outgoing connection: sends the hello, then writes only frames and probes, which the peer answers. Used only by the
  * transport's thread.
  */
 // Failed writes and closes are reported by events of the channel.
@@ -29,6 +30,8 @@ final class OutboundConnection extends ByteToMessageDecoder {
     private final Wiring wiring;
     private final Member peer;
     private final PeerLink link;
+    private final FramesInFlight inFlight = new FramesInFlight();
+    private ChannelHandlerContext context;
     private boolean greeted;
     private boolean welcome;
     private boolean ended;
@@ -45,11 +48,37 @@ final class OutboundConnection extends ByteToMessageDecoder {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
         super.handlerAdded(ctx);
+        context = ctx;
         timer = ctx.executor()
-                .schedule(
-                        () -> end(ctx, "no answer to its hello within the handshake timeout"),
-                        wiring.options().handshakeTimeout().toNanos(),
-                        TimeUnit.NANOSECONDS);
+                .schedule(this::tooSlow, wiring.options().handshakeTimeout().toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private void tooSlow() {
+        String missing = context.channel().isActive() ? "no answer to its hello" : "no connection";
+        end(context, missing + " within the handshake timeout");
+    }
+
+    /** Writes a frame, without flushing, or drops it if it repeats one that is still on its way. */
+    void write(SendQueue.Frame frame) {
+        if (inFlight.contains(frame)) {
+            wiring.counters().framesDropped.increment();
+            return;
+        }
+        ByteBuf out = context.alloc().ioBuffer(frame.bytes());
+        for (ByteBuffer part : frame.parts()) {
+            out.writeBytes(part.duplicate());
+        }
+        context.write(out, context.voidPromise());
+        wiring.counters().framesSent.increment();
+        wiring.counters().bytesSent.add(frame.bytes());
+        if (inFlight.wrote(frame)) {
+            probe();
+        }
+    }
+
+    private void probe() {
+        inFlight.probed();
+        context.write(Unpooled.wrappedBuffer(new byte[InboundConnection.SIGN_OF_LIFE_BYTES]));
     }
 
     @Override
@@ -94,6 +123,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
                 wiring.counters().hostile.increment();
                 end(ctx, "it sends what is no sign of life");
             }
+            inFlight.answered(in.readableBytes());
             in.skipBytes(in.readableBytes());
         } else if (in.readableBytes() >= 2 && Diagnosis.isTls(in)) {
             in.skipBytes(in.readableBytes());
@@ -123,7 +153,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
         timer.cancel(false);
         long every = wiring.options().keepAlive().toNanos();
         timer = ctx.executor().scheduleAtFixedRate(() -> keepAlive(ctx), every, every, TimeUnit.NANOSECONDS);
-        link.opened(ctx.channel(), answer.from().capabilities());
+        link.opened(ctx.channel(), this, answer.from().capabilities());
     }
 
     /** Explains why this is not the expected peer, or returns null if it is. */
@@ -159,7 +189,8 @@ final class OutboundConnection extends ByteToMessageDecoder {
             wiring.counters().timedOut.increment();
             end(ctx, "no sign of life for " + TimeUnit.NANOSECONDS.toMillis(silence) + " ms");
         } else {
-            ctx.writeAndFlush(Unpooled.wrappedBuffer(new byte[InboundConnection.SIGN_OF_LIFE_BYTES]));
+            probe();
+            ctx.flush();
         }
     }
 

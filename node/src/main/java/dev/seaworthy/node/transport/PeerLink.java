@@ -2,7 +2,6 @@ package dev.seaworthy.node.transport;
 
 import dev.seaworthy.engine.core.Member;
 import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -87,6 +86,7 @@ final class PeerLink {
 
     private InetSocketAddress tried;
     private Channel channel;
+    private OutboundConnection connection;
     /** What the peer has announced on this connection. */
     private int capabilities;
 
@@ -204,13 +204,7 @@ final class PeerLink {
                 break;
             }
             wrote = true;
-            ByteBuf out = channel.alloc().ioBuffer(frame.bytes());
-            for (ByteBuffer part : frame.parts()) {
-                out.writeBytes(part.duplicate());
-            }
-            channel.write(out, channel.voidPromise());
-            wiring.counters().framesSent.increment();
-            wiring.counters().bytesSent.add(frame.bytes());
+            connection.write(frame);
         }
         if (wrote) {
             lastUsedNanos = System.nanoTime();
@@ -365,12 +359,13 @@ final class PeerLink {
     }
 
     /** The handshake has succeeded: frames can be sent. */
-    void opened(Channel opened, int announced) {
+    void opened(Channel opened, OutboundConnection made, int announced) {
         if (!opened.equals(channel) || state != State.CONNECTING) {
             opened.close();
             return;
         }
         state = State.OPEN;
+        connection = made;
         capabilities = announced;
         proven = tried;
         provenPlace = address;
@@ -417,6 +412,7 @@ final class PeerLink {
     private void disconnect() {
         Channel last = channel;
         channel = null;
+        connection = null;
         if (last != null && last.isRegistered()) {
             last.close();
         } else if (last != null) {

@@ -146,6 +146,25 @@ class PeerLinkTest {
         assertEquals(0, two.status().connected());
     }
 
+    @Test
+    void aPeerThatListensAtAllItsAddressesIsAnsweredAtTheOneThatItCalledFrom() throws Exception {
+        NettyTransport two = transport(TWO, HostPort.anyLoopback(), TransportOptions.DEFAULT);
+        NettyTransport one = new NettyTransport(
+                new Identity(42, ONE, Capabilities.ALL),
+                new HostPort("0.0.0.0", 0),
+                TransportSecurity.PLAINTEXT_ANYWHERE,
+                TransportOptions.DEFAULT,
+                frame -> true);
+        open.add(one);
+        one.addresses(Map.of(2L, two.listening()));
+        one.stayConnected(List.of(TWO));
+        Patience.until(() -> two.status().inbound().contains(ONE));
+        two.send(ONE, frame(TWO, ONE));
+        assertEquals(
+                new HostPort("127.0.0.1", one.listening().port()),
+                two.status().peers().get(0).address());
+    }
+
     /** An address at which nobody listens. */
     private HostPort closed() throws Exception {
         NettyTransport before = transport(TWO, HostPort.anyLoopback(), TransportOptions.DEFAULT);

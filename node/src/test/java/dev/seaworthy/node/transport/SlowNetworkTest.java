@@ -1,5 +1,7 @@
 package dev.seaworthy.node.transport;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.wire.FrameCodec;
@@ -11,7 +13,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -53,18 +57,7 @@ class SlowNetworkTest {
         try (NettyTransport two = transport(TWO, frame -> arrived.incrementAndGet() > 0);
                 NettyTransport one = transport(ONE, frame -> true);
                 ServerSocket door = new ServerSocket()) {
-            door.setReceiveBufferSize(PIECE_BYTES);
-            door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            begin(() -> {
-                while (true) {
-                    pass(
-                            door.accept(),
-                            new Socket(
-                                    InetAddress.getLoopbackAddress(),
-                                    two.listening().port()));
-                }
-            });
-            one.addresses(Map.of(2L, new HostPort("127.0.0.1", door.getLocalPort())));
+            one.addresses(Map.of(2L, slowWay(door, two)));
             ByteBuffer[] large = NettyTransportTest.appendFrame(1, 24 << 20);
             one.send(TWO, large);
             Patience.until(() -> {
@@ -75,6 +68,43 @@ class SlowNetworkTest {
                 return arrived.get() > 0;
             });
         }
+    }
+
+    @Test
+    void copiesOfALargeFrameDoNotDelayTheNextButOneThatHasArrivedCanBeRepeated() throws Exception {
+        List<Integer> arrived = new CopyOnWriteArrayList<>();
+        try (NettyTransport two = transport(TWO, frame -> arrived.add(frame.remaining() >> 10));
+                NettyTransport one = transport(ONE, frame -> true);
+                ServerSocket door = new ServerSocket()) {
+            one.addresses(Map.of(2L, slowWay(door, two)));
+            one.thread()
+                    .submit(() -> {
+                        for (int copy = 0; copy < 20; copy++) {
+                            one.send(TWO, NettyTransportTest.appendFrame(1, 256 << 10));
+                        }
+                        one.send(TWO, NettyTransportTest.appendFrame(1, 128 << 10));
+                    })
+                    .get();
+            Patience.until(() -> arrived.contains(128));
+            assertEquals(List.of(256, 128), arrived);
+            Patience.until(() -> {
+                one.send(TWO, NettyTransportTest.appendFrame(1, 128 << 10));
+                return arrived.size() > 2;
+            });
+        }
+    }
+
+    /** Opens a door through which a transport is reached slowly, and returns its address. */
+    private static HostPort slowWay(ServerSocket door, NettyTransport to) throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        door.setReceiveBufferSize(PIECE_BYTES);
+        door.bind(new InetSocketAddress(loopback, 0));
+        begin(() -> {
+            while (true) {
+                pass(door.accept(), new Socket(loopback, to.listening().port()));
+            }
+        });
+        return new HostPort("127.0.0.1", door.getLocalPort());
     }
 
     /** Forwards bytes slowly to the called side, and without delay back. */
