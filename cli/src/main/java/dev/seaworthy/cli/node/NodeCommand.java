@@ -21,6 +21,7 @@ import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -209,6 +210,7 @@ public final class NodeCommand implements Callable<Integer> {
         int haltCode = haltCode(System.getenv(HALT_CODE));
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
+        forgetNamesSoon();
         KvServer server = start(options(), tuning());
         PrintWriter out = spec.commandLine().getOut();
         out.println("node " + server.nodeId() + " serves clients at " + server.clientAddress() + " and members at "
@@ -229,6 +231,12 @@ public final class NodeCommand implements Callable<Integer> {
         // Not through the hook, which ends with success.
         halt(haltCode);
         return haltCode;
+    }
+
+    /** By default, a JVM would call a member that is back under a new address at its old one for 30 s. */
+    private static void forgetNamesSoon() {
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
     }
 
     /** @throws BadInputException where the variable is set to something else than an exit code */
