@@ -122,10 +122,14 @@ final class MemberAddresses {
         file.write(recorded);
     }
 
-    /** The addresses at which this member reaches the others. */
+    /**
+     * The addresses at which this member reaches the others. Routes count also for nodes that are not known as members:
+     * one may have joined while this member was away, and lead.
+     */
     synchronized Map<Long, HostPort> others() {
         TreeMap<Long, HostPort> called = listening();
-        called.replaceAll((node, address) -> tuning.peerRoutes().getOrDefault(node, address));
+        called.putAll(tuning.peerRoutes());
+        called.remove(self);
         return called;
     }
 

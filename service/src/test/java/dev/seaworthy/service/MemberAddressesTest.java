@@ -67,6 +67,12 @@ class MemberAddressesTest {
     }
 
     @Test
+    void aRouteCountsForANodeThatHasJoinedWhileThisMemberWasAway() {
+        MemberAddresses routed = started(SELF_AT, RIGHT, Map.of(1L, WRONG, 4L, WRONG));
+        assertEquals(Map.of(2L, RIGHT, 4L, WRONG), routed.others());
+    }
+
+    @Test
     void aMemberHasMovedIfItsFileSaysSoUntilTheClusterHasTakenIt() {
         assertFalse(started(SELF_AT, WRONG, Map.of()).moved(), "the first run");
         HostPort next = new HostPort("127.0.0.1", 7004);
