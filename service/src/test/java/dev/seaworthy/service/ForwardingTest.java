@@ -77,6 +77,27 @@ class ForwardingTest {
     }
 
     @Test
+    void theOutcomeOfARequestIsLearnedAlthoughItsClientHasLeft() throws Exception {
+        Set<String> executed = new ConcurrentSkipListSet<>();
+        ServerThreads threads = new ServerThreads(1);
+        Server leader = leader(executed, threads);
+        try (Context.CancellableContext call = Context.ROOT.withCancellation();
+                Forwarding forwarding = new Forwarding(
+                        Servers.CLUSTER,
+                        node -> new HostPort("127.0.0.1", leader.getPort()),
+                        ForwardingTest::connect,
+                        any -> null)) {
+            call.cancel(null);
+            call.call(() -> forwarding.send(1, KVGrpc.getPutMethod(), put("k"), call, LONG))
+                    .get();
+            assertEquals(Set.of("k"), executed);
+        } finally {
+            leader.shutdownNow();
+            threads.end();
+        }
+    }
+
+    @Test
     void whatTheLeaderMayYetReadIsNotSaidToBeLost() throws Exception {
         Set<String> executed = new ConcurrentSkipListSet<>();
         ServerThreads threads = new ServerThreads(1);
