@@ -75,6 +75,7 @@ final class HttpConnection extends ChannelDuplexHandler {
     private JsonCall<?, ?> call;
 
     private boolean closing;
+    private boolean serverEnds;
     private boolean streaming;
     private int unsent;
 
@@ -281,6 +282,7 @@ final class HttpConnection extends ChannelDuplexHandler {
     @Override
     public void close(ChannelHandlerContext same, ChannelPromise promise) {
         closing = true;
+        serverEnds = true;
         if (request == null) {
             ChannelFuture unused = same.close(promise);
         } else {
@@ -296,7 +298,7 @@ final class HttpConnection extends ChannelDuplexHandler {
     public void write(ChannelHandlerContext same, Object command, ChannelPromise promise) {
         ReferenceCountUtil.release(command);
         promise.trySuccess();
-        if (attributes == null || closing) {
+        if (attributes == null || serverEnds) {
             hangUp();
         }
     }

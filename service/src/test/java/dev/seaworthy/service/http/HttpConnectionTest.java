@@ -88,7 +88,17 @@ class HttpConnectionTest {
     }
 
     @Test
-    void whoeverDoesNotReadTheAnswerIsHungUpOn() {
+    void norIsTheLastAnswerOfAConnectionCutShortByIt() {
+        stopReading();
+        say("GET /version HTTP/1.1\r\nConnection: close\r\n\r\n");
+        channel.writeOutbound("gRPC's command");
+        assertTrue(channel.isOpen());
+        ChannelFuture unused = channel.close();
+        channel.writeOutbound("gRPC's command");
+        assertFalse(channel.isOpen());
+    }
+
+    private void stopReading() {
         channel.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
             @Override
             public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
@@ -96,6 +106,11 @@ class HttpConnectionTest {
                 ((ByteBuf) message).release();
             }
         });
+    }
+
+    @Test
+    void whoeverDoesNotReadTheAnswerIsHungUpOn() {
+        stopReading();
         pass(59);
         say(GET);
         pass(59);
