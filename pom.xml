@@ -320,6 +320,7 @@
                         <forkCount>1C</forkCount>
                         <systemPropertyVariables>
                             <seaworthy.home>${maven.multiModuleProjectDirectory}</seaworthy.home>
+                            <seaworthy.fork>${surefire.forkNumber}</seaworthy.fork>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>

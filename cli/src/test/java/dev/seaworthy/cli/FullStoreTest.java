@@ -61,14 +61,12 @@ class FullStoreTest {
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("node.log").toFile())
                 .start();
-        try (KvClient patient = new KvClient(address, Optional.empty(), Duration.ofSeconds(60));
-                KvClient hasty = new KvClient(address, Optional.empty(), Duration.ofSeconds(2))) {
+        try (KvClient client = new KvClient(address, Optional.empty(), Duration.ofSeconds(60))) {
             long revision = 0;
-            while (alarms(patient).isEmpty()) {
-                revision =
-                        patient.change(KVGrpc.getPutMethod(), PUT).getHeader().getRevision();
+            while (alarms(client).isEmpty()) {
+                revision = client.change(KVGrpc.getPutMethod(), PUT).getHeader().getRevision();
             }
-            assertEquals(List.of(AlarmType.NOSPACE), alarms(hasty));
+            assertEquals(List.of(AlarmType.NOSPACE), alarms(client));
             HttpRequest health = HttpRequest.newBuilder(URI.create("http://" + address.get(0) + "/health"))
                     .version(HttpClient.Version.HTTP_1_1)
                     .build();
@@ -77,15 +75,15 @@ class FullStoreTest {
                     .body();
             assertTrue(said.contains("ALARM NOSPACE"), said);
             KvClientException refusal =
-                    assertThrows(KvClientException.class, () -> hasty.change(KVGrpc.getPutMethod(), PUT));
+                    assertThrows(KvClientException.class, () -> client.change(KVGrpc.getPutMethod(), PUT));
             assertTrue(refusal.getMessage().contains("database space exceeded"), refusal::getMessage);
-            patient.change(
+            client.change(
                     KVGrpc.getCompactMethod(),
                     CompactionRequest.newBuilder().setRevision(revision).build());
-            assertEquals(List.of(), alarms(patient));
+            assertEquals(List.of(), alarms(client));
             assertEquals(
                     revision + 1,
-                    patient.change(KVGrpc.getPutMethod(), PUT).getHeader().getRevision());
+                    client.change(KVGrpc.getPutMethod(), PUT).getHeader().getRevision());
         } finally {
             node.destroyForcibly().waitFor();
         }

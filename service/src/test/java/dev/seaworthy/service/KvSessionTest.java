@@ -73,6 +73,8 @@ class KvSessionTest {
     void aSessionEndsWithItsLeaseThoughARenewalStillWaits() throws Exception {
         HostPort address = member(new Silent());
         try (KvClient client = new KvClient(List.of(address), Optional.empty(), Duration.ofSeconds(20))) {
+            // The first call of a JVM can take as long as the lease.
+            client.change(LeaseGrpc.getLeaseGrantMethod(), LeaseGrantRequest.getDefaultInstance());
             KvSession session = client.session(Duration.ofSeconds(2));
             assertThrows(ExecutionException.class, () -> session.end().get(5, TimeUnit.SECONDS));
             assertTrue(asked.await(0, TimeUnit.SECONDS));

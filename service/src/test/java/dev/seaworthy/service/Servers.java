@@ -40,6 +40,7 @@ import java.util.function.Supplier;
 /** A cluster of servers in this JVM, with loopback sockets, and channels to them. */
 final class Servers implements AutoCloseable {
     static final long CLUSTER = 77;
+    private static final int PORTS = 1_000;
 
     private final Path home;
     private final Duration requestTimeout;
@@ -103,10 +104,13 @@ final class Servers implements AutoCloseable {
 
     /**
      * Finds a free port below the range for outgoing connections, one of which could take it while its node is stopped.
+     * For the same reason, JVMs that run tests side by side have ranges of their own.
      */
     private static HostPort free(List<ServerSocket> held) {
         while (true) {
-            int port = ThreadLocalRandom.current().nextInt(15_000, 30_000);
+            int port = ThreadLocalRandom.current().nextInt(PORTS)
+                    + 15_000
+                    + Integer.getInteger("seaworthy.fork", 0) % 15 * PORTS;
             try {
                 held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
                 return new HostPort("127.0.0.1", port);
