@@ -22,6 +22,8 @@ public final class IndependentKeys {
     /** Functions whose answer is the value asked for. */
     private static final List<String> READING = List.of("read", "get", "dequeue");
 
+    private static final List<String> OF_SETS = List.of("add", "remove", "contains");
+
     private IndependentKeys() {}
 
     /**
@@ -36,7 +38,7 @@ public final class IndependentKeys {
         boolean replaces = false;
         for (Operation operation : history.operations()) {
             if (isKeyed(operation)) {
-                isMarked |= WITHOUT_ARGUMENT.contains(operation.function());
+                isMarked |= WITHOUT_ARGUMENT.contains(operation.function()) || isAnsweredForItsKey(operation);
                 replaces |= operation.function().equals("cas") && operation.isOk();
             } else if (stranger == null) {
                 stranger = operation;
@@ -65,6 +67,14 @@ public final class IndependentKeys {
                 ? argument == null
                 : !operation.function().equals("cas") || isPair(argument);
         return isArgument && (!operation.isOk() || answersItsKey(operation));
+    }
+
+    /** A set that is asked about the pair {@code [1 5]} answers true or false, not {@code [1 true]}. */
+    private static boolean isAnsweredForItsKey(Operation operation) {
+        return OF_SETS.contains(operation.function())
+                && isPair(operation.output())
+                && part(operation.output(), 1) instanceof Boolean
+                && !operation.output().equals(operation.input());
     }
 
     private static boolean answersItsKey(Operation operation) {

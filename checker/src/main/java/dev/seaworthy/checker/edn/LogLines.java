@@ -112,6 +112,12 @@ final class LogLines {
         return Stream.of(text.split("\\s+", -1)).anyMatch(TYPES::contains);
     }
 
+    /** Only clients invoke, and sometimes the nemesis. Leaving out a client would change the verdict. */
+    private static boolean isNamedClient(String event) {
+        String[] words = event.split("\\s+", 3);
+        return words.length > 1 && words[1].equals(":invoke") && !words[0].equals(":nemesis");
+    }
+
     /** Adds the operation that follows the logger's name. Returns false if there is none. */
     private boolean read(int afterLogger, long linePosition) {
         int start = afterLogger;
@@ -120,7 +126,8 @@ final class LogLines {
         }
         boolean numbered = start < line.length() && isNumber(start);
         boolean isEvent = hasType(line.toText(start));
-        if (!numbered && (start < line.length() && line.at(start) == ':' || !isEvent)) {
+        boolean isNamed = start < line.length() && line.at(start) == ':';
+        if (!numbered && (!isEvent || (isNamed && !isNamedClient(line.toText(start))))) {
             if (isEvent) {
                 assembler.otherEvent();
             }

@@ -117,7 +117,12 @@ record KeyValueModel(Object initial) implements RegisterLike<Object> {
             return Optional.of("an operation on a kv needs a :key");
         }
         return switch (operation.function()) {
-            case "get", "delete" -> Optional.empty();
+            case "get" -> Optional.empty();
+            case "delete" ->
+                operation.output() instanceof Boolean || operation.output() instanceof Number
+                        ? Optional.of("a delete is answered with the string that it removed, :absent or nil, not with "
+                                + operation.output())
+                        : Optional.empty();
             case "put", "append" ->
                 operation.input() instanceof String
                         ? Optional.empty()

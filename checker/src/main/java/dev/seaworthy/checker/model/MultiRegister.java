@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * register value]} that take effect together, in this order. {@code :r} and {@code :w} are abbreviations.
  *
  * <p>The answer repeats the transaction with the values read. If no transaction of a history touches two registers,
- * each register can be a partition.
+ * each register can be a partition. Each key has registers of its own.
  *
  * <p>All registers have the same initial value. The state holds only those with another value.
  */
@@ -37,7 +37,11 @@ final class MultiRegister implements Model<TreeMap<Object, Object>> {
 
     @Override
     public Object partitionOf(Operation operation) {
-        return oneByOne ? onlyRegister(operation).orElse("") : "";
+        if (!oneByOne) {
+            return Keys.partitionOf(operation);
+        }
+        Object register = onlyRegister(operation).orElse("");
+        return operation.key() == null ? register : List.of(operation.key(), register);
     }
 
     /** The only register that a transaction touches, or empty if it touches none or several. */

@@ -5,6 +5,7 @@ import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.OperationKind;
 import dev.seaworthy.checker.RegisterAction;
 import dev.seaworthy.checker.RegisterLike;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -82,12 +83,13 @@ record Register(boolean hasCas, Object initial) implements RegisterLike<Object> 
     /** Rejects a write that is answered with another value: which of the two was written would be a guess. */
     private static Optional<String> objectionToWrite(Operation operation) {
         Object output = operation.output();
-        boolean isAnotherValue = output != null
-                && operation.input() != null
-                && output.getClass() == operation.input().getClass()
-                && !output.equals(operation.input());
+        Object input = operation.input();
+        boolean isValue = input == null
+                ? !(output instanceof Boolean || output instanceof Keyword)
+                : input.getClass().isInstance(output);
+        boolean isAnotherValue = output != null && isValue && !output.equals(input);
         return isAnotherValue
-                ? Optional.of("a write of " + operation.input() + " cannot be answered with " + output
+                ? Optional.of("a write of " + Objects.toString(input, "nil") + " cannot be answered with " + output
                         + ": the answer repeats what was written, or is nil")
                 : Optional.empty();
     }

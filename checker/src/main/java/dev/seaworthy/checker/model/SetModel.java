@@ -18,7 +18,7 @@ import java.util.Optional;
  *   <tr><td>add</td><td>the value</td><td>true: it was new; false: it was there; anything else is ignored</td></tr>
  *   <tr><td>remove</td><td>the value</td><td>true: it was there; false: it was not; anything else is ignored</td></tr>
  *   <tr><td>contains</td><td>the value</td><td>true or false</td></tr>
- *   <tr><td>read</td><td>nil</td><td>a list of all values, in any order</td></tr>
+ *   <tr><td>read</td><td>nil</td><td>a list of all values, each once, in any order</td></tr>
  * </table>
  *
  * <p>Each key is a separate set. If a history has no {@code read}, each value can be a partition.
@@ -71,7 +71,7 @@ record SetModel(boolean valueByValue) implements Model<ValueSet> {
             }
             seen = seen.with(value);
         }
-        return seen.size() == state.size();
+        return seen.size() == state.size() && values.size() == state.size();
     }
 
     @Override

@@ -192,6 +192,7 @@ class EdnHistoryReaderTest {
         String invoke = "INFO  jepsen.util - 0\t:invoke\t:read\tnil";
         assertProblem(invoke + "\nINFO  jepsen.uti - 0\t:ok\t:read\t3", 2, 1, "expected operations");
         assertProblem(invoke + "\nINFO  jepsen.util - x\t:ok\t:read\t3", 2, 21, "expected a value, found x");
+        assertProblem(invoke + "\nINFO  jepsen.util - :final\t:invoke\t:read\tnil", 2, 21, "expected a number");
         assertProblem(invoke + "INFO  jepsen.util - 0\t:ok\t:read\t3", 1, 46, "found a second");
         assertProblem("INFO  other - nothing\n\n", 1, 1, "expected operations in EDN or JSON, or lines like");
         assertProblem("INFO  jepsen.util - waiting\n", 1, 1, "expected operations in EDN or JSON, or lines like");

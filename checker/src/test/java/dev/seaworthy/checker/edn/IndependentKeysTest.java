@@ -1,6 +1,7 @@
 package dev.seaworthy.checker.edn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,6 +57,15 @@ class IndependentKeysTest {
                         {:process 0 :type :ok :f :dequeue :value [:b nil]}
                         """)).orElseThrow();
         assertTrue(new Checker().check(queues, Models.fifoQueue(), Budget.SMALL).isLinearizable());
+    }
+
+    @Test
+    void theKeysOfSetsAreRecognizedWithoutARead() {
+        History sets = IndependentKeys.of(EdnHistoryReader.parse("text", """
+                        {:process 0 :type :invoke :f :remove :value [1 5]}
+                        {:process 0 :type :ok :f :remove :value [1 true]}
+                        """)).orElseThrow();
+        assertFalse(new Checker().check(sets, Models.set(), Budget.SMALL).isLinearizable());
     }
 
     @Test

@@ -125,6 +125,8 @@ class ModelsTest {
                 .objectionTo(ok("cas", null, List.of(1L, 2L), "yes"))
                 .isPresent());
         assertTrue(Models.register().objectionTo(ok("write", null, 1L, 2L)).isPresent());
+        assertTrue(Models.register().objectionTo(ok("write", null, null, 5L)).isPresent());
+        assertTrue(Models.keyValue().objectionTo(ok("delete", "k", null, true)).isPresent());
         assertTrue(Models.register().objectionTo(ok("write", null, 1L, true)).isEmpty());
         assertTrue(Models.casRegister().objectionTo(ok("write", null, 1L, 1L)).isEmpty());
         assertTrue(Models.casRegister().objectionTo(ok("write", null, 1L, null)).isEmpty());

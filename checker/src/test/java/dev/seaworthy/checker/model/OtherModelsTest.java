@@ -169,6 +169,7 @@ class OtherModelsTest {
         assertNull(set.step(one, ok("remove", 2L, true)));
         assertEquals(one, set.step(one, ok("read", null, List.of(1L))));
         assertNull(set.step(one, ok("read", null, List.of())));
+        assertNull(set.step(one, ok("read", null, List.of(1L, 1L))));
         assertNull(set.step(one, ok("read", null, List.of(1L, 2L))));
         assertEquals(one, set.step(one, info("remove", 2L)));
     }
@@ -176,10 +177,14 @@ class OtherModelsTest {
     @Test
     void eachKeyIsAnObjectOfItsOwn() {
         Operation keyed = new Operation(0, 1, "acquire", "k", null, null, 0, 1, Outcome.OK);
-        for (Model<?> model : List.of(new Mutex(), new Counter(false), new FifoQueue(), Models.casRegister())) {
+        for (Model<?> model : List.of(
+                new Mutex(), new Counter(false), new FifoQueue(), Models.casRegister(), new MultiRegister(0L, false))) {
             assertEquals("k", model.partitionOf(keyed));
             assertEquals("", model.partitionOf(ok("acquire", null, null)));
         }
+        List<?> write = List.of(List.of("w", "x", 5L));
+        Operation txn = new Operation(0, 1, "txn", "k", write, write, 0, 1, Outcome.OK);
+        assertEquals(List.of("k", "x"), new MultiRegister(0L, true).partitionOf(txn));
     }
 
     @Test
