@@ -1,7 +1,9 @@
 package dev.seaworthy.cli.torture;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.IntStream;
 
 /**
  * A handful of keys that all clients use at the same time. After some hundred operations a key makes way for a new one:
@@ -32,7 +34,18 @@ final class ContendedKeys {
 
     /** The key that is in use at a slot. */
     String take(int slot) {
-        return "k" + slot + "." + taken.getAndIncrement(slot) / OPERATIONS_MAX;
+        return key(slot, taken.getAndIncrement(slot));
+    }
+
+    /** All keys that have been in use at a slot. */
+    List<String> used(int slot) {
+        return IntStream.iterate(0, use -> use < taken.get(slot), use -> use + OPERATIONS_MAX)
+                .mapToObj(use -> key(slot, use))
+                .toList();
+    }
+
+    private static String key(int slot, int use) {
+        return "k" + slot + "." + use / OPERATIONS_MAX;
     }
 
     /** The value of a key has been this a moment ago, as far as somebody knows. */

@@ -7,6 +7,7 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;
+import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
@@ -56,7 +57,8 @@ public final class Convergence {
                 .build();
         try {
             PutResponse unused = client.change(KVGrpc.getPutMethod(), put);
-            return true;
+            RangeRequest get = RangeRequest.newBuilder().setKey(put.getKey()).build();
+            return client.ask(KVGrpc.getRangeMethod(), get).getKvsCount() == 1;
         } catch (KvClientException notYet) {
             return false;
         }

@@ -80,13 +80,33 @@ final class TortureClient {
         }
     }
 
+    /** Reads each key that has been used, until it is answered or too late; returns whether all were answered. */
+    boolean readAll(BooleanSupplier isTooLate) {
+        try (client) {
+            for (int slot = 0; slot < keys.slots(); slot++) {
+                for (String key : keys.used(slot)) {
+                    while (!read(slot, key)) {
+                        if (isTooLate.getAsBoolean()) {
+                            return false;
+                        }
+                    }
+                }
+            }
+            return true;
+        }
+    }
+
+    private boolean read(int slot, String key) {
+        return noted("get", key, null, false, () -> get(slot, key));
+    }
+
     /** Whether it was answered. */
     private boolean one() {
         int slot = random.nextInt(keys.slots());
         String key = keys.take(slot);
         int percent = Traffic.isReader(number) ? 0 : random.nextInt(100);
         if (percent < GET_PERCENT) {
-            return noted("get", key, null, false, () -> get(slot, key));
+            return read(slot, key);
         }
         if (percent < GET_PERCENT + PUT_PERCENT) {
             String value = nextValue();

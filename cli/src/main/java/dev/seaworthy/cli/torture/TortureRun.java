@@ -95,6 +95,9 @@ public final class TortureRun {
         if (problems.isEmpty()) {
             chronicle.say("clients have stopped; all faults have ended");
             new Convergence(victims.clients(), CONVERGENCE).problem().ifPresent(problems::add);
+            if (problems.isEmpty() && !traffic.readBack(CONVERGENCE)) {
+                problems.add("the keys cannot be read, although no fault is active");
+            }
             fallen.get().ifPresent(problems::add);
         }
         problems.forEach(chronicle::say);

@@ -4,6 +4,7 @@ import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.record.Recorder;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -94,6 +95,17 @@ public final class Traffic {
         if (failure.get() != null) {
             throw new IllegalStateException("a client failed: " + failure.get(), failure.get());
         }
+    }
+
+    /**
+     * Reads every key once more, after {@link #stop}: otherwise nobody would miss the last write to a key.
+     *
+     * @return whether all reads were answered in time
+     */
+    public boolean readBack(Duration patience) throws IOException {
+        long deadline = System.nanoTime() + patience.toNanos();
+        return new TortureClient(clients, endpoints, seed, keys, recorder, recovery, answered)
+                .readAll(() -> System.nanoTime() - deadline > 0);
     }
 
     /** How many operations have been answered so far. */
