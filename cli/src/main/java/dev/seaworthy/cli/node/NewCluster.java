@@ -71,24 +71,39 @@ public final class NewCluster {
         void fill(Path home, Member self) throws IOException;
     }
 
-    /** All of the members' folders or none: those of some are of no use, and in the way of another attempt. */
+    /**
+     * All of the members' folders or none: those of some are of no use, and in the way of another attempt. Filling them
+     * may take minutes and be interrupted, so they get their names last.
+     */
     private static void allOrNone(String what, Path folder, List<Member> members, Filling filling) {
+        List<Path> made = new ArrayList<>();
         try {
             for (Member member : members) {
+                Path draft = draftOf(folder, member);
+                made.add(draft);
+                Directories.delete(draft);
+                Directories.create(draft);
+                filling.fill(draft, member);
+            }
+            for (Member member : members) {
                 Path home = nodeFolder(folder, member.nodeId());
-                Directories.create(home);
-                filling.fill(home, member);
+                Directories.rename(draftOf(folder, member), home);
+                made.add(home);
             }
         } catch (IOException | StoreException e) {
-            for (Member member : members) {
+            for (Path path : made) {
                 try {
-                    Directories.delete(nodeFolder(folder, member.nodeId()));
+                    Directories.delete(path);
                 } catch (IOException left) {
                     e.addSuppressed(left);
                 }
             }
             throw new BadInputException("cannot create " + what + " in " + folder + ": " + e.getMessage(), e);
         }
+    }
+
+    private static Path draftOf(Path folder, Member member) {
+        return folder.resolve("node-" + member.nodeId() + ".draft");
     }
 
     /** @throws BadInputException where the folder of this node is there */

@@ -45,6 +45,20 @@ class NewClusterTest {
     }
 
     @Test
+    void anAttemptThatWasInterruptedCanBeRepeated() throws Exception {
+        assertThrows(
+                OutOfMemoryError.class,
+                () -> NewCluster.make(home, 7, PEERS, CLIENTS, (directory, cluster, self, initial) -> {
+                    if (self.nodeId() == 2) {
+                        throw new OutOfMemoryError();
+                    }
+                    RaftNode.format(directory, cluster, self, initial);
+                }));
+        NewCluster.make(home, 7, PEERS, CLIENTS);
+        assertEquals(Set.of("node-1", "node-2", "node-3"), namesIn(home));
+    }
+
+    @Test
     void whatWasThereBeforeStays() throws Exception {
         NewCluster.make(home, 7, AddressMap.parse("3=127.0.0.1:3"), AddressMap.parse("3=127.0.0.1:6"));
         assertThrows(BadInputException.class, () -> NewCluster.make(home, 7, PEERS, CLIENTS));
