@@ -93,7 +93,7 @@ public final class KvClient implements AutoCloseable {
 
     /** The same with a limit for each member, after which the next one is asked. */
     <Q extends Message, R extends Message> R ask(MethodDescriptor<Q, R> method, Q request, long memberNanos) {
-        return callAny(method, request, true, memberNanos);
+        return callAny(method, request, true, Math.min(memberNanos, CALL_NANOS));
     }
 
     /**
@@ -298,7 +298,7 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Sends a read-only request to this member only.
+     * Sends a read-only request to this member only, which has the whole timeout for it.
      *
      * @throws KvClientException if it does not answer in time, or refuses
      */
@@ -313,8 +313,7 @@ public final class KvClient implements AutoCloseable {
 
     private <Q extends Message, R extends Message> R call(
             HostPort endpoint, MethodDescriptor<Q, R> method, Q request, Certainty certainty, long nanos) {
-        CallOptions options =
-                CallOptions.DEFAULT.withDeadlineAfter(Math.max(1, Math.min(nanos, CALL_NANOS)), TimeUnit.NANOSECONDS);
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(Math.max(1, nanos), TimeUnit.NANOSECONDS);
         return ClientCalls.blockingUnaryCall(eager(endpoint), method, certainty.watching(options), request);
     }
 

@@ -22,11 +22,14 @@ import dev.seaworthy.service.Standby;
 import dev.seaworthy.storage.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,22 +68,17 @@ public final class SnapshotCommand implements Runnable {
     int save(
             @Parameters(paramLabel = "FILE", description = "The file to create. It must not exist yet.") Path file,
             @Mixin ClientOptions options) {
-        if (Files.exists(file)) {
-            throw new BadInputException(file + " exists already");
-        }
-        Path part = file.resolveSibling(file.getFileName() + ".part");
         AtomicLong acknowledged = new AtomicLong();
-        int code = options.run(client -> {
-            // A member of an etcd sends what it has, however far it is behind. This read lets it catch up.
-            acknowledged.set(
-                    client.ask(KVGrpc.getRangeMethod(), ANY_KEY).getHeader().getRevision());
-            StateTransfer.download(client, part);
-            return ExitCode.CLEAN;
+        return create(file, part -> {
+            int code = options.run(client -> {
+                // A member of an etcd sends what it has, however far it is behind. This read lets it catch up.
+                acknowledged.set(
+                        client.ask(KVGrpc.getRangeMethod(), ANY_KEY).getHeader().getRevision());
+                StateTransfer.download(client, part);
+                return ExitCode.CLEAN;
+            });
+            return code == ExitCode.CLEAN ? verify(part, file, acknowledged.get(), options.json()) : code;
         });
-        if (code != ExitCode.CLEAN) {
-            return code;
-        }
-        return named(part, file, acknowledged.get(), options.json());
     }
 
     @Command(
@@ -129,7 +127,7 @@ public final class SnapshotCommand implements Runnable {
             return ExitCode.FOUND;
         }
         if (state.store().revision() < revisionMin) {
-            return unsound(file + " has revision " + state.store().revision() + ", but the cluster had reached "
+            return unsound("the backup has revision " + state.store().revision() + ", but the cluster had reached "
                     + revisionMin + ": the member that sent it is behind; name another one first");
         }
         PrintWriter out = spec.commandLine().getOut();
@@ -167,34 +165,62 @@ public final class SnapshotCommand implements Runnable {
             @Parameters(paramLabel = "FILE", description = "A snapshot of either kind.") Path from,
             @Parameters(paramLabel = "NEW-FILE", description = "The file to create. It must not exist yet.") Path to,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
-        if (Files.exists(to)) {
-            throw new BadInputException(to + " exists already");
-        }
-        Path part = to.resolveSibling(to.getFileName() + ".part");
         try {
-            if (Files.exists(part) && Files.isSameFile(from, part)) {
-                throw new BadInputException(to + " is first written as " + part + ": choose another name for it");
+            if (Files.exists(partOf(to)) && Files.isSameFile(from, partOf(to))) {
+                throw new BadInputException(to + " is first written as " + partOf(to) + ": choose another name for it");
             }
-            Backup.convert(from, part);
-        } catch (NoSuchFileException e) {
-            throw new BadInputException("there is no file or folder " + e.getMessage(), e);
         } catch (IOException e) {
-            return unsound(e.getMessage());
+            return failed(e);
         }
-        return named(part, to, 0, json);
+        return create(to, part -> {
+            try {
+                Backup.convert(from, part);
+            } catch (IOException e) {
+                return failed(e);
+            }
+            return verify(part, to, 0, json);
+        });
     }
 
-    /** Gives a file its name if it is sound. */
-    private int named(Path part, Path file, long revisionMin, boolean json) {
-        int verdict = verify(part, file, revisionMin, json);
-        if (verdict == ExitCode.CLEAN) {
-            try {
-                Directories.rename(part, file);
-            } catch (IOException e) {
-                throw new BadInputException("cannot rename " + part + ": " + e.getMessage(), e);
-            }
+    /**
+     * Creates a file whole or not at all.
+     *
+     * @param writing writes and verifies it under another name, and returns the exit code
+     */
+    private static int create(Path file, ToIntFunction<Path> writing) {
+        if (Files.exists(file)) {
+            throw new BadInputException(file + " exists already");
         }
-        return verdict;
+        Path part = partOf(file);
+        try {
+            int code = writing.applyAsInt(part);
+            if (code == ExitCode.CLEAN) {
+                Directories.rename(part, file);
+            }
+            return code;
+        } catch (IOException e) {
+            throw new BadInputException("cannot rename " + part + ": " + e.getMessage(), e);
+        } finally {
+            boolean unused = part.toFile().delete();
+        }
+    }
+
+    private static Path partOf(Path file) {
+        return file.resolveSibling(file.getFileName() + ".part");
+    }
+
+    /** A file that cannot be opened may well be valid. */
+    private int failed(IOException failure) {
+        if (failure instanceof NoSuchFileException) {
+            throw new BadInputException("there is no file or folder " + failure.getMessage(), failure);
+        } else if (failure instanceof AccessDeniedException) {
+            throw new BadInputException(
+                    "the account " + System.getProperty("user.name") + " has no access to " + failure.getMessage(),
+                    failure);
+        } else if (failure instanceof FileSystemException) {
+            throw new BadInputException("cannot open " + failure.getMessage(), failure);
+        }
+        return unsound(failure.getMessage());
     }
 
     private int unsound(String why) {
@@ -211,7 +237,7 @@ public final class SnapshotCommand implements Runnable {
         } catch (NoSuchFileException e) {
             throw new BadInputException("there is no file " + file, e);
         } catch (IOException e) {
-            int unused = unsound(e.getMessage());
+            int unused = failed(e);
             return null;
         }
     }

@@ -13,6 +13,9 @@ import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.SnapshotRequest;
 import dev.seaworthy.etcd.SnapshotResponse;
+import dev.seaworthy.etcd.TakeSnapshotRequest;
+import dev.seaworthy.etcd.TakeSnapshotResponse;
+import io.grpc.Context;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -22,6 +25,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,9 +47,42 @@ class SnapshotCommandTest {
                     .err();
             assertTrue(said.contains("the cluster had reached 1000000"), said);
             assertFalse(Files.exists(file));
+            assertFalse(Files.exists(home.resolve("backup.part")));
         } finally {
             etcd.shutdownNow();
         }
+    }
+
+    @Test
+    void aMemberHasTheWholeTimeoutToTakeASnapshot() throws IOException {
+        Server member = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(new MaintenanceGrpc.MaintenanceImplBase() {
+                    @Override
+                    public void takeSnapshot(TakeSnapshotRequest request, StreamObserver<TakeSnapshotResponse> client) {
+                        long hours = Context.current().getDeadline().timeRemaining(TimeUnit.HOURS);
+                        client.onNext(TakeSnapshotResponse.newBuilder()
+                                .setIndex(hours)
+                                .build());
+                        client.onCompleted();
+                    }
+                })
+                .build()
+                .start();
+        try {
+            String said = Shell.run(
+                            "snapshot", "take", "--timeout", "150m", "--endpoints", "127.0.0.1:" + member.getPort())
+                    .expect(0)
+                    .out();
+            assertTrue(said.contains("up to entry 2"), said);
+        } finally {
+            member.shutdownNow();
+        }
+    }
+
+    @Test
+    void aFileThatCannotBeOpenedIsNotCalledInvalid() throws IOException {
+        Path loop = Files.createSymbolicLink(home.resolve("loop"), home.resolve("loop"));
+        Shell.run("snapshot", "verify", loop.toString()).expect(2);
     }
 
     @Test
