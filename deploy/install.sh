@@ -44,7 +44,7 @@ prefix=$(cd "$prefix" && pwd -P)
 bin=$(cd "$bin" && pwd -P)
 
 if [ -f "$archive.sha256" ]; then
-    read -r wanted rest <"$archive.sha256"
+    wanted=$(awk '{ sub(/\r$/, "") } NF { print tolower($1); exit }' "$archive.sha256")
     found=$(sha256sum "$archive")
     [ "${found%% *}" = "$wanted" ] || fail "$archive is damaged: its SHA-256 is ${found%% *}, expected $wanted"
 else

@@ -85,6 +85,15 @@ class InstallTest {
     }
 
     @Test
+    void aChecksumMayBePastedByHand() throws Exception {
+        byte[] sum = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(archive));
+        Files.writeString(
+                Path.of(archive + ".sha256"),
+                "\r\n" + HexFormat.of().withUpperCase().formatHex(sum));
+        assertTrue(install(0, archive).contains("; the command is "));
+    }
+
+    @Test
     void aDamagedArchiveInstallsNothing() throws Exception {
         byte[] bytes = Files.readAllBytes(archive);
         Path sum = Path.of(archive + ".sha256");
