@@ -4,6 +4,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvReply.LeaseReply;
 import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.ops.MeteredStateMachine;
 import dev.seaworthy.service.ops.Meters;
@@ -46,8 +47,10 @@ final class LeaseExpiry {
     }
 
     private void look() {
-        boolean wanted = store.view().hasDueLease(store.clusterNanos())
-                || store.view().leaseCount() > 0 && store.idleNanos() > IDLE_NANOS_MAX;
+        StoreView view = store.view();
+        // In a standby, leases are ended by the cluster that it follows.
+        boolean isIdle = view.leaseCount() > 0 && !Standby.isOn(view) && store.idleNanos() > IDLE_NANOS_MAX;
+        boolean wanted = isIdle || view.hasDueLease(store.clusterNanos());
         if (!wanted || node.leaderId() != node.self().nodeId() || busy.getAndSet(true)) {
             return;
         }

@@ -164,8 +164,9 @@ class MirrorTest {
         while (timeToLive(target, 5) > 0) {
             Servers.pause();
         }
-        // Its time is over. In the old cluster, another lease ends meanwhile, which takes 2 s.
-        long another = grant(0, 2);
+        // Its time is over. In the old cluster, another lease ends meanwhile, which takes longer than a leader
+        // with leases stays idle.
+        long another = grant(0, 5);
         while (timeToLive(source, another) >= 0) {
             Servers.pause();
         }
