@@ -5,6 +5,7 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,15 +54,18 @@ final class LoggedStateMachine implements StateMachine {
     public byte[] query(byte[] query) {
         long begun = System.nanoTime();
         try {
-            return inner.query(query);
-        } catch (Exception | StackOverflowError e) {
+            return Objects.requireNonNull(inner.query(query), "the answer is null; answer with an empty array instead");
+        } catch (OutOfMemoryError e) {
+            throw e;
+        } catch (Exception | Error e) {
             failed.say(more -> LOG.warn(
                     "node {}: the state machine threw an exception during a query of {} bytes, which has failed{}",
                     nodeId,
                     query.length,
                     more,
                     e));
-            throw e;
+            // An error would halt this node, and then each one that the client asks next.
+            throw new IllegalStateException("a query has failed", e);
         } finally {
             measured("to answer a query", 0, begun);
         }

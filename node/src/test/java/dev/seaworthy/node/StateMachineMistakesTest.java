@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
@@ -75,10 +76,10 @@ class StateMachineMistakesTest {
         @Override
         public byte[] query(byte[] query) {
             throwIfAsked(thrown);
-            if (query.length > 0) {
+            if (query.length == 1) {
                 throw new IllegalStateException("no such question");
             }
-            return counter.query(query);
+            return query.length == 0 ? counter.query(query) : null;
         }
 
         @Override
@@ -153,14 +154,15 @@ class StateMachineMistakesTest {
     }
 
     @Test
-    void aQueryThatOverflowsTheStackOrThrowsACheckedExceptionFailsAlone() throws Exception {
+    void aQueryThatThrowsAnErrorOrACheckedExceptionOrAnswersNullFailsAlone() throws Exception {
         Careless machine = new Careless();
         RaftNode node = start(machine, 1000);
         assertEquals(1, cluster.add(1));
-        for (Throwable thrown : List.of(new StackOverflowError(), new IOException("checked"))) {
+        ReadOutcome failed = new ReadOutcome.Failed(Reason.QUERY_FAILED, 0);
+        assertEquals(failed, node.readLocal(new byte[2]).get());
+        for (Throwable thrown : List.of(new StackOverflowError(), new AssertionError(), new IOException("checked"))) {
             machine.thrown = thrown;
-            assertInstanceOf(
-                    ReadOutcome.Failed.class, node.readLocal(new byte[0]).get());
+            assertEquals(failed, node.readLocal(new byte[0]).get());
             machine.thrown = null;
             assertInstanceOf(
                     ReadOutcome.Answered.class, node.readLocal(new byte[0]).get());
