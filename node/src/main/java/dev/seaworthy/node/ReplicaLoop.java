@@ -38,6 +38,9 @@ final class ReplicaLoop {
      */
     private static final int INPUTS_PER_TURN = 256;
 
+    /** After a turn this long, the sockets are served before the next one. */
+    private static final long LONG_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
     /** How long queries wait while too many answers have not been taken. */
     private static final long FULL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -66,6 +69,7 @@ final class ReplicaLoop {
     private int handled;
     private Future<?> timer;
     private long timerNanos;
+    private boolean yielding;
     private boolean over;
 
     /**
@@ -194,7 +198,7 @@ final class ReplicaLoop {
     }
 
     private void turn() {
-        if (!over) {
+        if (!over && !yielding) {
             guarded(() -> {
                 if (!stopping) {
                     handle();
@@ -204,7 +208,9 @@ final class ReplicaLoop {
     }
 
     private void handle() {
-        if (inputs.isEmpty()) {
+        long begun = now();
+        boolean takes = inputs.isEmpty();
+        if (takes) {
             inputs = inbox.take(inputs, thawed);
         }
         int end = Math.min(inputs.size(), handled + INPUTS_PER_TURN);
@@ -212,12 +218,29 @@ final class ReplicaLoop {
             inputs.get(handled++).accept(replica);
         }
         replica.run(now(), parts.turns());
-        if (handled < inputs.size()) {
+        if (handled < inputs.size() || !takes) {
+            // The inbox calls only once until it is emptied, and that call may have come while the loop yielded.
             wake();
-        } else {
+        }
+        if (handled == inputs.size()) {
             inputs.clear();
             handled = 0;
         }
+        if (now() - begun > LONG_TURN_NANOS) {
+            yieldToNetwork();
+        }
+    }
+
+    /** Netty runs up to 64 tasks before it looks at the clock, but a timer only after it has served the sockets. */
+    private void yieldToNetwork() {
+        yielding = true;
+        Future<?> unused = thread.schedule(
+                () -> {
+                    yielding = false;
+                    turn();
+                },
+                0,
+                TimeUnit.NANOSECONDS);
     }
 
     /**

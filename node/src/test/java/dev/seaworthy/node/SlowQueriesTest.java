@@ -7,11 +7,13 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
+import io.netty.util.internal.ThreadExecutorMap;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -80,6 +82,60 @@ class SlowQueriesTest {
             for (long node = 1; node <= 3; node++) {
                 assertEquals(term, cluster.node(node).status().get().replica().term());
             }
+        }
+    }
+
+    @Test
+    void theSocketsAreServedBetweenSlowQueriesThatKeepComing() throws Exception {
+        AtomicInteger left = new AtomicInteger(30);
+        AtomicInteger inARow = new AtomicInteger();
+        AtomicInteger most = new AtomicInteger();
+        try (Cluster cluster = new Cluster(home)) {
+            Function<byte[], byte[]> answer = query -> {
+                most.accumulateAndGet(inARow.incrementAndGet(), Math::max);
+                // Netty turns to its timers after its sockets.
+                Future<?> unused =
+                        ThreadExecutorMap.currentExecutor().schedule(() -> inARow.set(0), 0, TimeUnit.SECONDS);
+                if (left.decrementAndGet() > 0) {
+                    unused = cluster.node(1).readLocal(query);
+                }
+                return slowly(query);
+            };
+            cluster.with(it -> it.stateMachine(new Answering(answer, applied))).startAll(1);
+            cluster.leader();
+            cluster.node(1).readLocal(new byte[0]).get();
+            Patience.until(() -> left.get() == 0);
+            assertEquals(1, most.get());
+        }
+    }
+
+    @Test
+    void whatArrivesDuringALongTurnOfManyInputsDoesNotWaitForATimer() throws Exception {
+        long hour = TimeUnit.HOURS.toNanos(1);
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        try (Cluster cluster = new Cluster(home)) {
+            Function<byte[], byte[]> answer = query -> {
+                RaftNode node = cluster.node(1);
+                Future<?> unused;
+                if (query.length == 0) {
+                    // One more than a turn takes, the first of them slow.
+                    unused = node.readLocal(new byte[1]);
+                    for (int i = 0; i < 256; i++) {
+                        unused = node.status();
+                    }
+                } else {
+                    unused = node.status().thenRun(() -> answered.complete(null));
+                }
+                return slowly(query);
+            };
+            cluster.with(it -> it.stateMachine(new Answering(answer, applied))
+                            .limits(RaftNodeBuilder.DEFAULT_LIMITS
+                                    .withTimeoutsNanos(hour, 3 * hour, 6 * hour)
+                                    .withDiskStallNanos(6 * hour)))
+                    .startAll(1);
+            cluster.node(cluster.leader()).propose(new byte[0]).get();
+            cluster.node(1).readLocal(new byte[0]).get();
+            answered.get(30, TimeUnit.SECONDS);
         }
     }
 
