@@ -75,6 +75,7 @@ public final class RaftNode implements AutoCloseable {
     private final ExecutorService ownCallbacks;
     private final PendingRequests<ProposalOutcome> proposals;
     private final PendingRequests<ReadOutcome> reads;
+    private final PendingRequests<ReadOutcome> readsAt;
     private final PendingRequests<ProposalOutcome> changes;
     private final PendingRequests<TransferOutcome> transfers;
     private final PendingRequests<NodeStatus> statuses;
@@ -173,6 +174,7 @@ public final class RaftNode implements AutoCloseable {
         proposals = requests(wanted, this::refused, () -> new ProposalOutcome.Unknown(endReason()));
         changes = requests(wanted, this::refused, () -> new ProposalOutcome.Unknown(endReason()));
         reads = requests(wanted, this::readFailed, () -> readFailed(endReason()));
+        readsAt = requests(wanted, this::readFailed, () -> readFailed(endReason()));
         transfers = requests(wanted, this::transferFailed, () -> transferFailed(endReason()));
         statuses = requests(wanted, reason -> lastStatus, () -> lastStatus);
         captures = requests(wanted, reason -> null, () -> null);
@@ -291,7 +293,7 @@ public final class RaftNode implements AutoCloseable {
     /** Queries the state machine with a linearizable read. Works on any member that knows the leader. */
     public CompletableFuture<ReadOutcome> read(byte[] query) {
         Objects.requireNonNull(query, "query");
-        return read(query, (it, listener) -> it.read(query, listener));
+        return read(reads, query, (it, listener) -> it.read(query, listener));
     }
 
     /** Queries this node's own state machine as it is; the answer may be stale. */
@@ -302,11 +304,13 @@ public final class RaftNode implements AutoCloseable {
     /** Queries this node's own state machine once it has applied entry {@code minIndex}. */
     public CompletableFuture<ReadOutcome> readAt(byte[] query, long minIndex) {
         Objects.requireNonNull(query, "query");
-        return read(query, (it, listener) -> it.readAt(query, minIndex, listener));
+        // Reads of an index that never comes must not take the places of all others.
+        return read(minIndex > 0 ? readsAt : reads, query, (it, listener) -> it.readAt(query, minIndex, listener));
     }
 
-    private CompletableFuture<ReadOutcome> read(byte[] query, BiConsumer<Replica, ReadOutcome.Listener> ask) {
-        CompletableFuture<ReadOutcome> answer = reads.ask(
+    private CompletableFuture<ReadOutcome> read(
+            PendingRequests<ReadOutcome> kind, byte[] query, BiConsumer<Replica, ReadOutcome.Listener> ask) {
+        CompletableFuture<ReadOutcome> answer = kind.ask(
                 query.length,
                 (it, told) -> ask.accept(it, outcome -> {
                     turns.answered(outcome);
@@ -346,7 +350,8 @@ public final class RaftNode implements AutoCloseable {
         if (!now.running()) {
             return Reason.STOPPED;
         }
-        return now.replica().role() == RoleName.LEADER ? null : Reason.NOT_LEADER;
+        Reason atLeader = now.replica().configuration().isJoint() ? Reason.CHANGE_PENDING : null;
+        return now.replica().role() == RoleName.LEADER ? atLeader : Reason.NOT_LEADER;
     }
 
     /**
@@ -395,7 +400,7 @@ public final class RaftNode implements AutoCloseable {
                 replica.appliedIndex(),
                 replica.refusedFrames(),
                 proposals.count(),
-                reads.count(),
+                reads.count() + readsAt.count(),
                 transport.status(),
                 disk.statistics(),
                 observer.counted(),
@@ -466,7 +471,7 @@ public final class RaftNode implements AutoCloseable {
         ended = true;
         quietly("ask the replica", () -> lastStatus = statusNow(false));
         inbox.close();
-        List.of(proposals, reads, changes, transfers, statuses, captures, snapshots)
+        List.of(proposals, reads, readsAt, changes, transfers, statuses, captures, snapshots)
                 .forEach(PendingRequests::endAll);
         callbacks.finish();
         quietly("close the network", transport::close);

@@ -198,8 +198,9 @@ public final class RaftNodeBuilder {
     }
 
     /**
-     * How many proposals, and as many reads, may wait for their outcome, and their total bytes; further requests are
-     * refused as {@link dev.seaworthy.engine.core.Reason#OVERLOADED}. 16,384 and 64 MiB by default.
+     * How many requests of each kind (proposals, reads, reads at an index) may wait for their outcome, and their total
+     * bytes; further requests are refused as {@link dev.seaworthy.engine.core.Reason#OVERLOADED}. 16,384 and 64 MiB by
+     * default.
      */
     public RaftNodeBuilder requestsMax(int count, long bytes) {
         requestsMax = count;

@@ -151,6 +151,43 @@ class OutcomesTest {
     }
 
     @Test
+    void readsOfAnIndexThatNeverComesKeepNoOtherReadOut() throws Exception {
+        cluster.with(it -> it.requestsMax(2, 1 << 20)).startAll(1);
+        cluster.add(1);
+        RaftNode node = cluster.node(1);
+        for (int i = 0; i < 2; i++) {
+            assertTrue(node.readAt(HOW_MANY, 1_000_000).cancel(false));
+        }
+        assertInstanceOf(ReadOutcome.Answered.class, node.read(HOW_MANY).get());
+    }
+
+    @Test
+    void aChangeWhileTheConfigurationIsJointIsRefused() throws Exception {
+        BlockingQueue<CompletableFuture<ProposalOutcome>> second = new LinkedBlockingQueue<>();
+        AtomicReference<RaftNode> leader = new AtomicReference<>();
+        NodeListener listener = new NodeListener() {
+            @Override
+            public void onConfiguration(Configuration now, long index) {
+                if (now.isJoint()) {
+                    second.add(leader.get().changeMembership(members -> members));
+                }
+            }
+        };
+        // On the leader's own thread, so that the second change arrives before the first is acknowledged.
+        cluster.with(it -> it.callbacks(Runnable::run).listener(listener)).startAll(3);
+        cluster.add(1);
+        long leaderId = cluster.leader();
+        leader.set(cluster.node(leaderId));
+        Patience.until(() -> leader.get()
+                        .changeMembership(members -> Configuration.ofVoters(List.of(Cluster.member(leaderId))))
+                        .get()
+                instanceof ProposalOutcome.Committed);
+        assertEquals(
+                new ProposalOutcome.Refused(Reason.CHANGE_PENDING, 0),
+                second.remove().get());
+    }
+
+    @Test
     void aCallbackThatBlocksDoesNotHoldUpTheReplica() throws Exception {
         Map<Long, AtomicLong> applied = new ConcurrentHashMap<>();
         cluster.with(it -> it.observer(counting(applied.computeIfAbsent(it.member.nodeId(), key -> new AtomicLong()))))

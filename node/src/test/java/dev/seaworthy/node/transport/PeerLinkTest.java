@@ -160,6 +160,7 @@ class PeerLinkTest {
         one.stayConnected(List.of(TWO));
         Patience.until(() -> two.status().inbound().contains(ONE));
         two.send(ONE, frame(TWO, ONE));
+        Patience.until(() -> two.status().peers().get(0).address() != null);
         assertEquals(
                 new HostPort("127.0.0.1", one.listening().port()),
                 two.status().peers().get(0).address());
