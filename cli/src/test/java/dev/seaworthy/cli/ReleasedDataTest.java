@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleasedDataTest {
     private static final Path FILES =
             Path.of(System.getProperty("seaworthy.home"), "cli/src/test/resources/released/0.1.0");
+    private static final Path SECOND = FILES.resolveSibling("0.2.0");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int NODES = 3;
 
@@ -42,7 +44,7 @@ class ReleasedDataTest {
 
     @Test
     void aClusterGoesOnWithAllItsData() throws Exception {
-        LocalCluster unpacked = unpacked();
+        LocalCluster unpacked = unpacked(FILES);
         for (int node = 1; node <= NODES; node++) {
             String data = home.resolve("node-" + node + "/data").toString();
             String found = Shell.run("storage", "verify", data).expect(0).out();
@@ -59,6 +61,26 @@ class ReleasedDataTest {
             Shell.run("put", "after", "the upgrade", "--endpoints", endpoint).expect(0);
             expected.put("after", "the upgrade");
             assertEquals(expected, content(cluster, 55));
+        }
+    }
+
+    @Test
+    void aClusterOnBothLogStoresGoesOnWithItsLeasesAndUsers() throws Exception {
+        String backup = SECOND.resolve("backup").toString();
+        String said = Shell.run("snapshot", "verify", backup).expect(0).out();
+        assertTrue(said.contains("valid; 50 keys at revision 54"), said);
+        TreeMap<String, String> expected = written();
+        expected.putAll(Map.of("after", "the snapshot", "leased", "for a year"));
+        try (LocalCluster cluster = unpacked(SECOND)) {
+            cluster.startAll();
+            assertEquals(expected, content(cluster, 55, "--user", "root:secret"));
+            String at = "--endpoints=" + endpoint(cluster);
+            Shell.run("get", "key-07", "--user", "reader:secret", at).expect(0);
+            Shell.run("get", "leased", "--user", "reader:secret", at).expect(2);
+            Shell.run("lease", "revoke", "3d2ef06d0792e0cb", "--user", "root:secret", at)
+                    .expect(0);
+            expected.remove("leased");
+            assertEquals(expected, content(cluster, 56, "--user", "root:secret"));
         }
     }
 
@@ -130,8 +152,10 @@ class ReleasedDataTest {
         return pairs;
     }
 
-    private static TreeMap<String, String> content(LocalCluster cluster, long revision) throws Exception {
-        JsonNode answer = Shell.run("get", "", "--prefix", "--json", "--endpoints", endpoint(cluster))
+    private static TreeMap<String, String> content(LocalCluster cluster, long revision, String... options)
+            throws Exception {
+        Stream<String> get = Stream.of("get", "", "--prefix", "--json", "--endpoints", endpoint(cluster));
+        JsonNode answer = Shell.run(Stream.concat(get, Stream.of(options)).toArray(String[]::new))
                 .expect(0)
                 .json();
         assertEquals(revision, answer.get("revision").asLong());
@@ -151,8 +175,8 @@ class ReleasedDataTest {
      * The nodes listen at other ports than when they were made, because those may be taken here, and reach each other
      * by routes: their data has the old addresses, which stay true.
      */
-    private LocalCluster unpacked() throws IOException {
-        try (FileSystem archive = FileSystems.newFileSystem(FILES.resolve("cluster.zip"))) {
+    private LocalCluster unpacked(Path release) throws IOException {
+        try (FileSystem archive = FileSystems.newFileSystem(release.resolve("cluster.zip"))) {
             Path root = archive.getPath("/");
             try (Stream<Path> files = Files.walk(root)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
