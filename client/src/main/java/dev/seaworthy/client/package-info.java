@@ -7,6 +7,7 @@
  * }
  * }</pre>
  *
- * <p>Start reading at {@link dev.seaworthy.client.StateMachineClient}.
+ * <p>Start reading at {@link dev.seaworthy.client.StateMachineClient}. {@code Certainty}, {@code Login} and
+ * {@code UnaryCall} are shared with the client of the store.
  */
 package dev.seaworthy.client;

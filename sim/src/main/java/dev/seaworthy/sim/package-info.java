@@ -2,9 +2,10 @@
  * The simulated world: one run of a cluster in virtual time, with faults, checked at every event.
  *
  * <p>{@link dev.seaworthy.sim.ScenarioRun} runs a {@link dev.seaworthy.sim.scenario.Scenario} to its end and returns a
- * {@link dev.seaworthy.sim.RunResult}. Nothing inside it is a model: every {@link dev.seaworthy.sim.SimNode} runs the
- * engine's own replica, the log store of {@code storage} and a state machine, either that of {@code kv} or a user's.
- * They get a simulated clock, network and disk, and cannot tell the difference.
+ * {@link dev.seaworthy.sim.RunResult}. No replica is a model: every {@link dev.seaworthy.sim.SimNode} runs the engine's
+ * own replica, the log store of {@code storage} and a state machine, either that of {@code kv} or a user's. They get a
+ * simulated clock, network and disk, and cannot tell the difference. What {@code service} does around the store, ending
+ * leases and streaming to watchers, has stand-ins here.
  *
  * <p>The packages: {@code kernel} (time and randomness), {@code network}, {@code disk}, {@code scenario} (a run as
  * data, and the generator that derives one from a seed), {@code client} (workload and history), {@code operator}

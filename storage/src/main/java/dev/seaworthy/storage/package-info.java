@@ -25,6 +25,10 @@
  *
  * <p>The package has no threads and no clock; {@code dev.seaworthy.storage.thread} adds them.
  *
+ * <p>{@link dev.seaworthy.storage.DataDirectory} creates and opens a member's data,
+ * {@link dev.seaworthy.storage.Inspector} examines it, and {@link dev.seaworthy.storage.LogMigration} moves its log to
+ * the other store.
+ *
  * <p>Start reading at {@link dev.seaworthy.storage.DurableLogStore}, then {@link dev.seaworthy.storage.KeyLayout} and
  * {@link dev.seaworthy.storage.EntryRecord} for the formats; for snapshots at
  * {@link dev.seaworthy.storage.SnapshotArchive}.

@@ -42,9 +42,9 @@
  * used as long as no member is known to lack support for them.
  *
  * <p>Errors are data. An invalid message is ignored, and a request that cannot be served is refused, both with a
- * {@link dev.seaworthy.engine.core.Reason}. If the core's own state is inconsistent, the core emits an
- * {@link dev.seaworthy.engine.core.Effect.Halt} with a {@link dev.seaworthy.engine.core.HaltCode} and evidence, and
- * refuses all further events.
+ * {@link dev.seaworthy.engine.core.Reason}. If the core's own state is inconsistent, or a message proves a split brain,
+ * the core emits an {@link dev.seaworthy.engine.core.Effect.Halt} with a {@link dev.seaworthy.engine.core.HaltCode} and
+ * evidence, and refuses all further events.
  *
  * <p>{@link dev.seaworthy.engine.core.Invariants} are checked after every event, in production too.
  *

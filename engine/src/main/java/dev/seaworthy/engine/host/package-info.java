@@ -26,8 +26,8 @@
  * applied.
  *
  * <p>A replica halts when a write fails, when the state machine throws, or when the core finds its own state
- * inconsistent. It then sends nothing more and reports every pending request as failed or unknown. The process and its
- * other replicas continue.
+ * inconsistent or the cluster split. It then sends nothing more and reports every pending request as failed or unknown.
+ * The process and its other replicas continue.
  *
  * <p>To embed a replica, a runtime provides the {@link dev.seaworthy.engine.host.Ports} and makes all calls to the
  * replica on one thread.

@@ -11,7 +11,7 @@
  * <p><b>The condition of the disk</b> is determined by {@link dev.seaworthy.storage.thread.DiskWatch} and reported to
  * the replica when it changes. SLOW and STALLED are for monitoring: the core steps down by a limit of its own. BUSY and
  * FULL mean that the replica accepts no entries, neither from clients nor from its leader. Heartbeats, votes and reads
- * continue, and a leader whose disk is full asks one member after the other to take over.
+ * continue, and a leader whose disk is full asks others to take over.
  *
  * <p><b>There are two thresholds for space.</b> Durability is cumulative: a vote queued behind a batch that cannot be
  * written could not be reported as durable either. So no batch may get stuck while there is still space for votes:
