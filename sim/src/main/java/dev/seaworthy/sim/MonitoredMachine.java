@@ -61,7 +61,8 @@ final class MonitoredMachine implements StateMachine, Digested {
             }
             return answer;
         } catch (RuntimeException e) {
-            throw told("while applying the command at index " + index, e);
+            report("while applying the command at index " + index, e);
+            throw e;
         }
     }
 
@@ -69,17 +70,42 @@ final class MonitoredMachine implements StateMachine, Digested {
     public byte[] query(byte[] query) {
         try {
             return answer(inner.query(query), "query");
-        } catch (RuntimeException e) {
-            throw told("during a query", e);
+        } catch (Exception | StackOverflowError e) {
+            report("during a query", e);
+            throw e;
         }
     }
 
+    /** Writes every view more than once, as a node does for a backup and after a lack of space. */
     @Override
     public SnapshotView snapshot() {
+        SnapshotView view = capture();
+        return out -> {
+            if (!Arrays.equals(bytesOf(view), bytesOf(view))) {
+                sink.report(
+                        "Snapshot",
+                        "NOT_REPEATABLE",
+                        "the state machine of ",
+                        place,
+                        " wrote other bytes the second time that one snapshot was written:",
+                        " a view must not use up its content");
+            }
+            view.writeTo(out);
+        };
+    }
+
+    private static byte[] bytesOf(SnapshotView view) throws IOException {
+        ByteArrayOutputStream whole = new ByteArrayOutputStream();
+        view.writeTo(whole);
+        return whole.toByteArray();
+    }
+
+    private SnapshotView capture() {
         try {
             return inner.snapshot();
         } catch (RuntimeException e) {
-            throw told("while capturing its state", e);
+            report("while capturing its state", e);
+            throw e;
         }
     }
 
@@ -105,13 +131,11 @@ final class MonitoredMachine implements StateMachine, Digested {
         if (inner instanceof Digested digested) {
             return digested.digest();
         }
-        ByteArrayOutputStream whole = new ByteArrayOutputStream();
         try {
-            snapshot().writeTo(whole);
+            return StateDigest.of(new Digest().add(bytesOf(capture())));
         } catch (IOException e) {
             throw new UncheckedIOException("memory takes everything", e);
         }
-        return StateDigest.of(new Digest().add(whole.toByteArray()));
     }
 
     /** The state for people: its {@code toString}, unless that is the one of all objects, and its snapshot. */
@@ -134,11 +158,10 @@ final class MonitoredMachine implements StateMachine, Digested {
         return answer;
     }
 
-    private RuntimeException told(String when, RuntimeException failure) {
+    private void report(String when, Throwable failure) {
         StackTraceElement[] frames = failure.getStackTrace();
         String where = frames.length == 0 ? "" : " at " + frames[0].getFileName() + ":" + frames[0].getLineNumber();
         sink.report(
                 ANSWERS, "THREW", "the state machine of ", place, " threw an exception ", when, ": ", failure, where);
-        return failure;
     }
 }

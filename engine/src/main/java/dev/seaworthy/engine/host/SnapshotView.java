@@ -9,8 +9,8 @@ import java.io.OutputStream;
  */
 public interface SnapshotView {
     /**
-     * Writes the whole state. Equal states write equal bytes. Called again only if an earlier call failed, or
-     * {@code out} did.
+     * Writes the whole state. Equal states write equal bytes. May be called again, for a backup or after a failure, and
+     * must then write the same bytes.
      *
      * @param out may be closed, or left open
      * @throws IOException if {@code out} fails

@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -266,11 +267,27 @@ class SimulationTest {
     }
 
     @Test
+    void aViewThatCanBeWrittenOnlyOnceIsAFailure() {
+        Failure once = first(counter(() -> new CountingMachine() {
+            @Override
+            public SnapshotView snapshot() {
+                Iterator<SnapshotView> parts = List.of(super.snapshot()).iterator();
+                return out -> {
+                    while (parts.hasNext()) {
+                        parts.next().writeTo(out);
+                    }
+                };
+            }
+        }));
+        assertTrue(once.toString().contains("a view must not use up its content"), once::toString);
+    }
+
+    @Test
     void aQueryThatThrowsAndAnErrorAreFailuresToo() {
         Failure query = first(counter(() -> new CountingMachine() {
             @Override
             public byte[] query(byte[] query) {
-                throw new IllegalStateException("ask me tomorrow");
+                throw new StackOverflowError("ask me tomorrow");
             }
         }));
         assertEquals("StateMachineAnswers", query.property());
