@@ -17,6 +17,7 @@ public final class Trial {
     private final Path saved;
     private final long fromSeed;
     private final long toSeed;
+    private boolean hasRun;
 
     private Trial(Sequence sequence, Path saved, long fromSeed, long toSeed) {
         this.sequence = sequence;
@@ -50,6 +51,10 @@ public final class Trial {
         return saved == null ? "seeds " + fromSeed + " to " + toSeed : "saved " + saved.getFileName();
     }
 
+    boolean hasRun() {
+        return hasRun;
+    }
+
     /**
      * Runs the simulation with this trial's seeds or scenario, ignoring any seeds set on the simulation.
      *
@@ -58,6 +63,7 @@ public final class Trial {
      * @throws TestAbortedException if an earlier trial of the test has failed
      */
     public void run(Simulation simulation) {
+        hasRun = true;
         if (saved != null) {
             replay(simulation);
             return;

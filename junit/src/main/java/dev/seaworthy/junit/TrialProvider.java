@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -54,7 +55,8 @@ final class TrialProvider implements TestTemplateInvocationContextProvider {
     }
 
     /** One call of the method. */
-    private record Invocation(Trial trial) implements TestTemplateInvocationContext, ParameterResolver {
+    private record Invocation(Trial trial)
+            implements TestTemplateInvocationContext, ParameterResolver, AfterTestExecutionCallback {
         @Override
         public String getDisplayName(int invocationIndex) {
             return trial.name();
@@ -73,6 +75,14 @@ final class TrialProvider implements TestTemplateInvocationContextProvider {
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
             return trial;
+        }
+
+        @Override
+        public void afterTestExecution(ExtensionContext context) {
+            if (!trial.hasRun() && context.getExecutionException().isEmpty()) {
+                throw new ExtensionConfigurationException(
+                        context.getRequiredTestMethod() + " has tested nothing: pass its simulation to Trial.run");
+            }
         }
     }
 }

@@ -57,6 +57,12 @@ class SimulationTestTest {
         }
     }
 
+    /** Run only by the tests below. Does not use its trial. */
+    static class Idle {
+        @SimulationTest(seeds = 1)
+        void withoutARun(Trial unused) {}
+    }
+
     @BeforeEach
     @AfterEach
     void mend() {
@@ -131,6 +137,13 @@ class SimulationTestTest {
     void aMethodWithoutATrialIsRefused() {
         execute(Misused.class);
         assertTrue(messages.get(0).contains("needs one parameter, of type Trial"), messages::toString);
+    }
+
+    @Test
+    void aMethodThatDoesNotRunItsTrialFails() {
+        execute(Idle.class);
+        assertEquals(List.of("FAILED seeds 1 to 1"), reported);
+        assertTrue(messages.get(0).contains("has tested nothing"), messages::toString);
     }
 
     private void execute(Class<?> tests, String... seeds) {
