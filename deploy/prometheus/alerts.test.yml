@@ -18,6 +18,8 @@ tests:
       - {series: 'seaworthy_raft_commit_duration_seconds_bucket{job="seaworthy",instance="n1",le="0.008"}', values: "0+100x30"}
       - {series: 'seaworthy_raft_commit_duration_seconds_bucket{job="seaworthy",instance="n1",le="+Inf"}', values: "0+100x30"}
       - {series: 'seaworthy_storage_usable_bytes{job="seaworthy",instance="n1"}', values: "5e9x30"}
+      - {series: 'seaworthy_storage_disk_condition{job="seaworthy",instance="n1",condition="ok"}', values: "1x27 0 1x2"}
+      - {series: 'seaworthy_storage_disk_condition{job="seaworthy",instance="n1",condition="busy"}', values: "0x27 1 0x2"}
       - {series: 'seaworthy_kv_memory_bytes{job="seaworthy",instance="n1"}', values: "7e8x30"}
       - {series: 'seaworthy_kv_memory_max_bytes{job="seaworthy",instance="n1"}', values: "1e9x30"}
       - {series: 'seaworthy_raft_commit_index{job="seaworthy",instance="n1"}', values: "0+5000x30"}
@@ -48,6 +50,8 @@ tests:
       - {series: 'seaworthy_raft_commit_duration_seconds_bucket{job="seaworthy",instance="n1",le="0.512"}', values: "0+100x30"}
       - {series: 'seaworthy_raft_commit_duration_seconds_bucket{job="seaworthy",instance="n1",le="+Inf"}', values: "0+100x30"}
       - {series: 'seaworthy_storage_usable_bytes{job="seaworthy",instance="n1"}', values: "9e8x14 2e8x15"}
+      - {series: 'seaworthy_storage_disk_condition{job="seaworthy",instance="n1",condition="stalled"}', values: "0x18 1 1 0x10"}
+      - {series: 'seaworthy_storage_disk_condition{job="seaworthy",instance="n1",condition="busy"}', values: "0x20 1x10"}
       - {series: 'seaworthy_kv_memory_bytes{job="seaworthy",instance="n1"}', values: "9e8x14 11e8x15"}
       - {series: 'seaworthy_kv_memory_max_bytes{job="seaworthy",instance="n1"}', values: "1e9x30"}
       - {series: 'seaworthy_raft_commit_index{job="seaworthy",instance="n1"}', values: "0+5000x30"}
@@ -80,6 +84,7 @@ tests:
           - {labels: '{alertname="SeaworthySlowDisk"}', value: 1}
           - {labels: '{alertname="SeaworthySlowCommits"}', value: 1}
           - {labels: '{alertname="SeaworthyDiskFull"}', value: 1}
+          - {labels: '{alertname="SeaworthyDiskTakesNoEntries"}', value: 1}
           - {labels: '{alertname="SeaworthyStoreFull"}', value: 1}
           - {labels: '{alertname="SeaworthyDiskFillsUp"}', value: 1}
           - {labels: '{alertname="SeaworthyStoreFillsUp"}', value: 1}

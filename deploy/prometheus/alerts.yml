@@ -73,6 +73,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses writes: less than 256 MiB can be written"
 
+      - alert: SeaworthyDiskTakesNoEntries
+        expr: max without (condition) (seaworthy_storage_disk_condition{job="seaworthy",condition=~"stalled|busy|full"}) == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} takes no entries: its disk hangs, cannot keep up, or is full"
+
       - alert: SeaworthyDiskFillsUp
         expr: seaworthy_storage_usable_bytes{job="seaworthy"} < 1e9
         for: 5m

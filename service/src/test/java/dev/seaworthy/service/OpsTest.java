@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -177,6 +178,16 @@ class OpsTest {
         TreeMap<String, Double> follower = metrics(leader == 1 ? 2 : 1);
         assertEquals(0, follower.get("etcd_server_is_leader"));
         assertEquals(0, follower.get("seaworthy_raft_commit_duration_seconds_count"), "nobody measures it twice");
+    }
+
+    @Test
+    void aMemberThatHasHaltedDoesNotCountAsAnswering() throws Exception {
+        awaitReady(3);
+        assertEquals(1, metrics(3).get("seaworthy_node_answers"));
+        Files.delete(servers.data(3).resolve("snapshots"));
+        CompletableFuture<?> unused = servers.server(3).takeSnapshot();
+        servers.server(3).awaitHalt();
+        assertEquals(0, metrics(3).get("seaworthy_node_answers"));
     }
 
     @Test

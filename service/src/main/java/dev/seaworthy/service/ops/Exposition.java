@@ -92,7 +92,10 @@ final class Exposition {
                         "seaworthy_certificate_expiry_timestamp_seconds",
                         "When this member's certificate expires, in Unix time; 0 without TLS.",
                         subject.certificateExpiry().getAsLong())
-                .gauge("seaworthy_node_answers", "Whether the replica answers requests for its status.", now != null)
+                .gauge(
+                        "seaworthy_node_answers",
+                        "Whether the replica runs, and answers requests for its status.",
+                        now != null && now.running() && now.halt() == null)
                 .gauge("seaworthy_kv_revision", "The store's current revision.", store.revision())
                 .gauge("seaworthy_kv_compacted_revision", "Reads below this revision are refused.", store.compacted())
                 .gauge("seaworthy_kv_keys", "Number of keys.", store.size())
