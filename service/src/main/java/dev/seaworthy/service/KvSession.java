@@ -136,9 +136,14 @@ public final class KvSession implements AutoCloseable {
         return new Held(name, key, own.getKvs(0).getCreateRevision());
     }
 
-    /** Does not give up while the session lasts, because the caller could not release what it has. */
+    /**
+     * Does not give up while the session lasts, not even at a deadline of the caller's, because the caller could not
+     * release what it has.
+     */
     private RangeResponse read(ByteString key) {
+        Context lasting = Context.current().fork();
         while (true) {
+            Context before = lasting.attach();
             try {
                 return client.ask(
                         KVGrpc.getRangeMethod(),
@@ -149,6 +154,8 @@ public final class KvSession implements AutoCloseable {
                         || Thread.currentThread().isInterrupted()) {
                     throw failure;
                 }
+            } finally {
+                lasting.detach(before);
             }
         }
     }

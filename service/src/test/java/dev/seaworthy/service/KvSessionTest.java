@@ -1,13 +1,17 @@
 package dev.seaworthy.service;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrantRequest;
 import dev.seaworthy.etcd.LeaseGrantResponse;
 import dev.seaworthy.etcd.LeaseGrpc;
+import dev.seaworthy.etcd.RangeRequest;
+import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.SeaworthyRenewRequest;
 import dev.seaworthy.etcd.SeaworthyRenewResponse;
 import dev.seaworthy.etcd.lock.LockGrpc;
@@ -15,6 +19,7 @@ import dev.seaworthy.etcd.lock.LockRequest;
 import dev.seaworthy.etcd.lock.LockResponse;
 import dev.seaworthy.node.transport.HostPort;
 import io.grpc.BindableService;
+import io.grpc.Context;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -107,6 +112,32 @@ class KvSessionTest {
                 assertFalse(session.end().isDone());
                 session.close();
             }
+        }
+    }
+
+    @Test
+    void aLockThatWasGrantedIsHandedOverAlthoughTheCallersContextEnds() throws Exception {
+        Context.CancellableContext caller = Context.ROOT.withCancellation();
+        LockGrpc.LockImplBase granting = new LockGrpc.LockImplBase() {
+            @Override
+            public void lock(LockRequest request, StreamObserver<LockResponse> client) {
+                client.onNext(LockResponse.getDefaultInstance());
+                client.onCompleted();
+            }
+        };
+        HostPort address = member(new Silent(), granting, new KVGrpc.KVImplBase() {
+            @Override
+            public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
+                caller.cancel(null);
+                RangeResponse.Builder own = RangeResponse.newBuilder();
+                own.addKvsBuilder().setCreateRevision(7);
+                client.onNext(own.build());
+                client.onCompleted();
+            }
+        });
+        try (KvClient client = new KvClient(List.of(address), Optional.empty(), Duration.ofSeconds(20));
+                KvSession session = client.session(Duration.ofSeconds(20))) {
+            assertEquals(7, caller.call(() -> session.lock(ByteString.EMPTY)).revision());
         }
     }
 
