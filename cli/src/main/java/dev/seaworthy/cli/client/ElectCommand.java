@@ -67,8 +67,10 @@ public final class ElectCommand implements Callable<Integer> {
         LeaderRequest request = LeaderRequest.newBuilder().setName(election).build();
         long[] told = {0};
         while (true) {
+            boolean[] answered = {false};
             try {
                 client.read(ElectionGrpc.getObserveMethod(), request, leader -> {
+                    answered[0] = true;
                     // Another member begins with what the last one has told already. A successor's may be older.
                     if (leader.getKv().getModRevision() != told[0]) {
                         told[0] = leader.getKv().getModRevision();
@@ -77,7 +79,8 @@ public final class ElectCommand implements Callable<Integer> {
                     }
                 });
             } catch (KvClientException broken) {
-                if (broken.kind() == KvClientException.Kind.REFUSED) {
+                // A stream also breaks when its member is overloaded for a moment.
+                if (broken.kind() == KvClientException.Kind.REFUSED && !answered[0]) {
                     throw broken;
                 }
                 // Members without a leader are waited for; this fails if none answers at all.
