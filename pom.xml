@@ -314,13 +314,12 @@
                         <enableAssertions>true</enableAssertions>
                         <!-- LevelDB comes through JNI, which newer JDKs announce on stderr unless told. -->
                         <argLine>-Dfile.encoding=UTF-8 -Xshare:auto --enable-native-access=ALL-UNNAMED
-                            -XX:+UseSerialGC ${test.compiler}</argLine>
+                            -XX:+UseSerialGC -Dseaworthy.fork=${surefire.forkNumber} ${test.compiler}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <!-- Test classes share no file and no port, and half of them wait for processes and sockets. -->
                         <forkCount>1C</forkCount>
                         <systemPropertyVariables>
                             <seaworthy.home>${maven.multiModuleProjectDirectory}</seaworthy.home>
-                            <seaworthy.fork>${surefire.forkNumber}</seaworthy.fork>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>

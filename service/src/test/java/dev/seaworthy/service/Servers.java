@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -41,6 +42,9 @@ import java.util.function.Supplier;
 final class Servers implements AutoCloseable {
     static final long CLUSTER = 77;
     private static final int PORTS = 1_000;
+    private static final int FIRST_PORT = 15_000 + Integer.getInteger("seaworthy.fork", 0) % 15 * PORTS;
+    private static final AtomicInteger PORTS_TRIED =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
     private final Path home;
     private final Duration requestTimeout;
@@ -108,9 +112,7 @@ final class Servers implements AutoCloseable {
      */
     private static HostPort free(List<ServerSocket> held) {
         while (true) {
-            int port = ThreadLocalRandom.current().nextInt(PORTS)
-                    + 15_000
-                    + Integer.getInteger("seaworthy.fork", 0) % 15 * PORTS;
+            int port = FIRST_PORT + PORTS_TRIED.getAndIncrement() % PORTS;
             try {
                 held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
                 return new HostPort("127.0.0.1", port);
