@@ -19,6 +19,7 @@ import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -60,7 +61,7 @@ class AfterTheFaultsTest {
 
     @BeforeEach
     void start() throws IOException {
-        node = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        node = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new Forgetful())
                 .build()
                 .start();
