@@ -3,7 +3,6 @@ package dev.seaworthy.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -139,7 +138,9 @@ class TlsTest {
             tasks.remove(0).run();
             server.runPendingTasks();
         }
-        assertNotNull(server.readOutbound());
+        assertTrue(server.<ByteBuf>readOutbound().release(), "an answer");
+        client.finishAndReleaseAll();
+        server.finishAndReleaseAll();
     }
 
     @Test
