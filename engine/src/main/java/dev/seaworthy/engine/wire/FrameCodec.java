@@ -48,6 +48,8 @@ public final class FrameCodec {
     /** Offset of the first byte that the checksum covers. */
     static final int CHECKED_FROM = CHECKSUM_AT + 4;
 
+    static final int TYPE_AT = CHECKED_FROM + 1;
+
     static final int MEMBER_BYTES = 2 * Long.BYTES;
     static final int ENTRY_ID_BYTES = 2 * Long.BYTES;
     static final int FLAG_BYTES = 1;
@@ -123,5 +125,10 @@ public final class FrameCodec {
                     Integer.toString(following));
         }
         return LENGTH_BYTES + following;
+    }
+
+    /** Whether a frame carries a chunk of a snapshot, given the first of the buffers from {@link #encode}. */
+    public static boolean isSnapshotChunk(ByteBuffer first) {
+        return first.get(first.position() + TYPE_AT) == INSTALL_SNAPSHOT;
     }
 }

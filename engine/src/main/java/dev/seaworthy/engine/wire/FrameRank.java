@@ -19,14 +19,13 @@ public enum FrameRank {
     /** Votes, transfers and reads: they are sent once, and a loss can cost an election timeout. */
     ONCE;
 
-    private static final int TYPE_AT = FrameCodec.CHECKED_FROM + 1;
     /** The last field before the entries. */
     private static final int ENTRY_COUNT_AT = FrameCodec.HEAD_BYTES + FrameCodec.APPEND_BODY_BYTES - Integer.BYTES;
 
     /** Returns the rank of a frame, given the first of the buffers from {@link FrameCodec#encode}. */
     public static FrameRank of(ByteBuffer first) {
         int at = first.position();
-        return switch (first.get(at + TYPE_AT)) {
+        return switch (first.get(at + FrameCodec.TYPE_AT)) {
             case FrameCodec.APPEND_ENTRIES -> first.getInt(at + ENTRY_COUNT_AT) == 0 ? HEARTBEAT : DATA;
             case FrameCodec.INSTALL_SNAPSHOT -> DATA;
             case FrameCodec.APPEND_ENTRIES_REPLY, FrameCodec.INSTALL_SNAPSHOT_REPLY -> ACKNOWLEDGEMENT;

@@ -30,7 +30,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
     private final Wiring wiring;
     private final Member peer;
     private final PeerLink link;
-    private final FramesInFlight inFlight = new FramesInFlight();
+    private final ChunkInFlight inFlight = new ChunkInFlight();
     private ChannelHandlerContext context;
     private boolean greeted;
     private boolean welcome;
@@ -58,7 +58,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
         end(context, missing + " within the handshake timeout");
     }
 
-    /** Writes a frame, without flushing, or drops it if it repeats one that is still on its way. */
+    /** Writes a frame, without flushing, or drops it if it repeats a snapshot chunk that is still on its way. */
     void write(SendQueue.Frame frame) {
         if (inFlight.contains(frame)) {
             wiring.counters().framesDropped.increment();

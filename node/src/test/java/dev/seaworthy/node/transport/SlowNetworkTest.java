@@ -3,7 +3,12 @@ package dev.seaworthy.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.SnapshotChunk;
 import dev.seaworthy.engine.wire.FrameCodec;
 import dev.seaworthy.node.Patience;
 import java.io.IOException;
@@ -71,7 +76,7 @@ class SlowNetworkTest {
     }
 
     @Test
-    void copiesOfALargeFrameDoNotDelayTheNextButOneThatHasArrivedCanBeRepeated() throws Exception {
+    void copiesOfAChunkDoNotDelayTheNextButOneThatHasArrivedCanBeRepeated() throws Exception {
         List<Integer> arrived = new CopyOnWriteArrayList<>();
         try (NettyTransport two = transport(TWO, frame -> arrived.add(frame.remaining() >> 10));
                 NettyTransport one = transport(ONE, frame -> true);
@@ -80,18 +85,26 @@ class SlowNetworkTest {
             one.thread()
                     .submit(() -> {
                         for (int copy = 0; copy < 20; copy++) {
-                            one.send(TWO, NettyTransportTest.appendFrame(1, 256 << 10));
+                            one.send(TWO, chunk(256 << 10));
                         }
-                        one.send(TWO, NettyTransportTest.appendFrame(1, 128 << 10));
+                        one.send(TWO, chunk(128 << 10));
                     })
                     .get();
             Patience.until(() -> arrived.contains(128));
             assertEquals(List.of(256, 128), arrived);
             Patience.until(() -> {
-                one.send(TWO, NettyTransportTest.appendFrame(1, 128 << 10));
+                one.send(TWO, chunk(128 << 10));
                 return arrived.size() > 2;
             });
         }
+    }
+
+    private static ByteBuffer[] chunk(int bytes) {
+        SnapshotMeta snapshot =
+                new SnapshotMeta(new EntryId(1, 5), 0, 1, Configuration.ofVoters(List.of(ONE)), 1 << 20, 3, 4);
+        return FrameCodec.encode(
+                new Message.InstallSnapshot(ONE, TWO, 1, snapshot, 0, new SnapshotChunk(new byte[bytes])),
+                Capabilities.ALL);
     }
 
     /** Opens a door through which a transport is reached slowly, and returns its address. */

@@ -1,9 +1,10 @@
 package dev.seaworthy.node.transport;
 
+import dev.seaworthy.engine.wire.FrameCodec;
 import java.util.Arrays;
 
 /**
- * Knows whether the peer has read the last large frame of one connection.
+ * Knows whether the peer has read the last snapshot chunk of one connection.
  *
  * <p>A leader takes silence for loss, and repeats a snapshot chunk with every heartbeat. On a link that needs more than
  * a heartbeat for a chunk, the next chunk would wait behind these copies, and so be copied even more often, until
@@ -12,10 +13,7 @@ import java.util.Arrays;
  *
  * <p>Used only by the transport's thread.
  */
-final class FramesInFlight {
-    /** Copies of smaller frames cost little, and serve as heartbeats. */
-    private static final int LARGE_BYTES = 64 << 10;
-
+final class ChunkInFlight {
     private long probeBytes;
     private long answerBytes;
     private SendQueue.Frame unread;
@@ -28,7 +26,7 @@ final class FramesInFlight {
 
     /** A frame has been written. Returns whether a probe must follow it. */
     boolean wrote(SendQueue.Frame frame) {
-        if (frame.bytes() < LARGE_BYTES) {
+        if (!FrameCodec.isSnapshotChunk(frame.parts()[0])) {
             return false;
         }
         unread = frame;
