@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,9 +66,8 @@ class ShortageTest {
         return from.status().peers().stream().anyMatch(TransportStatus.Peer::connected);
     }
 
-    private static void awaitTrouble(NettyTransport from, String trouble) throws Exception {
-        Patience.until(
-                () -> from.status().peers().stream().anyMatch(it -> it.trouble().contains(trouble)));
+    private static boolean hasTrouble(NettyTransport from, String trouble) {
+        return from.status().peers().stream().anyMatch(it -> it.trouble().contains(trouble));
     }
 
     /** One node runs out of file descriptors while the other one is away. */
@@ -79,10 +79,13 @@ class ShortageTest {
             try (NettyTransport one = transport(ONE, HostPort.anyLoopback())) {
                 one.addresses(Map.of(2L, door));
                 one.stayConnected(List.of(TWO));
-                awaitTrouble(one, "refused");
+                Patience.until(() -> hasTrouble(one, "refused"));
                 try (OtherJvm.AllFiles all = new OtherJvm.AllFiles()) {
-                    all.takeRest();
-                    awaitTrouble(one, "Too many open files");
+                    Patience.until(() -> {
+                        // An attempt that was under way gives its descriptor back, and would get it again and again.
+                        all.takeRest();
+                        return hasTrouble(one, "Too many open files");
+                    });
                 }
                 try (NettyTransport two = transport(TWO, door)) {
                     Patience.until(() -> two.status().inbound().contains(ONE));
@@ -107,17 +110,21 @@ class ShortageTest {
                     two.stayConnected(List.of(ONE));
                     Patience.until(() -> isConnected(two));
                 }
-                try (Socket caller = new Socket()) {
+                // Several, because a descriptor that was in use for a moment may become free during the shortage.
+                List<Socket> callers = Stream.generate(Socket::new).limit(8).toList();
+                for (Socket caller : callers) {
                     // Takes the caller's descriptor; the JVM itself may need any that is left for it later.
                     caller.bind(null);
-                    try (OtherJvm.AllFiles all = new OtherJvm.AllFiles()) {
-                        all.takeRest();
-                        caller.connect(new InetSocketAddress(door.host(), door.port()));
-                        said.await("have to wait, because none can be accepted now: Too many open files");
-                    }
-                    caller.getOutputStream().write(new byte[Handshake.HELLO_BYTES]);
-                    Patience.until(() -> one.status().hostile() == 1);
                 }
+                try (OtherJvm.AllFiles all = new OtherJvm.AllFiles()) {
+                    all.takeRest();
+                    for (Socket caller : callers) {
+                        caller.connect(new InetSocketAddress(door.host(), door.port()));
+                    }
+                    said.await("have to wait, because none can be accepted now: Too many open files");
+                }
+                callers.get(callers.size() - 1).getOutputStream().write(new byte[Handshake.HELLO_BYTES]);
+                Patience.until(() -> one.status().hostile() == 1);
             }
         }
     }
