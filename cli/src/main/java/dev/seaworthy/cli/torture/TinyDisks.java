@@ -42,6 +42,11 @@ public final class TinyDisks implements AutoCloseable {
         mounted.add(folder);
     }
 
+    /** A folder above a file system has been renamed; does nothing if none was mounted at {@code from}. */
+    synchronized void moved(Path from, Path to) {
+        mounted.replaceAll(folder -> folder.equals(from) ? to : folder);
+    }
+
     /** Leaves it hardly any room. */
     public void narrow(Path folder) throws IOException {
         FileStore store = Files.getFileStore(folder);

@@ -95,6 +95,7 @@ final class TortureCluster implements Victims, AutoCloseable {
 
     private void format(TreeMap<Long, HostPort> peers, boolean tiny) {
         boolean made = false;
+        TreeMap<Long, Path> drafts = new TreeMap<>();
         try {
             NewCluster.make(
                     folder,
@@ -104,11 +105,14 @@ final class TortureCluster implements Victims, AutoCloseable {
                     (directory, clusterId, self, initial) -> {
                         if (tiny) {
                             mount(directory);
+                            drafts.put(self.nodeId(), directory);
                         }
                         // Both kinds meet every fault, in one cluster.
                         LogStoreKind logStore = self.nodeId() % 2 == 0 ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB;
                         RaftNode.format(directory, clusterId, self, initial, logStore);
                     });
+            drafts.forEach((node, draft) ->
+                    disks.moved(draft, NewCluster.nodeFolder(folder, node).resolve("data")));
             made = true;
         } finally {
             if (!made) {

@@ -3,6 +3,7 @@ package dev.seaworthy.cli.torture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -34,6 +35,14 @@ class TortureCommandTest {
 
     @TempDir
     Path home;
+
+    @Test
+    void noFileSystemStaysMounted() throws Exception {
+        assumeTrue(TinyDisks.areAllowed(home), "this process may not mount");
+        TortureCluster.make(home, 1, true, new TortureCluster.NodeStart("", Duration.ofSeconds(1)))
+                .close();
+        assertFalse(Files.readString(Path.of("/proc/self/mounts")).contains(home.toString()));
+    }
 
     @Test
     void threeNodesStandKillsAndPartitions() throws Exception {
