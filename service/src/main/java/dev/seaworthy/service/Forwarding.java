@@ -26,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,28 +128,22 @@ final class Forwarding implements AutoCloseable {
         CompletableFuture<R> answer = new CompletableFuture<>();
         route.asked();
         Channel marked = ClientInterceptors.intercept(route.channel, MetadataUtils.newAttachHeadersInterceptor(marks));
-        CompletableFuture<R> unused = detached(() -> UnaryCall.send(marked, method, options, request))
-                .whenComplete((value, failure) -> {
-                    if (failure == null || Status.fromThrowable(failure).getCode() != Status.Code.DEADLINE_EXCEEDED) {
-                        route.answered();
-                    }
-                    if (failure == null) {
-                        answer.complete(value);
-                    } else {
-                        answer.completeExceptionally(judge(failure, certainty, leaderId, address));
-                    }
-                });
+        // A request goes on when its client leaves: whoever must undo it, such as a place in a line, needs the outcome.
+        Context.ROOT.run(() -> {
+            CompletableFuture<R> unused = UnaryCall.send(marked, method, options, request)
+                    .whenComplete((value, failure) -> {
+                        if (failure == null
+                                || Status.fromThrowable(failure).getCode() != Status.Code.DEADLINE_EXCEEDED) {
+                            route.answered();
+                        }
+                        if (failure == null) {
+                            answer.complete(value);
+                        } else {
+                            answer.completeExceptionally(judge(failure, certainty, leaderId, address));
+                        }
+                    });
+        });
         return answer;
-    }
-
-    /** A request goes on when its client leaves: whoever must undo it, such as a place in a line, needs the outcome. */
-    private static <T> T detached(Supplier<T> request) {
-        Context before = Context.ROOT.attach();
-        try {
-            return request.get();
-        } finally {
-            Context.ROOT.detach(before);
-        }
     }
 
     private Metadata marks(Context call) {
