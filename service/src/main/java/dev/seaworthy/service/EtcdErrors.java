@@ -39,8 +39,8 @@ final class EtcdErrors {
     static final Status BAD_TRANSFEREE = Status.FAILED_PRECONDITION.withDescription(PREFIX + "bad leader transferee");
     static final Status TRANSFER_TIMED_OUT =
             Status.UNAVAILABLE.withDescription(PREFIX + "request timed out, leader transfer took too long");
-    /** For a read, which may be repeated. */
-    static final Status READ_TIMED_OUT = Status.UNAVAILABLE.withDescription(PREFIX + "request timed out");
+    /** For a read or a renewal, which may be repeated. */
+    static final Status TIMED_OUT = Status.UNAVAILABLE.withDescription(PREFIX + "request timed out");
     /**
      * For a mutation that may have been executed. etcd returns UNAVAILABLE here, which many client libraries retry, and
      * etcd's own client also retries DEADLINE_EXCEEDED and CANCELLED. No client retries UNKNOWN; those that know etcd
@@ -101,7 +101,7 @@ final class EtcdErrors {
             case PAYLOAD_TOO_LARGE -> TOO_LARGE;
             case STOPPED, HALTED -> STOPPED;
             case NOT_LEADER, NO_LEADER, TRANSFERRING, TERM_NOT_COMMITTED, RECOVERING -> NO_LEADER;
-            case READ_TIMED_OUT -> READ_TIMED_OUT;
+            case READ_TIMED_OUT -> TIMED_OUT;
             case NOT_CAUGHT_UP -> LEARNER_NOT_READY;
             case VOTERS_MISSING -> UNHEALTHY;
             case QUERY_FAILED -> Status.INVALID_ARGUMENT.withDescription(reason.sentence() + ": see the node's log");

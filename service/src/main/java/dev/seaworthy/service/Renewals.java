@@ -4,6 +4,7 @@ import dev.seaworthy.etcd.SeaworthyRenewRequest;
 import dev.seaworthy.etcd.SeaworthyRenewResponse;
 import dev.seaworthy.kv.KvLimits;
 import io.grpc.Context;
+import io.grpc.Status;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ import java.util.function.Function;
 /**
  * Renews leases in groups, so that however many are kept alive at this member, only a few entries per second are added
  * to the log. Renewals are delayed only if there have been many groups lately. Thread-safe.
+ *
+ * <p>Unlike other writes, a renewal never ends with UNKNOWN. Repeating it does no harm, and clients take that code as
+ * final: Patroni shuts its database down.
  */
 final class Renewals {
     /** The time between the beginnings of two groups in the long run. */
@@ -90,13 +94,10 @@ final class Renewals {
     private void renew(Map<Long, CompletableFuture<Long>> group) {
         SeaworthyRenewRequest request =
                 SeaworthyRenewRequest.newBuilder().addAllIDs(group.keySet()).build();
-        CompletableFuture<SeaworthyRenewResponse> renewed;
-        try {
-            // The group must go on when the client that began it leaves.
-            renewed = Context.ROOT.call(() -> renew.apply(request));
-        } catch (Exception e) {
-            renewed = CompletableFuture.failedFuture(e);
-        }
+        CompletableFuture<SeaworthyRenewResponse> renewed = send(request)
+                .exceptionallyCompose(failure -> Status.fromThrowable(failure).getCode() == Status.Code.UNKNOWN
+                        ? send(request).exceptionallyCompose(Renewals::timedOut)
+                        : CompletableFuture.failedFuture(failure));
         CompletableFuture<SeaworthyRenewResponse> unusedToo = renewed.copy()
                 .completeOnTimeout(null, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
                 .whenComplete((response, failure) -> resume());
@@ -110,5 +111,20 @@ final class Renewals {
                 }
             }
         });
+    }
+
+    private CompletableFuture<SeaworthyRenewResponse> send(SeaworthyRenewRequest request) {
+        try {
+            // The group must go on when the client that began it leaves.
+            return Context.ROOT.call(() -> renew.apply(request));
+        } catch (Exception e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Fails without saying that nothing was executed, which an earlier attempt may have been. */
+    private static CompletableFuture<SeaworthyRenewResponse> timedOut(Throwable cause) {
+        return CompletableFuture.failedFuture(
+                EtcdErrors.TIMED_OUT.withCause(cause).asRuntimeException());
     }
 }

@@ -107,7 +107,7 @@ final class Requests {
         if (!reads.enter(bytes)) {
             return CompletableFuture.failedFuture(Certainty.notExecuted(EtcdErrors.TOO_MANY));
         }
-        Attempt<T> attempt = new Attempt<>(reads, bytes, EtcdErrors.READ_TIMED_OUT);
+        Attempt<T> attempt = new Attempt<>(reads, bytes, EtcdErrors.TIMED_OUT);
         tryRead(query, serializable, next, attempt);
         return attempt.answer;
     }
@@ -312,7 +312,7 @@ final class Requests {
          * too many.
          */
         void waitsForOthers() {
-            timedOut.compareAndSet(EtcdErrors.READ_TIMED_OUT, EtcdErrors.TOO_MANY);
+            timedOut.compareAndSet(EtcdErrors.TIMED_OUT, EtcdErrors.TOO_MANY);
         }
 
         /**

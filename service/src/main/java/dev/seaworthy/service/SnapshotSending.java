@@ -68,7 +68,7 @@ final class SnapshotSending {
             blobs.end();
         } catch (IOException gone) {
             LOG.info("node {} stops sending a snapshot: {}", headers.nodeId(), gone.getMessage());
-            blobs.fail(EtcdErrors.READ_TIMED_OUT.asRuntimeException());
+            blobs.fail(EtcdErrors.TIMED_OUT.asRuntimeException());
         } catch (RuntimeException e) {
             blobs.fail(CallResults.visible(e));
         } finally {

@@ -2,31 +2,67 @@ package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.SeaworthyRenewResponse;
+import io.grpc.StatusRuntimeException;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+@Timeout(60)
 class RenewalsTest {
+    private static final CompletableFuture<SeaworthyRenewResponse> RENEWED = CompletableFuture.completedFuture(
+            SeaworthyRenewResponse.newBuilder().addTTLs(7).build());
+    private static final CompletableFuture<SeaworthyRenewResponse> UNKNOWN =
+            CompletableFuture.failedFuture(EtcdErrors.OUTCOME_UNKNOWN.asRuntimeException());
+
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+
+    @AfterEach
+    void stop() {
+        timer.shutdownNow();
+    }
+
     @Test
     void aGroupThatIsNeverAnsweredDoesNotHoldUpTheNext() throws Exception {
-        SeaworthyRenewResponse renewed =
-                SeaworthyRenewResponse.newBuilder().addTTLs(7).build();
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-        try {
-            Renewals renewals = new Renewals(
-                    request -> request.getIDs(0) == 1
-                            ? new CompletableFuture<>()
-                            : CompletableFuture.completedFuture(renewed),
-                    timer);
-            CompletableFuture<Long> stuck = renewals.renew(1);
-            assertEquals(7, renewals.renew(2).get(20, TimeUnit.SECONDS));
-            assertFalse(stuck.isDone());
-        } finally {
-            timer.shutdownNow();
-        }
+        Renewals renewals = answering(List.of(new CompletableFuture<>(), RENEWED));
+        CompletableFuture<Long> stuck = renewals.renew(1);
+        assertEquals(7, renewals.renew(2).get());
+        assertFalse(stuck.isDone());
+    }
+
+    @Test
+    void aRenewalWhoseLeaderDiesIsRepeated() throws Exception {
+        assertEquals(7, answering(List.of(UNKNOWN, RENEWED)).renew(1).get());
+    }
+
+    @Test
+    void aRepetitionThatFailsIsNeitherUnknownNorSaidToBeWithoutEffect() {
+        assertMayBeRepeated(answering(List.of(UNKNOWN, UNKNOWN)).renew(1));
+        CompletableFuture<SeaworthyRenewResponse> refused =
+                CompletableFuture.failedFuture(Certainty.notExecuted(EtcdErrors.NO_LEADER));
+        assertMayBeRepeated(answering(List.of(UNKNOWN, refused)).renew(1));
+    }
+
+    private Renewals answering(List<CompletableFuture<SeaworthyRenewResponse>> answers) {
+        Queue<CompletableFuture<SeaworthyRenewResponse>> left = new ConcurrentLinkedQueue<>(answers);
+        return new Renewals(request -> left.remove(), timer);
+    }
+
+    private static void assertMayBeRepeated(CompletableFuture<Long> renewal) {
+        StatusRuntimeException failure = CallResults.visible(
+                assertThrows(ExecutionException.class, renewal::get).getCause());
+        assertEquals("UNAVAILABLE: etcdserver: request timed out", failure.getMessage());
+        assertNull(failure.getTrailers());
     }
 }
