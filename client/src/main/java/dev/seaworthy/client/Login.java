@@ -2,6 +2,7 @@ package dev.seaworthy.client;
 
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthenticateRequest;
+import dev.seaworthy.etcd.WatchResponse;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -75,12 +76,24 @@ public final class Login implements ClientInterceptor {
             public void start(Listener<R> answer, Metadata headers) {
                 super.start(
                         new SimpleForwardingClientCallListener<>(answer) {
+                            private boolean refused;
+
+                            @Override
+                            public void onMessage(R message) {
+                                if (refusesToken(message)) {
+                                    refused = true;
+                                    cancel("the token is refused", null);
+                                } else {
+                                    super.onMessage(message);
+                                }
+                            }
+
                             @Override
                             public void onClose(Status status, Metadata trailers) {
                                 // The cluster may have had no use for a token until now.
                                 boolean wanted = USER_EMPTY.getCode() == status.getCode()
                                         && USER_EMPTY.getDescription().equals(status.getDescription());
-                                Status told = wanted ? INVALID_TOKEN : status;
+                                Status told = wanted || refused ? INVALID_TOKEN : status;
                                 if (isOutdated(told)) {
                                     // Another call may have got a new one since.
                                     token.compareAndSet(sent.get(), null);
@@ -91,6 +104,12 @@ public final class Login implements ClientInterceptor {
                         headers);
             }
         };
+    }
+
+    /** A stream of watches stays open with a token that is not valid: each of its watches is refused. */
+    private static boolean refusesToken(Object message) {
+        return message instanceof WatchResponse watch
+                && watch.getCancelReason().endsWith(INVALID_TOKEN.getDescription());
     }
 
     /** @param sent takes the token with which the call is sent */

@@ -15,8 +15,7 @@ import io.grpc.stub.MetadataUtils;
 /** Passes the marks in the headers of a call on to the {@link Services}, as values of its context. */
 final class CallMarks implements ServerInterceptor {
     /** etcd's clients send it for calls that are to end when there is no leader. */
-    private static final Metadata.Key<String> HAS_LEADER =
-            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+    static final Metadata.Key<String> HAS_LEADER = Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final Context.Key<Boolean> FORWARDED = Context.keyWithDefault("forwarded", false);
     private static final Context.Key<Boolean> REQUIRES_LEADER = Context.keyWithDefault("requires-leader", false);

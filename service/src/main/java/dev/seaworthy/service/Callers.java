@@ -40,6 +40,7 @@ final class Callers implements ServerInterceptor {
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final Context.Key<Identity> IDENTITY = Context.key("identity");
+    private static final Context.Key<Boolean> INVALID_TOKEN = Context.keyWithDefault("invalid-token", false);
 
     /** Calls that need no user: clients make them to get a token, or with one that has expired since. */
     private static final Set<String> FOR_ALL = Set.of(
@@ -67,6 +68,11 @@ final class Callers implements ServerInterceptor {
                 ? byCertificate(call, headers, auth)
                 : Tokens.verify(token, auth, clusterNanos.getAsLong());
         if (token != null && caller == null) {
+            if (WatchService.isWatch(call) && headers.containsKey(Login.TOKEN)) {
+                // jetcd logs in again if a watch is refused, but gives up if its stream is. Patroni, which sends the
+                // other header, only notices the latter.
+                return Contexts.interceptCall(Context.current().withValue(INVALID_TOKEN, true), call, headers, next);
+            }
             StatusRuntimeException refusal = Certainty.notExecuted(EtcdErrors.INVALID_TOKEN);
             call.close(refusal.getStatus(), refusal.getTrailers());
             return new ServerCall.Listener<>() {};
@@ -107,6 +113,11 @@ final class Callers implements ServerInterceptor {
     /** The user who sends the current call; null if nobody has said, or permissions do not matter. */
     static Identity current() {
         return IDENTITY.get();
+    }
+
+    /** Whether the current call has a token that is not valid, which only a stream of watches gets this far with. */
+    static boolean hasInvalidToken() {
+        return INVALID_TOKEN.get();
     }
 
     /** The user who sent a call. */

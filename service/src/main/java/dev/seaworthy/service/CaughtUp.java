@@ -82,12 +82,19 @@ final class CaughtUp implements ServerInterceptor {
                 reached = true;
                 context.run(() -> waiting.begin(next.startCall(call, headers)));
             } else {
-                StatusRuntimeException refusal =
-                        Certainty.notExecuted(CallResults.visible(failure).getStatus());
+                StatusRuntimeException refusal = Certainty.notExecuted(
+                        outlastsLeaders(call, headers)
+                                ? EtcdErrors.TIMED_OUT
+                                : CallResults.visible(failure).getStatus());
                 call.close(refusal.getStatus(), refusal.getTrailers());
             }
         });
         return waiting;
+    }
+
+    /** Whether this is a watch that requires no leader. Told "no leader", etcd's clients would end it for good. */
+    private static boolean outlastsLeaders(ServerCall<?, ?> call, Metadata headers) {
+        return WatchService.isWatch(call) && !headers.containsKey(CallMarks.HAS_LEADER);
     }
 
     /** Keeps what happens to a call until the service hears it. Without a service, no message is read. */

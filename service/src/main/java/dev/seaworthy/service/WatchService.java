@@ -5,6 +5,7 @@ import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.service.ops.Meters;
 import io.grpc.Context;
+import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -50,6 +51,11 @@ final class WatchService extends WatchGrpc.WatchImplBase {
         this.hasLeader = hasLeader;
         this.meters = meters;
         this.connection = connection;
+    }
+
+    /** Whether a call is one of this service. */
+    static boolean isWatch(ServerCall<?, ?> call) {
+        return WatchGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
     }
 
     /** Starts the periodic tasks, which end with the timer. */

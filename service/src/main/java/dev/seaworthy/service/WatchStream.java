@@ -31,7 +31,9 @@ final class WatchStream {
     private static final int TURN = 128;
 
     private static final byte[] FIRST_KEY = {0};
-    /** As etcd's clients know it. */
+    // As etcd's clients know them.
+    private static final String INVALID_TOKEN =
+            "rpc error: code = Unauthenticated desc = " + EtcdErrors.INVALID_TOKEN.getDescription();
     private static final String DENIED =
             "rpc error: code = PermissionDenied desc = " + EtcdErrors.PERMISSION_DENIED.getDescription();
 
@@ -42,6 +44,7 @@ final class WatchStream {
     /** Who watches; null if nobody has said. */
     private final Identity caller;
 
+    private final boolean hasInvalidToken;
     private final Meters meters;
     private final TreeMap<Long, Served> watches = new TreeMap<>();
     /** The watches that may have events, in the order of their turns. */
@@ -86,6 +89,7 @@ final class WatchStream {
         this.meters = meters;
         outbox = new Outbox<>(client, connection, () -> watching.execute(this::send));
         caller = Callers.current();
+        hasInvalidToken = Callers.hasInvalidToken();
     }
 
     void handle(WatchRequest request) {
@@ -150,6 +154,9 @@ final class WatchStream {
     }
 
     private String objection(WatchCreateRequest wish) {
+        if (hasInvalidToken) {
+            return INVALID_TOKEN;
+        }
         if (wish.getStartRevision() < 0) {
             return EtcdErrors.COMPACTED.getDescription();
         }

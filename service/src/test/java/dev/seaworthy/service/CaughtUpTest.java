@@ -96,7 +96,7 @@ class CaughtUpTest {
         }
     }
 
-    private static void enableUsers(Channel member) {
+    static void enableUsers(Channel member) {
         AuthGrpc.AuthBlockingStub users = AuthGrpc.newBlockingStub(member);
         users.userAdd(AuthUserAddRequest.newBuilder()
                 .setName("root")
