@@ -39,7 +39,7 @@ final class EtcdErrors {
     static final Status BAD_TRANSFEREE = Status.FAILED_PRECONDITION.withDescription(PREFIX + "bad leader transferee");
     static final Status TRANSFER_TIMED_OUT =
             Status.UNAVAILABLE.withDescription(PREFIX + "request timed out, leader transfer took too long");
-    /** For a read or a renewal, which may be repeated. */
+    /** For a request that may be repeated, such as a read. */
     static final Status TIMED_OUT = Status.UNAVAILABLE.withDescription(PREFIX + "request timed out");
     /**
      * For a mutation that may have been executed. etcd returns UNAVAILABLE here, which many client libraries retry, and
@@ -91,6 +91,19 @@ final class EtcdErrors {
     /** For a request that could not be forwarded to the leader, for a reason that somebody has to mend. */
     static Status noLeader(String why) {
         return NO_LEADER.withDescription(NO_LEADER.getDescription() + ": " + why);
+    }
+
+    /** Whether this failure leaves the outcome of a mutation unknown. */
+    static boolean isUnknown(Throwable failure) {
+        return Status.fromThrowable(failure).getCode() == Status.Code.UNKNOWN;
+    }
+
+    /**
+     * For a mutation that may have been executed, and does no harm if it is executed again. Clients take UNKNOWN as
+     * final: Patroni shuts its database down.
+     */
+    static StatusRuntimeException toRepeat(Throwable cause) {
+        return TIMED_OUT.withCause(cause).asRuntimeException();
     }
 
     /** The status for a request refused by the replica or by the runtime. */

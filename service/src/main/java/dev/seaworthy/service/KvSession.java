@@ -43,7 +43,8 @@ public final class KvSession implements AutoCloseable {
 
     KvSession(KvClient client, Duration ttl) {
         this.client = client;
-        granted = client.change(
+        // A lease that is granted in vain expires.
+        granted = client.ask(
                 LeaseGrpc.getLeaseGrantMethod(),
                 LeaseGrantRequest.newBuilder()
                         .setTTL(ttl.plusNanos(999_999_999).toSeconds())

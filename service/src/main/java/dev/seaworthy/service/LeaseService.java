@@ -84,7 +84,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         // Chosen here, so that the leader gets the same id however often it is asked.
         long id = request.getID() == 0 ? ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE) : request.getID();
         LeaseGrantRequest complete = request.toBuilder().setID(id).build();
-        return carryOut(
+        CompletableFuture<LeaseGrantResponse> granted = carryOut(
                 LeaseGrpc.getLeaseGrantMethod(),
                 complete,
                 new LeaseCommand.Grant(id, ttl),
@@ -93,6 +93,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                         .setID(id)
                         .setTTL(reply.ttlSeconds().get(0))
                         .build());
+        // A lease whose id nobody has learned holds no key, and expires: the client may just ask for another.
+        return request.getID() != 0
+                ? granted
+                : granted.exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        EtcdErrors.isUnknown(failure) ? EtcdErrors.toRepeat(failure) : failure));
     }
 
     @Override

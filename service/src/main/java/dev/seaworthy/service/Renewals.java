@@ -4,7 +4,6 @@ import dev.seaworthy.etcd.SeaworthyRenewRequest;
 import dev.seaworthy.etcd.SeaworthyRenewResponse;
 import dev.seaworthy.kv.KvLimits;
 import io.grpc.Context;
-import io.grpc.Status;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +17,7 @@ import java.util.function.Function;
  * Renews leases in groups, so that however many are kept alive at this member, only a few entries per second are added
  * to the log. Renewals are delayed only if there have been many groups lately. Thread-safe.
  *
- * <p>Unlike other writes, a renewal never ends with UNKNOWN. Repeating it does no harm, and clients take that code as
- * final: Patroni shuts its database down.
+ * <p>A group whose outcome is unknown is repeated once, so that streams outlast the death of a leader.
  */
 final class Renewals {
     /** The time between the beginnings of two groups in the long run. */
@@ -95,8 +93,10 @@ final class Renewals {
         SeaworthyRenewRequest request =
                 SeaworthyRenewRequest.newBuilder().addAllIDs(group.keySet()).build();
         CompletableFuture<SeaworthyRenewResponse> renewed = send(request)
-                .exceptionallyCompose(failure -> Status.fromThrowable(failure).getCode() == Status.Code.UNKNOWN
-                        ? send(request).exceptionallyCompose(Renewals::timedOut)
+                .exceptionallyCompose(failure -> EtcdErrors.isUnknown(failure)
+                        ? send(request)
+                                .exceptionallyCompose(
+                                        again -> CompletableFuture.failedFuture(EtcdErrors.toRepeat(again)))
                         : CompletableFuture.failedFuture(failure));
         CompletableFuture<SeaworthyRenewResponse> unusedToo = renewed.copy()
                 .completeOnTimeout(null, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
@@ -120,11 +120,5 @@ final class Renewals {
         } catch (Exception e) {
             return CompletableFuture.failedFuture(e);
         }
-    }
-
-    /** Fails without saying that nothing was executed, which an earlier attempt may have been. */
-    private static CompletableFuture<SeaworthyRenewResponse> timedOut(Throwable cause) {
-        return CompletableFuture.failedFuture(
-                EtcdErrors.TIMED_OUT.withCause(cause).asRuntimeException());
     }
 }
