@@ -212,12 +212,12 @@ public final class NodeCommand implements Callable<Integer> {
         SLF4JBridgeHandler.install();
         forgetNamesSoon();
         KvServer server = start(options(), tuning());
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "seaworthy-stop"));
         PrintWriter out = spec.commandLine().getOut();
         out.println("node " + server.nodeId() + " serves clients at " + server.clientAddress() + " and members at "
                 + server.peerAddress());
         server.opsAddress().ifPresent(it -> out.println("metrics and probes at " + it));
         out.flush();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "seaworthy-stop"));
         if (stopAtEndOfInput) {
             Thread watch = new Thread(NodeCommand::exitAtEndOfInput, "seaworthy-input");
             watch.setDaemon(true);
