@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.kv.KvReply;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Objects;
 
 /** Failures with etcd's codes and texts, which clients compare. */
 final class EtcdErrors {
@@ -93,9 +94,14 @@ final class EtcdErrors {
         return NO_LEADER.withDescription(NO_LEADER.getDescription() + ": " + why);
     }
 
-    /** Whether this failure leaves the outcome of a mutation unknown. */
+    /** Whether this failure is {@link #OUTCOME_UNKNOWN}, and not a bug, which has the same code. */
     static boolean isUnknown(Throwable failure) {
-        return Status.fromThrowable(failure).getCode() == Status.Code.UNKNOWN;
+        return says(Status.fromThrowable(failure), OUTCOME_UNKNOWN);
+    }
+
+    /** Whether a status has the code and the text of a known one. */
+    static boolean says(Status status, Status known) {
+        return status.getCode() == known.getCode() && Objects.equals(status.getDescription(), known.getDescription());
     }
 
     /**

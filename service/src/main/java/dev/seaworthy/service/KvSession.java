@@ -33,6 +33,9 @@ public final class KvSession implements AutoCloseable {
     /** How often the lease is renewed within its time to live. */
     private static final int RENEWALS = 3;
 
+    /** How long a member has for the grant at least, before the next one is asked. */
+    private static final long GRANT_NANOS_MIN = TimeUnit.SECONDS.toNanos(2);
+
     private final KvClient client;
     private final LeaseGrantResponse granted;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
@@ -48,7 +51,8 @@ public final class KvSession implements AutoCloseable {
                 LeaseGrpc.getLeaseGrantMethod(),
                 LeaseGrantRequest.newBuilder()
                         .setTTL(ttl.plusNanos(999_999_999).toSeconds())
-                        .build());
+                        .build(),
+                Math.max(TimeUnit.NANOSECONDS.convert(ttl) / RENEWALS, GRANT_NANOS_MIN));
         start(this::keepAlive, "renews");
         // Not on a shared pool, which the application may keep busy just then.
         start(this::endInTime, "ends");

@@ -16,7 +16,6 @@ import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.EnumSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -252,13 +251,9 @@ final class Requests {
             return false;
         }
         Status status = refusal.getStatus();
-        return status.getCode() == Status.Code.UNAVAILABLE && !says(status, EtcdErrors.UNHEALTHY)
+        return status.getCode() == Status.Code.UNAVAILABLE && !EtcdErrors.says(status, EtcdErrors.UNHEALTHY)
                 || status.getCode() == Status.Code.DEADLINE_EXCEEDED
-                || says(status, EtcdErrors.NOT_LEADER);
-    }
-
-    private static boolean says(Status status, Status known) {
-        return status.getCode() == known.getCode() && Objects.equals(status.getDescription(), known.getDescription());
+                || EtcdErrors.says(status, EtcdErrors.NOT_LEADER);
     }
 
     /** A client's request, which may be tried several times but is answered once, and in time. */

@@ -1,8 +1,10 @@
 package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.client.UnaryCall;
 import dev.seaworthy.etcd.LeaseGrantRequest;
 import dev.seaworthy.etcd.LeaseGrpc;
@@ -52,10 +54,10 @@ class LeasesAtNewLeadersTest {
                         new ServiceTuning(Map.of(), routes, ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1)),
                         null);
                 var leases = LeaseGrpc.newBlockingStub(servers.channel(follower));
-                assertEquals(
-                        "UNAVAILABLE: etcdserver: request timed out",
-                        assertThrows(StatusRuntimeException.class, () -> leases.leaseGrant(GRANT))
-                                .getMessage());
+                StatusRuntimeException failure =
+                        assertThrows(StatusRuntimeException.class, () -> leases.leaseGrant(GRANT));
+                assertEquals("UNAVAILABLE: etcdserver: request timed out", failure.getMessage());
+                assertFalse(failure.getTrailers().containsKey(Certainty.NOT_EXECUTED));
                 LeaseGrantRequest named = GRANT.toBuilder().setID(7).build();
                 assertEquals(
                         "UNKNOWN: etcdserver: request timed out",

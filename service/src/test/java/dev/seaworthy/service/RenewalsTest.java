@@ -3,6 +3,7 @@ package dev.seaworthy.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.client.Certainty;
@@ -52,6 +53,14 @@ class RenewalsTest {
         CompletableFuture<SeaworthyRenewResponse> refused =
                 CompletableFuture.failedFuture(Certainty.notExecuted(EtcdErrors.NO_LEADER));
         assertMayBeRepeated(answering(List.of(UNKNOWN, refused)).renew(1));
+    }
+
+    @Test
+    void aBugIsNotTakenForATimeout() {
+        RuntimeException bug = new IllegalStateException();
+        CompletableFuture<Long> renewal =
+                answering(List.of(CompletableFuture.failedFuture(bug), RENEWED)).renew(1);
+        assertSame(bug, assertThrows(ExecutionException.class, renewal::get).getCause());
     }
 
     private Renewals answering(List<CompletableFuture<SeaworthyRenewResponse>> answers) {
