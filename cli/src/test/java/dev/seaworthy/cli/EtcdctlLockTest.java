@@ -56,6 +56,13 @@ class EtcdctlLockTest {
                 : List.of();
     }
 
+    private static int candidates(String endpoints) {
+        return Shell.run("get", "--endpoints", endpoints, "--timeout", "60s", "--json", "--prefix", "chair/")
+                .json()
+                .get("count")
+                .asInt();
+    }
+
     @Test
     void locksAndLeadershipsOutlastTheLeaderAndAreNeverShared() throws Exception {
         EtcdctlTest.assumeInstalled();
@@ -74,7 +81,7 @@ class EtcdctlLockTest {
             for (int i = 0; i < HOLDERS; i++) {
                 holders.add(start("sh", "-c", HOLD, endpoints));
             }
-            while (revisions().size() < 2) {
+            while (revisions().size() < 2 || candidates(endpoints) < 2) {
                 TimeUnit.MILLISECONDS.sleep(20);
             }
             cluster.kill(leader);

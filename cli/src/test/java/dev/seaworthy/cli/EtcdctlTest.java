@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class EtcdctlTest {
     @Test
     void etcdctlFindsWhatItIsUsedTo() throws Exception {
         assumeInstalled();
-        try (LocalCluster cluster = LocalCluster.in(home.resolve("c"), 3)) {
+        try (LocalCluster cluster = SteadyCluster.in(home.resolve("c"))) {
             cluster.startAll();
             leader = cluster.awaitLeader(Duration.ofSeconds(60));
             endpoints =
@@ -150,7 +151,7 @@ class EtcdctlTest {
         String peer = "http://" + free.get(0);
         String added = done("member", "add", "four", "--learner", "--peer-urls=" + peer);
         assertTrue(added.contains("Member                4 added to cluster"), added);
-        assertTrue(done("member", "list").contains("4, unstarted, , " + peer));
+        awaitMembers(list -> list.contains("4, unstarted, , " + peer));
         assertTrue(failed("member", "promote", "4").contains("which is in sync with leader"));
         assertTrue(failed("member", "add", "five", "--peer-urls=" + peer).contains("Peer URLs already exists"));
         assertTrue(failed("member", "remove", "99").contains("member not found"));
@@ -174,14 +175,22 @@ class EtcdctlTest {
         }
         // It publishes where clients find it once it is a member.
         String started = "4, started, node-4, " + peer + ", http://" + client + ", false";
-        while (!done("member", "list").contains(started)) {
-            assertTrue(System.nanoTime() < deadline, () -> "it does not say where it is: " + cluster.logOf(4));
-        }
+        awaitMembers(list -> list.contains(started));
+        String founders = endpoints;
         endpoints += "," + client;
         assertEquals("a/1\nuno\n", done("get", "a/1"));
         assertEquals(4, done("endpoint", "status").lines().count());
+        endpoints = founders;
         assertTrue(done("member", "remove", "4").contains("Member                4 removed from cluster"));
-        assertEquals(3, done("member", "list").lines().count());
+        awaitMembers(list -> list.lines().count() == 3);
+    }
+
+    /** etcdctl 3.4 takes the list of any member, which may not have the latest change yet. */
+    private void awaitMembers(Predicate<String> expected) throws Exception {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        for (String list = done("member", "list"); !expected.test(list); list = done("member", "list")) {
+            assertTrue(System.nanoTime() < deadline, list);
+        }
     }
 
     private String done(String... arguments) throws Exception {

@@ -143,10 +143,12 @@ class SlowQueriesTest {
     void queriesWaitWhileTheAnswersOfEarlierOnesHaveNotBeenTaken() throws Exception {
         int answerBytes = (int) Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8) / 2 + 1;
         AtomicInteger built = new AtomicInteger();
+        CompletableFuture<Void> listening = new CompletableFuture<>();
         CompletableFuture<Void> taking = new CompletableFuture<>();
         try (Cluster cluster = new Cluster(home)) {
             cluster.with(it -> it.stateMachine(new Answering(
                             query -> {
+                                listening.join();
                                 built.incrementAndGet();
                                 return new byte[answerBytes];
                             },
@@ -155,6 +157,7 @@ class SlowQueriesTest {
             cluster.leader();
             RaftNode node = cluster.node(1);
             CompletableFuture<Void> first = node.readLocal(new byte[0]).thenAccept(outcome -> taking.join());
+            listening.complete(null);
             List<CompletableFuture<Integer>> more = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
                 more.add(node.readLocal(new byte[0])

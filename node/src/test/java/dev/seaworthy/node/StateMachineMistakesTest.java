@@ -150,7 +150,12 @@ class StateMachineMistakesTest {
                 said("threw an exception during a query of 1 bytes")
                         .getThrowableProxy()
                         .getMessage());
-        assertEquals(1, lines.list.size());
+        // On a busy machine, there is also a line about a slow query.
+        assertEquals(
+                1,
+                lines.list.stream()
+                        .filter(line -> line.getThrowableProxy() != null)
+                        .count());
     }
 
     @Test

@@ -131,17 +131,17 @@ class FailureTest {
 
     @Test
     void withoutALeaderAClientLearnsThatAndThatNothingWasChanged() throws Exception {
-        long leader = servers.awaitLeader();
-        long follower = servers.awaitFollower();
-        servers.stop(6 - leader - follower);
-        servers.stop(leader);
-        servers.awaitNoLeader(follower);
+        // A leader that stops would hand over, and its successor lead for a moment.
+        long survivor = servers.awaitLeader();
+        servers.stop(survivor % 3 + 1);
+        servers.stop((survivor + 1) % 3 + 1);
+        servers.awaitNoLeader(survivor);
         // Less time than a member waits for a leader.
         try (KvClient client = new KvClient(servers.addresses(), Optional.empty(), Duration.ofSeconds(3))) {
             KvClientException write =
                     assertThrows(KvClientException.class, () -> client.change(KVGrpc.getPutMethod(), PUT));
             assertEquals(KvClientException.Kind.UNAVAILABLE, write.kind(), write::getMessage);
-            String told = "etcdserver: no leader at " + servers.address(follower);
+            String told = "etcdserver: no leader at " + servers.address(survivor);
             assertTrue(write.getMessage().startsWith(told), write::getMessage);
             KvClientException read =
                     assertThrows(KvClientException.class, () -> client.ask(KVGrpc.getRangeMethod(), GET));

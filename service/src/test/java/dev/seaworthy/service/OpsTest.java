@@ -69,7 +69,8 @@ class OpsTest {
 
     @Test
     void aMemberWithALeaderIsReadyAndOneWithoutIsNotButLives() throws Exception {
-        long survivor = servers.awaitFollower();
+        // A leader that stops would hand over, and its successor lead for a moment.
+        long survivor = servers.awaitLeader();
         awaitReady(survivor);
         assertEquals("ok\n", get(survivor, "/livez").body());
         assertEquals("""

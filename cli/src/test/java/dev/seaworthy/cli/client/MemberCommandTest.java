@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Shell;
+import dev.seaworthy.cli.SteadyCluster;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Folders;
 import dev.seaworthy.cli.node.LocalCluster;
@@ -46,7 +47,7 @@ class MemberCommandTest {
     /** One cluster for all of it: starting one takes longer than what it is asked. */
     @Test
     void aClusterIsLedLookedAtAndGivenANewDiskWhileItServes() throws Exception {
-        try (LocalCluster cluster = LocalCluster.in(home.resolve("c"), 3)) {
+        try (LocalCluster cluster = SteadyCluster.in(home.resolve("c"))) {
             start(cluster);
             theLeadershipIsHandedOver(cluster);
             run("put", "k", "v").expect(0);
@@ -130,19 +131,20 @@ class MemberCommandTest {
 
     private void statusTellsOfAll(LocalCluster cluster, long leader) {
         String one = cluster.clients().get(leader).toString();
-        Shell.Outcome well =
-                Shell.run("status", "--cluster", "--endpoints", one).expect(0);
+        String leading = " *" + leader + "  " + one + " +leader +[0-9]+ +([0-9]+) +\\1 +0  ok +[0-9.]+ [KM]iB  [^ ]+";
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        Shell.Outcome well;
+        // Even the leader lags if an entry is committed between its answer and that of the next member.
+        do {
+            well = Shell.run("status", "--cluster", "--endpoints", one).expect(0);
+        } while (well.out().lines().noneMatch(line -> line.matches(leading)) && System.nanoTime() < deadline);
         assertEquals("", well.err());
         List<String> lines = well.out().lines().toList();
         assertEquals(4, lines.size(), well.out());
         assertEquals(
                 List.of("member", "endpoint", "role", "term", "commit", "applied", "lag", "disk", "size", "version"),
                 List.of(lines.get(0).strip().split(" +")));
-        String leading = lines.get((int) leader);
-        assertTrue(
-                leading.matches(
-                        " *" + leader + "  " + one + " +leader +[0-9]+ +([0-9]+) +\\1 +0  ok +[0-9.]+ [KM]iB  [^ ]+"),
-                well.out());
+        assertTrue(lines.get((int) leader).matches(leading), well.out());
     }
 
     private void statusTellsWhoIsSilent(LocalCluster cluster, long leader, long gone) {

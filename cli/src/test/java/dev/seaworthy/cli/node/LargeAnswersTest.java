@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
+import dev.seaworthy.cli.SteadyCluster;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
@@ -47,7 +48,7 @@ class LargeAnswersTest {
 
     @BeforeAll
     static void fill(@TempDir Path home) throws Exception {
-        cluster = LocalCluster.in(home.resolve("c"), 3);
+        cluster = SteadyCluster.in(home.resolve("c"));
         cluster.startAll();
         long leader = cluster.awaitLeader(Duration.ofMinutes(1));
         assertNotEquals(0, leader, "nobody leads");
