@@ -43,27 +43,12 @@ final class CapabilityGate {
             return requests.propose(command);
         }
         return ifAllKnow(
-                        unlessThereWereUsers(Capabilities.STORE_LEASES),
-                        ATTEMPTS,
-                        () -> requests.propose(ENABLE_LEASES)
-                                .thenCompose(outcome -> outcome instanceof ProposalOutcome.Committed
-                                        ? requests.propose(command)
-                                        : CompletableFuture.completedFuture(outcome)))
-                .thenCompose(outcome -> isMissing(outcome)
-                        ? ifLogHasLeases(command, outcome)
-                        : CompletableFuture.completedFuture(outcome));
-    }
-
-    /** A leader that has just started may not have applied the entry that allowed leases yet. */
-    private CompletableFuture<ProposalOutcome> ifLogHasLeases(byte[] command, ProposalOutcome refusal) {
-        return requests.query(new byte[0], false)
-                .thenCompose(caughtUp -> store.get().hasLeases()
-                        ? requests.propose(command)
-                        : CompletableFuture.completedFuture(refusal));
-    }
-
-    private static boolean isMissing(ProposalOutcome outcome) {
-        return outcome instanceof ProposalOutcome.Refused refused && refused.reason() == Reason.CAPABILITY_MISSING;
+                unlessThereWereUsers(Capabilities.STORE_LEASES),
+                ATTEMPTS,
+                () -> requests.propose(ENABLE_LEASES)
+                        .thenCompose(outcome -> outcome instanceof ProposalOutcome.Committed
+                                ? requests.propose(command)
+                                : CompletableFuture.completedFuture(outcome)));
     }
 
     /**
@@ -86,7 +71,8 @@ final class CapabilityGate {
     CompletableFuture<ProposalOutcome> proposeFirstForApplication(byte[] command) {
         return ifAllKnow(Capabilities.STATE_MACHINE, ATTEMPTS, () -> requests.propose(command))
                 .thenApply(outcome -> {
-                    if (isMissing(outcome)) {
+                    if (outcome instanceof ProposalOutcome.Refused refused
+                            && refused.reason() == Reason.CAPABILITY_MISSING) {
                         throw Certainty.notExecuted(EtcdErrors.STATE_MACHINE_NOT_EVERYWHERE);
                     }
                     return outcome;
