@@ -62,9 +62,11 @@ final class LoadTable {
         if (systems.size() > 1) {
             CellResult one = systems.get(0);
             CellResult other = systems.get(1);
+            // Reads write nothing.
+            double written = ratio(one, other, CellResult::writtenBytes);
             System.out.printf(
                     Locale.ROOT,
-                    "%s %-10s %11.2f %8.2f %8.2f %8.2f %8.2f      %9.2f |%n",
+                    "%s %-10s %11.2f %8.2f %8.2f %8.2f %8.2f      %9s |%n",
                     blank,
                     "ratio",
                     ratio(one, other, CellResult::perSecond),
@@ -72,7 +74,7 @@ final class LoadTable {
                     ratio(one, other, CellResult::p99),
                     ratio(one, other, CellResult::p999),
                     ratio(one, other, CellResult::cpuMicros),
-                    ratio(one, other, CellResult::writtenBytes));
+                    Double.isFinite(written) ? String.format(Locale.ROOT, "%.2f", written) : "-");
         }
         cells++;
         disturbed += systems.stream().anyMatch(LoadTable::isDisturbed) ? 1 : 0;
