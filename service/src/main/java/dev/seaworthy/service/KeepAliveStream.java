@@ -50,13 +50,11 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
             unanswered++;
         }
         CompletableFuture<Void> unused = renewals.renew(request.getID())
-                .thenCombine(
-                        queries.state(true),
-                        (ttl, state) -> LeaseKeepAliveResponse.newBuilder()
-                                .setHeader(headers.at(state.revision()))
-                                .setID(request.getID())
-                                .setTTL(ttl)
-                                .build())
+                .thenApply(ttl -> LeaseKeepAliveResponse.newBuilder()
+                        .setHeader(headers.at(queries.revision()))
+                        .setID(request.getID())
+                        .setTTL(ttl)
+                        .build())
                 .handle((response, failure) -> {
                     answer(response, failure);
                     return null;

@@ -67,7 +67,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         this.headers = headers;
         this.clusterNanos = clusterNanos;
         this.meters = meters;
-        renewals = new Renewals(this::renew, timer);
+        renewals = new Renewals(this::renew, timer, requests.timeoutNanos());
     }
 
     @Override

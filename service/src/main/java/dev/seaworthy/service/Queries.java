@@ -42,6 +42,11 @@ final class Queries {
         return requests.read(0, serializable, read -> read.succeed(store.get()));
     }
 
+    /** The revision that this member has reached. Unlike a read, asking is never refused. */
+    long revision() {
+        return store.get().revision();
+    }
+
     /** Returns this member's state as {@link #state} does, if a user may do everything. */
     CompletableFuture<StoreView> stateForRoot(Identity caller, boolean serializable) {
         return state(serializable).thenApply(state -> {

@@ -4,10 +4,12 @@ import dev.seaworthy.etcd.SeaworthyRenewRequest;
 import dev.seaworthy.etcd.SeaworthyRenewResponse;
 import dev.seaworthy.kv.KvLimits;
 import io.grpc.Context;
+import io.grpc.Status;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +19,8 @@ import java.util.function.Function;
  * Renews leases in groups, so that however many are kept alive at this member, only a few entries per second are added
  * to the log. Renewals are delayed only if there have been many groups lately. Thread-safe.
  *
- * <p>A group whose outcome is unknown is repeated once, so that streams outlast the death of a leader.
+ * <p>A group is repeated if its outcome is unknown, or there is no room for it. etcd renews leases outside its log, so
+ * its clients expect neither failure.
  */
 final class Renewals {
     /** The time between the beginnings of two groups in the long run. */
@@ -29,8 +32,11 @@ final class Renewals {
     /** How many groups may begin at once after a quiet time. */
     private static final int BURST = 20;
 
+    private static final Executor LATER = CompletableFuture.delayedExecutor(GROUP_NANOS, TimeUnit.NANOSECONDS);
+
     private final Function<SeaworthyRenewRequest, CompletableFuture<SeaworthyRenewResponse>> renew;
     private final ScheduledExecutorService timer;
+    private final long timeoutNanos;
     /** The leases of the next group, each with the answer for those who keep it alive. */
     private Map<Long, CompletableFuture<Long>> waiting = new LinkedHashMap<>();
 
@@ -38,10 +44,15 @@ final class Renewals {
     /** When the last group would have begun at an even pace; may lie in the future by {@link #BURST} groups. */
     private long paceNanos = System.nanoTime();
 
-    /** @param renew renews leases on the leader, wherever it is */
+    /**
+     * @param renew renews leases on the leader, wherever it is
+     * @param timeoutNanos for how long a group is repeated
+     */
     Renewals(
             Function<SeaworthyRenewRequest, CompletableFuture<SeaworthyRenewResponse>> renew,
-            ScheduledExecutorService timer) {
+            ScheduledExecutorService timer,
+            long timeoutNanos) {
+        this.timeoutNanos = timeoutNanos;
         this.renew = renew;
         this.timer = timer;
     }
@@ -92,12 +103,7 @@ final class Renewals {
     private void renew(Map<Long, CompletableFuture<Long>> group) {
         SeaworthyRenewRequest request =
                 SeaworthyRenewRequest.newBuilder().addAllIDs(group.keySet()).build();
-        CompletableFuture<SeaworthyRenewResponse> renewed = send(request)
-                .exceptionallyCompose(failure -> EtcdErrors.isUnknown(failure)
-                        ? send(request)
-                                .exceptionallyCompose(
-                                        again -> CompletableFuture.failedFuture(EtcdErrors.toRepeat(again)))
-                        : CompletableFuture.failedFuture(failure));
+        CompletableFuture<SeaworthyRenewResponse> renewed = persist(request, System.nanoTime() + timeoutNanos);
         CompletableFuture<SeaworthyRenewResponse> unusedToo = renewed.copy()
                 .completeOnTimeout(null, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
                 .whenComplete((response, failure) -> resume());
@@ -110,6 +116,19 @@ final class Renewals {
                     answer.completeExceptionally(failure);
                 }
             }
+        });
+    }
+
+    private CompletableFuture<SeaworthyRenewResponse> persist(SeaworthyRenewRequest request, long deadlineNanos) {
+        return send(request).exceptionallyCompose(failure -> {
+            boolean noRoom = Status.fromThrowable(failure).getCode() == Status.Code.RESOURCE_EXHAUSTED;
+            if (!noRoom && !EtcdErrors.isUnknown(failure)) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            CompletableFuture<SeaworthyRenewResponse> again = System.nanoTime() - deadlineNanos < 0
+                    ? CompletableFuture.runAsync(() -> {}, LATER).thenCompose(paused -> persist(request, deadlineNanos))
+                    : CompletableFuture.failedFuture(failure);
+            return again.exceptionallyCompose(last -> CompletableFuture.failedFuture(EtcdErrors.toRepeat(last)));
         });
     }
 

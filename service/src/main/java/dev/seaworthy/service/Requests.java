@@ -150,6 +150,11 @@ final class Requests {
         return attempt.answer;
     }
 
+    /** The time limit of a request. */
+    long timeoutNanos() {
+        return timeoutNanos;
+    }
+
     /** The mutations that are waiting for their outcome. */
     Backlog mutations() {
         return mutations;

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +27,8 @@ class RenewalsTest {
             SeaworthyRenewResponse.newBuilder().addTTLs(7).build());
     private static final CompletableFuture<SeaworthyRenewResponse> UNKNOWN =
             CompletableFuture.failedFuture(EtcdErrors.OUTCOME_UNKNOWN.asRuntimeException());
+    private static final CompletableFuture<SeaworthyRenewResponse> NO_ROOM =
+            CompletableFuture.failedFuture(Certainty.notExecuted(EtcdErrors.TOO_MANY));
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
@@ -48,8 +51,14 @@ class RenewalsTest {
     }
 
     @Test
+    void aRenewalWaitsForRoom() throws Exception {
+        assertEquals(7, answering(List.of(NO_ROOM, NO_ROOM, RENEWED)).renew(1).get());
+    }
+
+    @Test
     void aRepetitionThatFailsIsNeitherUnknownNorSaidToBeWithoutEffect() {
-        assertMayBeRepeated(answering(List.of(UNKNOWN, UNKNOWN)).renew(1));
+        assertMayBeRepeated(new Renewals(request -> UNKNOWN, timer, 0).renew(1));
+        assertMayBeRepeated(new Renewals(request -> NO_ROOM, timer, 0).renew(1));
         CompletableFuture<SeaworthyRenewResponse> refused =
                 CompletableFuture.failedFuture(Certainty.notExecuted(EtcdErrors.NO_LEADER));
         assertMayBeRepeated(answering(List.of(UNKNOWN, refused)).renew(1));
@@ -65,7 +74,7 @@ class RenewalsTest {
 
     private Renewals answering(List<CompletableFuture<SeaworthyRenewResponse>> answers) {
         Queue<CompletableFuture<SeaworthyRenewResponse>> left = new ConcurrentLinkedQueue<>(answers);
-        return new Renewals(request -> left.remove(), timer);
+        return new Renewals(request -> left.remove(), timer, TimeUnit.HOURS.toNanos(1));
     }
 
     private static void assertMayBeRepeated(CompletableFuture<Long> renewal) {

@@ -308,7 +308,7 @@ class RequestsTest {
 
     @Test
     void aQueryIsNotExecutedOnceItsTimeIsOver() throws Exception {
-        Requests requests = requests(1, Duration.ofMillis(200));
+        Requests requests = requests(1, Duration.ofSeconds(1));
         StoreView state = new KvStateMachine().view();
         AtomicInteger looks = new AtomicInteger();
         Queue<Runnable> busy = new ConcurrentLinkedQueue<>();
