@@ -3,6 +3,7 @@ package dev.seaworthy.service;
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.client.Login;
 import dev.seaworthy.etcd.AuthGrpc;
+import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Identity;
@@ -45,6 +46,7 @@ final class Callers implements ServerInterceptor {
     /** Calls that need no user: clients make them to get a token, or with one that has expired since. */
     private static final Set<String> FOR_ALL = Set.of(
             AuthGrpc.getAuthenticateMethod().getFullMethodName(),
+            ClusterGrpc.getMemberListMethod().getFullMethodName(),
             LeaseGrpc.getLeaseKeepAliveMethod().getFullMethodName());
 
     private final Supplier<StoreView> store;

@@ -72,6 +72,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
                     .forEach(stream -> end(stream.getKey(), EtcdErrors.NO_LEADER));
             watching.lostLeader();
         }
+        List.copyOf(streams.keySet()).forEach(this::endIfOver);
         looks = (looks + 1) % PROGRESS_LOOKS;
         if (looks == 0) {
             streams.keySet().forEach(WatchStream::notifyOfProgress);
@@ -113,12 +114,18 @@ final class WatchService extends WatchGrpc.WatchImplBase {
             public void onCompleted() {
                 // As in etcd, a client that has nothing more to ask still gets its events.
                 watching.execute(() -> {
-                    if (!stream.isWatching()) {
-                        end(stream, Status.OK);
-                    }
+                    stream.halfClose();
+                    endIfOver(stream);
                 });
             }
         };
+    }
+
+    /** Patroni overlooks that its watch is cancelled, and would keep its view of the cluster for good. */
+    private void endIfOver(WatchStream stream) {
+        if (stream.isOver()) {
+            end(stream, Status.OK);
+        }
     }
 
     private void end(WatchStream stream, Status reason) {

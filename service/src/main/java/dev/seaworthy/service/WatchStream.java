@@ -56,6 +56,7 @@ final class WatchStream {
     /** Whether the next request may be read. */
     private boolean listens;
 
+    private boolean halfClosed;
     private boolean ended;
 
     /** A watch, with what its client wants to be sent. */
@@ -282,9 +283,14 @@ final class WatchStream {
         return served.wish.getStartRevision() > watching.revision() + 1;
     }
 
-    /** Whether there is any watch. */
-    boolean isWatching() {
-        return !watches.isEmpty();
+    /** Notes that the client sends no more requests. */
+    void halfClose() {
+        halfClosed = true;
+    }
+
+    /** Whether there is no watch, and none can be added. */
+    boolean isOver() {
+        return halfClosed && watches.isEmpty();
     }
 
     /** Tells idle watches that want it how far they have seen everything. To be called at long intervals. */

@@ -3,20 +3,31 @@ package dev.seaworthy.service;
 import static dev.seaworthy.service.JetcdTest.bytes;
 import static dev.seaworthy.service.JetcdTest.got;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthUserChangePasswordRequest;
+import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.KVGrpc;
+import dev.seaworthy.etcd.MemberListRequest;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.WatchCreateRequest;
+import dev.seaworthy.etcd.WatchGrpc;
+import dev.seaworthy.etcd.WatchRequest;
+import dev.seaworthy.etcd.WatchResponse;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.Watch;
 import io.etcd.jetcd.options.WatchOption;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -77,11 +88,7 @@ class WatchesGoOnTest {
                             Optional.of(new Credentials("root", "pw")))) {
                 got(client.getKVClient().get(bytes("k")));
                 ours.change(KVGrpc.getPutMethod(), put("before"));
-                AuthGrpc.newBlockingStub(servers.as("root", 1))
-                        .userChangePassword(AuthUserChangePasswordRequest.newBuilder()
-                                .setName("root")
-                                .setPassword("pw")
-                                .build());
+                endTokens(servers);
                 WatchCreateRequest fromStart = WatchCreateRequest.newBuilder()
                         .setKey(KEY)
                         .setStartRevision(1)
@@ -96,6 +103,40 @@ class WatchesGoOnTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aStreamThatTakesNoMoreRequestsEndsWithItsLastWatch() throws Exception {
+        try (Servers servers = new Servers(home, 1, Duration.ofSeconds(20))) {
+            CaughtUpTest.enableUsers(servers.channel(servers.awaitLeader()));
+            Channel root = servers.as("root", 1);
+            // One request, as over HTTP.
+            Iterator<WatchResponse> responses = ClientCalls.blockingServerStreamingCall(
+                    root,
+                    WatchGrpc.getWatchMethod(),
+                    CallOptions.DEFAULT,
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+                            .build());
+            assertFalse(responses.next().getCanceled());
+            endTokens(servers);
+            assertTrue(responses.next().getCanceled());
+            assertFalse(responses.hasNext());
+            // Patroni looks for the members before it learns that it has to log in again.
+            assertEquals(
+                    1,
+                    ClusterGrpc.newBlockingStub(root)
+                            .memberList(MemberListRequest.getDefaultInstance())
+                            .getMembersCount());
+        }
+    }
+
+    private static void endTokens(Servers servers) {
+        AuthGrpc.newBlockingStub(servers.as("root", 1))
+                .userChangePassword(AuthUserChangePasswordRequest.newBuilder()
+                        .setName("root")
+                        .setPassword("pw")
+                        .build());
     }
 
     private Watch.Watcher watch(Client client) {
