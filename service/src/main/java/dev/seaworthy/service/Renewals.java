@@ -32,10 +32,9 @@ final class Renewals {
     /** How many groups may begin at once after a quiet time. */
     private static final int BURST = 20;
 
-    private static final Executor LATER = CompletableFuture.delayedExecutor(GROUP_NANOS, TimeUnit.NANOSECONDS);
-
     private final Function<SeaworthyRenewRequest, CompletableFuture<SeaworthyRenewResponse>> renew;
     private final ScheduledExecutorService timer;
+    private final Executor later;
     private final long timeoutNanos;
     /** The leases of the next group, each with the answer for those who keep it alive. */
     private Map<Long, CompletableFuture<Long>> waiting = new LinkedHashMap<>();
@@ -46,15 +45,16 @@ final class Renewals {
 
     /**
      * @param renew renews leases on the leader, wherever it is
-     * @param timeoutNanos for how long a group is repeated
+     * @param timeoutNanos for how long after its first failure a group is repeated
      */
     Renewals(
             Function<SeaworthyRenewRequest, CompletableFuture<SeaworthyRenewResponse>> renew,
             ScheduledExecutorService timer,
             long timeoutNanos) {
-        this.timeoutNanos = timeoutNanos;
         this.renew = renew;
         this.timer = timer;
+        this.timeoutNanos = timeoutNanos;
+        later = CompletableFuture.delayedExecutor(GROUP_NANOS, TimeUnit.NANOSECONDS, timer);
     }
 
     /** Renews a lease. Returns its time to live in seconds, which is 0 if there is no such lease. */
@@ -103,7 +103,8 @@ final class Renewals {
     private void renew(Map<Long, CompletableFuture<Long>> group) {
         SeaworthyRenewRequest request =
                 SeaworthyRenewRequest.newBuilder().addAllIDs(group.keySet()).build();
-        CompletableFuture<SeaworthyRenewResponse> renewed = persist(request, System.nanoTime() + timeoutNanos);
+        CompletableFuture<SeaworthyRenewResponse> renewed = send(request)
+                .exceptionallyCompose(failure -> repeat(request, failure, System.nanoTime() + timeoutNanos));
         CompletableFuture<SeaworthyRenewResponse> unusedToo = renewed.copy()
                 .completeOnTimeout(null, PATIENCE_NANOS, TimeUnit.NANOSECONDS)
                 .whenComplete((response, failure) -> resume());
@@ -119,17 +120,24 @@ final class Renewals {
         });
     }
 
-    private CompletableFuture<SeaworthyRenewResponse> persist(SeaworthyRenewRequest request, long deadlineNanos) {
-        return send(request).exceptionallyCompose(failure -> {
-            boolean noRoom = Status.fromThrowable(failure).getCode() == Status.Code.RESOURCE_EXHAUSTED;
-            if (!noRoom && !EtcdErrors.isUnknown(failure)) {
-                return CompletableFuture.failedFuture(failure);
-            }
-            CompletableFuture<SeaworthyRenewResponse> again = System.nanoTime() - deadlineNanos < 0
-                    ? CompletableFuture.runAsync(() -> {}, LATER).thenCompose(paused -> persist(request, deadlineNanos))
-                    : CompletableFuture.failedFuture(failure);
-            return again.exceptionallyCompose(last -> CompletableFuture.failedFuture(EtcdErrors.toRepeat(last)));
-        });
+    private CompletableFuture<SeaworthyRenewResponse> repeat(
+            SeaworthyRenewRequest request, Throwable failure, long untilNanos) {
+        if (!EtcdErrors.isUnknown(failure) && !has(Status.Code.RESOURCE_EXHAUSTED, failure)) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        if (System.nanoTime() - untilNanos >= 0) {
+            return CompletableFuture.failedFuture(EtcdErrors.toRepeat(failure));
+        }
+        return CompletableFuture.runAsync(() -> {}, later)
+                .thenCompose(paused -> send(request))
+                // A refusal says that nothing was executed, which an earlier attempt may have been.
+                .exceptionallyCompose(next -> has(Status.Code.UNAVAILABLE, next)
+                        ? CompletableFuture.failedFuture(EtcdErrors.toRepeat(next))
+                        : repeat(request, next, untilNanos));
+    }
+
+    private static boolean has(Status.Code code, Throwable failure) {
+        return Status.fromThrowable(failure).getCode() == code;
     }
 
     private CompletableFuture<SeaworthyRenewResponse> send(SeaworthyRenewRequest request) {

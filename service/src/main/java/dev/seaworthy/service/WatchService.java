@@ -72,7 +72,8 @@ final class WatchService extends WatchGrpc.WatchImplBase {
                     .forEach(stream -> end(stream.getKey(), EtcdErrors.NO_LEADER));
             watching.lostLeader();
         }
-        List.copyOf(streams.keySet()).forEach(this::endIfOver);
+        // Patroni overlooks a cancelled watch, and opens another as soon as the stream ends: hence not at once.
+        streams.keySet().stream().filter(WatchStream::isOver).toList().forEach(stream -> end(stream, Status.OK));
         looks = (looks + 1) % PROGRESS_LOOKS;
         if (looks == 0) {
             streams.keySet().forEach(WatchStream::notifyOfProgress);
@@ -113,19 +114,9 @@ final class WatchService extends WatchGrpc.WatchImplBase {
             @Override
             public void onCompleted() {
                 // As in etcd, a client that has nothing more to ask still gets its events.
-                watching.execute(() -> {
-                    stream.halfClose();
-                    endIfOver(stream);
-                });
+                watching.execute(stream::halfClose);
             }
         };
-    }
-
-    /** Patroni overlooks that its watch is cancelled, and would keep its view of the cluster for good. */
-    private void endIfOver(WatchStream stream) {
-        if (stream.isOver()) {
-            end(stream, Status.OK);
-        }
     }
 
     private void end(WatchStream stream, Status reason) {

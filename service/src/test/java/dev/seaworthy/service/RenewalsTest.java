@@ -51,6 +51,18 @@ class RenewalsTest {
     }
 
     @Test
+    void aRenewalWhoseLeaderHangsForTheWholeTimeLimitIsRepeated() throws Exception {
+        long timeoutNanos = TimeUnit.SECONDS.toNanos(1);
+        CompletableFuture<SeaworthyRenewResponse> hangs = new CompletableFuture<>();
+        Queue<CompletableFuture<SeaworthyRenewResponse>> left = new ConcurrentLinkedQueue<>(List.of(hangs, RENEWED));
+        CompletableFuture<Long> renewal = new Renewals(request -> left.remove(), timer, timeoutNanos).renew(1);
+        Throwable unknown = EtcdErrors.OUTCOME_UNKNOWN.asRuntimeException();
+        timer.schedule(() -> hangs.completeExceptionally(unknown), timeoutNanos, TimeUnit.NANOSECONDS)
+                .get();
+        assertEquals(7, renewal.get());
+    }
+
+    @Test
     void aRenewalWaitsForRoom() throws Exception {
         assertEquals(7, answering(List.of(NO_ROOM, NO_ROOM, RENEWED)).renew(1).get());
     }
@@ -67,9 +79,11 @@ class RenewalsTest {
     @Test
     void aBugIsNotTakenForATimeout() {
         RuntimeException bug = new IllegalStateException();
-        CompletableFuture<Long> renewal =
-                answering(List.of(CompletableFuture.failedFuture(bug), RENEWED)).renew(1);
-        assertSame(bug, assertThrows(ExecutionException.class, renewal::get).getCause());
+        CompletableFuture<SeaworthyRenewResponse> broken = CompletableFuture.failedFuture(bug);
+        for (var answers : List.of(List.of(broken, RENEWED), List.of(UNKNOWN, broken, RENEWED))) {
+            CompletableFuture<Long> renewal = answering(answers).renew(1);
+            assertSame(bug, assertThrows(ExecutionException.class, renewal::get).getCause());
+        }
     }
 
     private Renewals answering(List<CompletableFuture<SeaworthyRenewResponse>> answers) {
