@@ -8,7 +8,8 @@
  * <p>Outcomes are exact. A mutation that was certainly not executed fails with a code that invites a retry
  * (UNAVAILABLE, RESOURCE_EXHAUSTED). A mutation whose outcome is unknown fails with UNKNOWN, never with UNAVAILABLE or
  * DEADLINE_EXCEEDED, which client libraries retry by themselves. For other members and for our own client, a trailer
- * provides the same information: see {@link dev.seaworthy.client.Certainty}.
+ * provides the same information: see {@link dev.seaworthy.client.Certainty}. The exceptions are a renewal and the grant
+ * of a lease without a given id: repeating them does no harm, so they fail with UNAVAILABLE, without the trailer.
  *
  * <p>Clients that speak HTTP/1.1 and JSON are served at the same port: see {@link dev.seaworthy.service.http}.
  *
