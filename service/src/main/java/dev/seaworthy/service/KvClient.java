@@ -179,8 +179,7 @@ public final class KvClient implements AutoCloseable {
     }
 
     private static boolean isOverloaded(Status told) {
-        return told.getCode() == Status.Code.RESOURCE_EXHAUSTED
-                && String.valueOf(EtcdErrors.TOO_MANY.getDescription()).equals(told.getDescription());
+        return EtcdErrors.says(told, EtcdErrors.TOO_MANY);
     }
 
     /** Adds the sizes, which etcd's message for an oversized request lacks. */
