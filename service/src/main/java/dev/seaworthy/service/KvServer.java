@@ -127,6 +127,7 @@ public final class KvServer implements AutoCloseable {
             MembershipChanges changes = new MembershipChanges(node, requests, addresses, lists);
             services = new Services(
                     options,
+                    tuning,
                     node,
                     store,
                     watching,

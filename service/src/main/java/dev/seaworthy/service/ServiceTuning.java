@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.node.transport.HostPort;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Options that most members leave at their defaults.
@@ -16,13 +17,15 @@ import java.util.Map;
  *     and the heartbeat interval a third. At least 10 ms; should be the same on all members
  * @param snapshotsByCost whether snapshots are spaced by their cost, as a node does by default, instead of by
  *     {@code snapshotEntries}
+ * @param api options of the client API
  */
 public record ServiceTuning(
         Map<Long, HostPort> peerRoutes,
         Map<Long, HostPort> clientRoutes,
         int snapshotEntries,
         Duration electionTimeout,
-        boolean snapshotsByCost) {
+        boolean snapshotsByCost,
+        ApiOptions api) {
     /** The default number of entries between two snapshots. */
     public static final int SNAPSHOT_ENTRIES = 100_000;
 
@@ -47,6 +50,7 @@ public record ServiceTuning(
     public ServiceTuning {
         peerRoutes = Map.copyOf(peerRoutes);
         clientRoutes = Map.copyOf(clientRoutes);
+        Objects.requireNonNull(api, "api");
         if (snapshotEntries < 1) {
             throw new IllegalArgumentException("at least 1 entry lies between two snapshots, not " + snapshotEntries);
         }
@@ -56,6 +60,16 @@ public record ServiceTuning(
         }
     }
 
+    /** Creates options with {@link ApiOptions#DEFAULT}. */
+    public ServiceTuning(
+            Map<Long, HostPort> peerRoutes,
+            Map<Long, HostPort> clientRoutes,
+            int snapshotEntries,
+            Duration electionTimeout,
+            boolean snapshotsByCost) {
+        this(peerRoutes, clientRoutes, snapshotEntries, electionTimeout, snapshotsByCost, ApiOptions.DEFAULT);
+    }
+
     /** Creates options with a snapshot every {@code snapshotEntries}, whatever it costs. */
     public ServiceTuning(
             Map<Long, HostPort> peerRoutes,
@@ -63,6 +77,11 @@ public record ServiceTuning(
             int snapshotEntries,
             Duration electionTimeout) {
         this(peerRoutes, clientRoutes, snapshotEntries, electionTimeout, false);
+    }
+
+    /** Returns a copy with other options of the client API. */
+    public ServiceTuning withApi(ApiOptions options) {
+        return new ServiceTuning(peerRoutes, clientRoutes, snapshotEntries, electionTimeout, snapshotsByCost, options);
     }
 
     /** The replica's limits. The log keeps at most as many entries behind a snapshot as lie between two snapshots. */

@@ -11,12 +11,14 @@ import java.util.concurrent.ScheduledExecutorService;
 /** What a member offers its clients: etcd's services, the one for the application and the one for health. */
 final class Services {
     private final List<BindableService> all;
+    private final ApiOptions api;
     private final WatchService watches;
     private final LeaseExpiry expiry;
     private final LeaseService leases;
 
     Services(
             ServiceOptions options,
+            ServiceTuning tuning,
             RaftNode node,
             MeteredStateMachine store,
             Watching watching,
@@ -28,6 +30,7 @@ final class Services {
             Leadership leadership,
             ServerThreads threads,
             Meters meters) {
+        api = tuning.api();
         StoreRoom room = new StoreRoom(store::view, MeteredStateMachine.FOOTPRINT_MAX);
         CapabilityGate gate = new CapabilityGate(node, requests, store::view);
         KvService kv = new KvService(requests, queries, gate, room, headers);
@@ -54,7 +57,7 @@ final class Services {
 
     /** Starts the periodic tasks, which end with the timer. */
     void start(ScheduledExecutorService timer) {
-        watches.start(timer);
+        watches.start(timer, api.watchProgressNotifyInterval());
         expiry.start(timer);
     }
 

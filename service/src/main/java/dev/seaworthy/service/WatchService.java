@@ -9,6 +9,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,6 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     /** How many looks without a leader end the streams that require one. */
     private static final int LEADERLESS_MAX = 3;
 
-    /** How many looks lie between two notifications of progress: ten minutes, as in etcd. */
-    private static final int PROGRESS_LOOKS = 1200;
-
     private final Watching watching;
     private final Headers headers;
     private final BooleanSupplier hasLeader;
@@ -37,7 +35,6 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     private final Map<WatchStream, Boolean> streams = new LinkedHashMap<>();
 
     private int leaderless;
-    private int looks;
 
     /** @param connection provides the thread of the current call's connection */
     WatchService(
@@ -59,9 +56,16 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     }
 
     /** Starts the periodic tasks, which end with the timer. */
-    void start(ScheduledExecutorService timer) {
+    void start(ScheduledExecutorService timer, Duration progressInterval) {
         ScheduledFuture<?> unused = timer.scheduleWithFixedDelay(
                 () -> watching.execute(this::look), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        long nanos = progressInterval.toNanos();
+        ScheduledFuture<?> unusedProgress = timer.scheduleWithFixedDelay(
+                () -> watching.execute(this::notifyOfProgress), nanos, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private void notifyOfProgress() {
+        streams.keySet().forEach(WatchStream::notifyOfProgress);
     }
 
     private void look() {
@@ -74,10 +78,6 @@ final class WatchService extends WatchGrpc.WatchImplBase {
         }
         // Patroni overlooks a cancelled watch, and opens another as soon as the stream ends: hence not at once.
         streams.keySet().stream().filter(WatchStream::isOver).toList().forEach(stream -> end(stream, Status.OK));
-        looks = (looks + 1) % PROGRESS_LOOKS;
-        if (looks == 0) {
-            streams.keySet().forEach(WatchStream::notifyOfProgress);
-        }
     }
 
     @Override

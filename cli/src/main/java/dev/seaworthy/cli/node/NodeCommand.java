@@ -202,6 +202,9 @@ public final class NodeCommand implements Callable<Integer> {
     @Mixin
     private TlsOptions tls;
 
+    @Mixin
+    private ApiFlags api;
+
     @Override
     public Integer call() throws InterruptedException {
         // A log is what a service leaves behind; other commands only speak up when something is wrong.
@@ -294,7 +297,8 @@ public final class NodeCommand implements Callable<Integer> {
                             ? ServiceTuning.SNAPSHOT_ENTRIES
                             : (int) Math.min(snapshotEntries, Integer.MAX_VALUE),
                     Duration.ofMillis(electionTimeoutMillis),
-                    snapshotEntries == null);
+                    snapshotEntries == null,
+                    api.toOptions());
         } catch (IllegalArgumentException senseless) {
             throw new BadInputException("cannot start: " + senseless.getMessage(), senseless);
         }

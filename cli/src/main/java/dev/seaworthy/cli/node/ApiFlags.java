@@ -1,0 +1,21 @@
+package dev.seaworthy.cli.node;
+
+import dev.seaworthy.service.ApiOptions;
+import java.time.Duration;
+import picocli.CommandLine.Option;
+
+/** The options of {@code seaworthy node} for the client API. They have the names of etcd's flags. */
+final class ApiFlags {
+    @Option(
+            names = "--watch-progress-notify-interval",
+            paramLabel = "DURATION",
+            converter = GoDurationConverter.class,
+            description = "How often an idle watch that asks for progress notifications gets one, such as 5s or 1m30s. "
+                    + "Use 5s for Kubernetes; default: 10m.")
+    private Duration watchProgressNotifyInterval = ApiOptions.DEFAULT.watchProgressNotifyInterval();
+
+    /** @throws IllegalArgumentException if a value is out of range */
+    ApiOptions toOptions() {
+        return ApiOptions.DEFAULT.withWatchProgressNotifyInterval(watchProgressNotifyInterval);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.seaworthy.cli.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.service.ApiOptions;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+class ApiFlagsTest {
+    private static final String INTERVAL = "--watch-progress-notify-interval=";
+
+    private static ApiOptions parse(String... arguments) {
+        return CommandLine.populateCommand(new ApiFlags(), arguments).toOptions();
+    }
+
+    @Test
+    void withoutFlagsTheDefaultsApply() {
+        assertEquals(ApiOptions.DEFAULT, parse());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5s,PT5S", "10m0s,PT10M", "1h2m3s,PT1H2M3S", "1.5m,PT90S", ".5s,PT0.5S", "100ms,PT0.1S"})
+    void durationsHaveTheSyntaxOfGo(String text, Duration expected) {
+        assertEquals(expected, parse(INTERVAL + text).watchProgressNotifyInterval());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "5", "s", "5s5", "5 s", "-5s", "1d", "0s", "99ms", "99999999999999999999h"})
+    void badIntervalIsRejectedWithTheNameOfTheOption(String text) {
+        String message =
+                assertThrows(RuntimeException.class, () -> parse(INTERVAL + text)).getMessage();
+        assertTrue(message.contains("watch-progress-notify-interval"), message);
+    }
+}
