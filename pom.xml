@@ -34,12 +34,12 @@
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
-        <slf4j.version>2.0.17</slf4j.version>
-        <logback.version>1.5.18</logback.version>
+        <slf4j.version>2.0.20</slf4j.version>
+        <logback.version>1.6.8</logback.version>
         <leveldbjni.group>org.fusesource.leveldbjni</leveldbjni.group>
         <leveldbjni.version>1.8</leveldbjni.version>
-        <jackson.version>2.20.0</jackson.version>
-        <netty.version>4.2.17.Final</netty.version>
+        <jackson.version>2.23.0</jackson.version>
+        <netty.version>4.2.21.Final</netty.version>
         <grpc.version>1.85.1</grpc.version>
         <!-- The newest generator that is there for every platform; what it writes runs with later libraries. -->
         <grpc.generator.version>1.82.0</grpc.generator.version>
