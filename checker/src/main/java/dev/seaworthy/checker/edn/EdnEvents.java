@@ -72,6 +72,8 @@ final class EdnEvents {
         if (field >= 0) {
             boolean isWord = scanner.isJson() && (field == RawEvent.TYPE || field == RawEvent.FUNCTION);
             event.set(field, isWord && content instanceof String word ? new Keyword(word) : content, position);
+        } else if (content instanceof Keyword) {
+            scanner.skipRestOfKeyword();
         }
         if (extras.isPresent()) {
             extras.get().field(name.toString(), scanner.endCapture(), field >= 0);

@@ -122,7 +122,7 @@ public final class EdnHistoryReader {
                 throw scanner.expected("an operation");
             }
             // Some logs begin their lines with a time or a thread name in brackets.
-            boolean isEdn = "{[(#".indexOf(first) >= 0 && !(first == '[' && isWord(source.peekSecond()));
+            boolean isEdn = "{[(#^".indexOf(first) >= 0 && !(first == '[' && isWord(source.peekSecond()));
             if (isEdn) {
                 new EdnEvents(scanner, assembler, extras).readAll();
             } else {

@@ -1,10 +1,12 @@
 package dev.seaworthy.checker.edn;
 
+import dev.seaworthy.checker.Keyword;
 /**
  * Parses the numbers of EDN. Stateless.
  *
  * <p>Accepts 64-bit integers and floating-point numbers, each with or without the suffix for arbitrary precision.
- * Rejects numbers with leading zeros, which some readers take for octal, as well as ratios and other radixes.
+ * Ratios and larger integers with that suffix become keywords with the same text: histories have no type for them, and
+ * only compare them. Rejects numbers with leading zeros, which some readers take for octal, and other radixes.
  */
 final class EdnNumbers {
     private static final int DECIMAL = 10;
@@ -26,7 +28,8 @@ final class EdnNumbers {
         if (end == length || end == length - 1 && word.at(end) == 'N') {
             return end - start <= SAFE_DIGITS ? small(word, start, end, negative) : large(word, end, position);
         }
-        return fraction(word, end, position);
+        boolean isRatio = word.at(end) == '/' && end + 1 < length && digitsEnd(word, end + 1) == length;
+        return isRatio ? new Keyword(word.toText()) : fraction(word, end, position);
     }
 
     /** The same number as a {@link Long} if it has no fraction and a double holds it exactly. */
@@ -47,7 +50,7 @@ final class EdnNumbers {
         try {
             return Long.valueOf(word.toText().substring(0, end));
         } catch (NumberFormatException tooLarge) {
-            return unreadable(word, position);
+            return end < word.length() ? new Keyword(word.toText()) : unreadable(word, position);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.checker.edn;
 
+import java.util.ArrayList;
 import dev.seaworthy.checker.HistoryFormatException;
 import dev.seaworthy.checker.Keyword;
 import java.util.Arrays;
@@ -11,9 +12,9 @@ import java.util.List;
  *
  * <p>nil, booleans, integers, strings and keywords become null, {@link Boolean}, {@link Long}, {@link String} and
  * {@link Keyword}. Vectors, lists, sets and maps (key, value, key, …) become a {@link List}; equal sets and equal maps
- * become equal lists. Floating-point numbers become {@link Double}, characters become strings. Tags, comments and
- * {@code #_} forms are dropped. Any other word becomes an {@link Unreadable}, because it matters only where a history
- * requires a value.
+ * become equal lists. Floating-point numbers become {@link Double}, characters become strings. Tags, metadata,
+ * comments and {@code #_} forms are dropped. Any other form that Clojure prints, such as a symbol, a var or a regular
+ * expression, becomes an {@link Unreadable}, because it matters only where a history requires a value.
  */
 final class EdnScanner {
     private static final int DEPTH_MAX = 100;
@@ -32,7 +33,7 @@ final class EdnScanner {
         this.source = source;
     }
 
-    /** A word that is valid in EDN but not in a history: a symbol, or a number of an unsupported kind. */
+    /** A form that Clojure prints but that is no value of a history, such as a symbol. */
     record Unreadable(long position, String problem) {
         @Override
         public String toString() {
@@ -134,7 +135,12 @@ final class EdnScanner {
                 yield Unordered.ofMap(sequence('}'));
             }
             case '"' -> string();
-            case ':' -> keyword();
+            case ':' -> isBeforeDelimiter() ? atom() : keyword();
+            case '^' -> {
+                skipMetadata();
+                yield nested();
+            }
+            case '\'', '`', '~', '@' -> quoted();
             case '#' -> dispatched();
             case '\\' -> character();
             case END, ']', ')', '}' -> throw expected("a value");
@@ -162,9 +168,23 @@ final class EdnScanner {
         return token.length() <= INTERNED_BYTES_MAX ? keywords.intern(token) : new Keyword(token.toText(1));
     }
 
-    /** Skips the tags before a value, as in {@code #jepsen.history.Op{…}}. */
+    /** Skips the further words of a keyword that was made from a text with blanks, which Clojure prints unquoted. */
+    void skipRestOfKeyword() {
+        boolean continues = isLetter(source.peekSecond());
+        while (continues && source.peek() == ' ') {
+            source.skip();
+            token();
+            continues = isLetter(source.peekSecond()) || isDigit(source.peekSecond());
+        }
+    }
+
+    /** Skips the tags and metadata before a value, as in {@code #jepsen.history.Op{…}}. */
     void takeTags() {
-        while (next() == '#') {
+        while (next() == '#' || next() == '^') {
+            if (next() == '^') {
+                skipMetadata();
+                continue;
+            }
             source.skip();
             if (!isLetter(source.peek())) {
                 throw expected("a tag after '#'");
@@ -173,27 +193,75 @@ final class EdnScanner {
         }
     }
 
+    /** Reads a form that begins with {@code #}. */
     private Object dispatched() {
         long position = source.position();
         source.skip();
         int next = source.peek();
-        if (next == '{') {
-            source.skip();
-            return Unordered.ofSet(sequence('}'));
-        }
-        if (next == '#') {
-            source.skip();
+        if (isLetter(next)) {
             token();
-            return symbolicNumber(position);
+            return nested();
         }
-        if (!isLetter(next)) {
-            throw problem(position, "expected a value, found '#'");
+        return switch (next) {
+            case '{' -> {
+                source.skip();
+                yield Unordered.ofSet(sequence('}'));
+            }
+            case '#' -> {
+                source.skip();
+                token();
+                yield symbolicNumber(position);
+            }
+            case ':' -> namespacedMap();
+            case '^' -> nested();
+            case '\'', '=', '?' -> quoted();
+            case '"' -> OpaqueForms.regularExpression(source, position);
+            case '<' -> OpaqueForms.object(source, position);
+            // What Clojure prints instead of a collection that is nested deeper than *print-level*.
+            case ' ', ',', ']', ')', '}' -> new Unreadable(position, "expected a value, found '#'");
+            default -> throw problem(position, "expected a value, found '#'");
+        };
+    }
+
+    /** Reads {@code #:db{:a 1}}, from its colon on, as {@code {:db/a 1}}. */
+    private List<Object> namespacedMap() {
+        String namespace = keyword().name();
+        if (!take('{')) {
+            throw expected("'{' after #:" + namespace);
         }
-        token();
+        List<Object> entries = new ArrayList<>(sequence('}'));
+        for (int i = 0; i < entries.size(); i += 2) {
+            if (entries.get(i) instanceof Keyword key) {
+                String name = key.name().contains("/") ? key.name() : namespace + "/" + key.name();
+                entries.set(i, new Keyword(name.startsWith("_/") ? name.substring(2) : name));
+            }
+        }
+        return Unordered.ofMap(Collections.unmodifiableList(entries));
+    }
+
+    /** Reads a form after a one-character prefix that makes it code, as in {@code 'x} and {@code @x}. */
+    private Unreadable quoted() {
+        Unreadable form = new Unreadable(source.position(), "expected a value, found " + shown(source.peek()));
+        source.skip();
+        nested();
+        return form;
+    }
+
+    private void skipMetadata() {
+        source.skip();
+        nested();
+    }
+
+    /** Reads the form after a prefix. Prefixes count as nesting, so that a chain of them cannot exhaust the stack. */
+    private Object nested() {
         deeper();
-        Object tagged = value();
+        Object form = value();
         depth--;
-        return tagged;
+        return form;
+    }
+
+    private boolean isBeforeDelimiter() {
+        return source.peekSecond() != END && Kinds.is(source.peekSecond(), Kinds.DELIMITER);
     }
 
     private Object symbolicNumber(long position) {
@@ -312,9 +380,7 @@ final class EdnScanner {
     private void discard() {
         source.skip();
         source.skip();
-        deeper();
-        value();
-        depth--;
+        nested();
     }
 
     private void skipLine() {

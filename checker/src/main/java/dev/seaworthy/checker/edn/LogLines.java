@@ -3,8 +3,6 @@ package dev.seaworthy.checker.edn;
 import dev.seaworthy.checker.Keyword;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Reads a history from a Jepsen log: lines {@code LEVEL jepsen.util - PROCESS :type :f VALUE}, or with
@@ -18,13 +16,10 @@ final class LogLines {
         "jepsen.util".getBytes(StandardCharsets.US_ASCII), "jepsen.print".getBytes(StandardCharsets.US_ASCII)
     };
 
-    /** Text that follows a logger's name, or that precedes the thread name in newer logs. */
-    private static final String[] ANY_LOGGER = {" - ", "\t["};
-
     private static final Keyword OK = new Keyword("ok");
-    private static final List<String> TYPES = List.of(":invoke", ":ok", ":fail", ":info");
     private static final int[] FIELDS = {RawEvent.PROCESS, RawEvent.TYPE, RawEvent.FUNCTION, RawEvent.VALUE};
     private static final int LINE_BYTES_MAX = 1 << 24;
+    private static final String SECOND_OPERATION = "expected one operation in a line, found a second";
     private static final String PROBLEM =
             "expected operations in EDN or JSON, or lines like INFO  jepsen.util - 0 :invoke :read nil";
 
@@ -48,23 +43,21 @@ final class LogLines {
 
     void readAll() {
         boolean found = false;
-        boolean mayGoOn = false;
+        // Build tools and the JVM print before the first message.
+        boolean mayContinue = true;
         long first = source.position();
         while (source.peek() != ByteSource.END) {
             long position = source.position();
             takeLine(position);
-            int logger = findLogger(0);
-            if (logger >= 0) {
-                boolean isOperation = read(endOfLogger(logger), position);
+            String text = line.toText();
+            int message = LogSyntax.isEvent(text) ? 0 : endOfFirstLogger();
+            if (message >= 0) {
+                boolean isOperation = read(message, position);
                 found |= isOperation;
-                mayGoOn = !isOperation || hasError;
-            } else if (isBare()) {
-                found |= read(0, position);
-                mayGoOn = false;
+                mayContinue = !isOperation || hasError;
             } else {
-                String text = line.toText();
-                mayGoOn |= isOtherLoggers(text);
-                if (!text.isBlank() && (!mayGoOn || hasType(text))) {
+                mayContinue |= LogSyntax.beginsMessage(text);
+                if (!text.isBlank() && (!mayContinue || LogSyntax.resemblesOperation(text))) {
                     throw source.problem(position, PROBLEM);
                 }
             }
@@ -94,57 +87,34 @@ final class LogLines {
         return next == '\n' || next == '\r';
     }
 
-    private static boolean isOtherLoggers(String text) {
-        return Stream.of(ANY_LOGGER).anyMatch(text::contains);
-    }
-
-    /** Whether the line begins with a process and the type of an event, without a logger. */
-    private boolean isBare() {
-        if (line.length() == 0 || line.at(0) != ':' && !isNumber(0)) {
-            return false;
-        }
-        String[] words = line.toText().split("\\s+", 3);
-        return words.length > 1 && TYPES.contains(words[1]);
-    }
-
-    /** Whether any word of this text is the type of an event, which means that it is or was an operation. */
-    private static boolean hasType(String text) {
-        return Stream.of(text.split("\\s+", -1)).anyMatch(TYPES::contains);
-    }
-
-    /** Only clients invoke, and sometimes the nemesis. Leaving out a client would change the verdict. */
-    private static boolean isNamedClient(String event) {
-        String[] words = event.split("\\s+", 3);
-        return words.length > 1 && words[1].equals(":invoke") && !words[0].equals(":nemesis");
-    }
-
     /** Adds the operation that follows the logger's name. Returns false if there is none. */
     private boolean read(int afterLogger, long linePosition) {
-        int start = afterLogger;
-        while (start < line.length() && isGap(start)) {
-            start++;
-        }
-        boolean numbered = start < line.length() && isNumber(start);
-        boolean isEvent = hasType(line.toText(start));
-        boolean isNamed = start < line.length() && line.at(start) == ':';
-        if (!numbered && (!isEvent || (isNamed && !isNamedClient(line.toText(start))))) {
-            if (isEvent) {
-                assembler.otherEvent();
-            }
+        int start = endOfGap(afterLogger);
+        String message = line.toText(start);
+        if (LogSyntax.isEventOfNonClient(message)) {
+            assembler.otherEvent();
             return false;
         }
-        int second = findLogger(start);
-        if (second >= 0) {
-            throw source.problem(columnAt(second, linePosition), "expected one operation in a line, found a second");
+        if (!LogSyntax.isEvent(message) && !LogSyntax.resemblesOperation(message)) {
+            return false;
+        }
+        for (int second = findLogger(start); second >= 0; second = findLogger(second + 1)) {
+            if (LogSyntax.isEvent(line.toText(endOfGap(endOfLogger(second))))) {
+                throw source.problem(columnAt(second, linePosition), SECOND_OPERATION);
+            }
         }
         fields.show(line.array(), start, line.length(), columnAt(start, linePosition));
         event.begin(scanner.position());
+        boolean isValueSkipped = LogSyntax.hasExceptionAsUnusedValue(message);
         for (int field : FIELDS) {
             long position = scanner.position();
-            event.set(field, scanner.value(), position);
+            event.set(field, field == RawEvent.VALUE && isValueSkipped ? null : scanner.value(), position);
         }
         assembler.add(event);
         hasError = fields.peek() != ByteSource.END;
+        if (hasError && LogSyntax.hasSecondOperation(message)) {
+            throw source.problem(fields.position(), SECOND_OPERATION);
+        }
         refuseCutOff();
         return true;
     }
@@ -165,9 +135,18 @@ final class LogLines {
         }
     }
 
-    private boolean isNumber(int start) {
-        int digit = line.at(start) == '-' ? start + 1 : start;
-        return digit < line.length() && line.at(digit) >= '0' && line.at(digit) <= '9';
+    /** Where the first name of a logger in the line ends, or -1. */
+    private int endOfFirstLogger() {
+        int logger = findLogger(0);
+        return logger < 0 ? -1 : endOfLogger(logger);
+    }
+
+    private int endOfGap(int from) {
+        int end = from;
+        while (end < line.length() && isGap(end)) {
+            end++;
+        }
+        return end;
     }
 
     /**
