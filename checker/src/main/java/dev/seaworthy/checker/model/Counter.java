@@ -31,7 +31,7 @@ record Counter(boolean answersRepeat) implements Model<Long> {
     @Override
     public Long step(Long state, Operation operation) {
         if (isRead(operation)) {
-            return operation.isInfo() || state.equals(operation.output()) ? state : null;
+            return operation.isInfo() || state.equals(countSeenBy(operation)) ? state : null;
         }
         Long sum = state + (Long) operation.input();
         return answersRepeat || operation.output() == null || operation.output().equals(sum) ? sum : null;
@@ -47,6 +47,11 @@ record Counter(boolean answersRepeat) implements Model<Long> {
         return isRead(operation) || operation.input().equals(0L);
     }
 
+    /** A counter that is kept under a key does not exist before its first add, and is read as nil. */
+    private static Object countSeenBy(Operation read) {
+        return read.output() == null ? Long.valueOf(0) : read.output();
+    }
+
     private static boolean isRead(Operation operation) {
         return operation.function().equals("read");
     }
@@ -55,7 +60,7 @@ record Counter(boolean answersRepeat) implements Model<Long> {
     public Optional<String> objectionTo(Operation operation) {
         return switch (operation.function()) {
             case "read" ->
-                operation.isOk() && !(operation.output() instanceof Long)
+                operation.isOk() && !(countSeenBy(operation) instanceof Long)
                         ? Optional.of("a read of a counter sees a whole number, not " + operation.output())
                         : Optional.empty();
             case "add" -> {

@@ -46,7 +46,7 @@ record SetModel(boolean valueByValue) implements Model<ValueSet> {
     @Override
     public ValueSet step(ValueSet state, Operation operation) {
         if (operation.function().equals("read")) {
-            return operation.isInfo() || holdsExactly(state, (List<?>) operation.output()) ? state : null;
+            return operation.isInfo() || holdsExactly(state, seen(operation)) ? state : null;
         }
         Object value = Keyword.absentIfNull(operation.input());
         boolean present = state.contains(value);
@@ -111,7 +111,8 @@ record SetModel(boolean valueByValue) implements Model<ValueSet> {
             return List.of();
         }
         if (operation.function().equals("read")) {
-            return (List<?>) operation.output();
+            // A set that is kept under a key does not exist before its first add, and is read as nil.
+            return operation.output() == null ? List.of() : (List<?>) operation.output();
         }
         boolean wasThere = !operation.function().equals("add");
         return operation.output() instanceof Boolean answer && answer == wasThere
@@ -131,7 +132,7 @@ record SetModel(boolean valueByValue) implements Model<ValueSet> {
                 if (valueByValue) {
                     yield Optional.of("a set divided by values cannot be read as a whole");
                 }
-                yield operation.isOk() && !(operation.output() instanceof List)
+                yield operation.isOk() && operation.output() != null && !(operation.output() instanceof List)
                         ? Optional.of("a read of a set sees a list of values, not " + operation.output())
                         : Optional.empty();
             }

@@ -80,7 +80,20 @@ class OtherModelsTest {
         assertEquals(2L, counter.step(2L, ok("read", null, 2L)));
         assertNull(counter.step(2L, ok("read", null, 3L)));
         assertTrue(counter.objectionTo(ok("add", "x", null)).isPresent());
-        assertTrue(counter.objectionTo(ok("read", null, null)).isPresent());
+        assertTrue(counter.objectionTo(ok("read", null, "x")).isPresent());
+    }
+
+    @Test
+    void aCounterOrSetThatDoesNotExistYetIsReadAsNil() {
+        Operation absent = ok("read", null, null);
+        Counter counter = new Counter(false);
+        assertTrue(counter.objectionTo(absent).isEmpty());
+        assertEquals(0L, counter.step(0L, absent));
+        assertNull(counter.step(5L, absent));
+        SetModel set = new SetModel(false);
+        assertTrue(set.objectionTo(absent).isEmpty());
+        assertEquals(set.initial(), set.step(set.initial(), absent));
+        assertNull(set.step(set.step(set.initial(), ok("add", 1L, null)), absent));
     }
 
     @Test

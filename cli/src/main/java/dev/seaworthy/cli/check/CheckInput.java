@@ -66,17 +66,45 @@ record CheckInput(Path file, History history, Model<?> model) {
         }
     }
 
-    private static void requireLanguageOf(Model<?> model, Path file, History history, boolean asRead)
-            throws IOException {
+    private static void requireLanguageOf(Model<?> model, Path file, History history, boolean asRead) throws IOException {
         for (Operation operation : history.operations()) {
             Optional<String> objection = model.objectionTo(operation);
             if (objection.isPresent()) {
-                if (asRead && Files.isRegularFile(file)) {
-                    // Read again, to say at which line and column the stranger is.
-                    EdnHistoryReader.read(file, model);
+                if (Files.isRegularFile(file)) {
+                    // Read again, to find the line and column of the operation.
+                    EdnHistoryReader.read(file, asRead ? model : new Rejection(operation, objection.get()));
                 }
                 throw new BadInputException(file + ": operation " + operation.index() + ": " + objection.get());
             }
+        }
+    }
+
+    /** Rejects one operation by its index, which is the same with and without independent keys. */
+    private record Rejection(Operation rejected, String reason) implements Model<Boolean> {
+        @Override
+        public Optional<String> objectionTo(Operation operation) {
+            boolean isRejected = operation.index() == rejected.index() && operation.isOk() == rejected.isOk();
+            return isRejected ? Optional.of(reason) : Optional.empty();
+        }
+
+        @Override
+        public String name() {
+            return "rejection";
+        }
+
+        @Override
+        public Boolean initial() {
+            return true;
+        }
+
+        @Override
+        public Boolean step(Boolean state, Operation operation) {
+            return state;
+        }
+
+        @Override
+        public boolean isReadOnly(Operation operation) {
+            return true;
         }
     }
 }

@@ -42,10 +42,16 @@ final class ModelGuess {
     }
 
     private static String setOrCounter(History history) {
+        boolean isRead = false;
+        boolean addsOnlyNumbers = true;
         for (Operation operation : history.operations()) {
             if (operation.function().equals("read") && operation.isOk()) {
-                return operation.output() instanceof List ? "set" : "counter";
+                if (operation.output() != null) {
+                    return operation.output() instanceof List ? "set" : "counter";
+                }
+                isRead = true;
             }
+            addsOnlyNumbers &= !operation.function().equals("add") || operation.input() instanceof Long;
             if (operation.output() instanceof Boolean) {
                 return "set";
             }
@@ -53,6 +59,9 @@ final class ModelGuess {
                 return "counter";
             }
         }
-        throw new BadInputException(UNSURE);
+        if (!isRead) {
+            throw new BadInputException(UNSURE);
+        }
+        return addsOnlyNumbers ? "counter" : "set";
     }
 }

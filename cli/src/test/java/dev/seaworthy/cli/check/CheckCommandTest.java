@@ -76,6 +76,23 @@ class CheckCommandTest {
     }
 
     @Test
+    void aReadOfNilDoesNotDecideBetweenCounterAndSet() throws IOException {
+        String history = """
+                0 :invoke :read [1 nil]
+                0 :ok :read [1 nil]
+                0 :invoke :add [1 5]
+                0 :ok :add [1 5]
+                0 :invoke :read [1 nil]
+                0 :ok :read [1 SEEN]
+                """;
+        assertTrue(check(history.replace("SEEN", "5")).expect(0).out().contains("counter"));
+        assertTrue(check(history.replace("SEEN", "#{5}")).expect(0).out().contains("set"));
+        check(history.replace("SEEN", "nil")).expect(1);
+        String refusal = check(history.replace("SEEN", ":five")).expect(2).err();
+        assertTrue(refusal.contains(":6:13: a read of a counter sees a whole number"), refusal);
+    }
+
+    @Test
     void aSpentBudgetEndsWithThree() throws IOException {
         Shell.Outcome outcome = check(GOOD_CAS, "--checker", "search", "--budget", "0", "--json")
                 .expect(3);
@@ -247,7 +264,7 @@ class CheckCommandTest {
         String number = check(get + "{:process 1, :type :invoke, :f :put, :value [7 1]}")
                 .expect(2)
                 .err();
-        assertTrue(number.contains("history.edn: operation 1: put needs a string, not 1"), number);
+        assertTrue(number.contains("history.edn:1:84: put needs a string, not 1"), number);
         String without = check(get + "{:process 1, :type :invoke, :f :put, :value 1}")
                 .expect(2)
                 .err();
