@@ -18,6 +18,8 @@ import java.nio.file.Path;
  */
 @OutsideTheWorld
 public final class KnossosMain {
+    private static final int CAUSES_MAX = 100;
+
     private KnossosMain() {}
 
     /** Writes the answers and ends the JVM. */
@@ -39,9 +41,10 @@ public final class KnossosMain {
         try {
             session = new KnossosSession(algorithm, limit);
         } catch (NoClassDefFoundError withoutClojure) {
-            say(answers, Answer.MISSING + " there is no Clojure");
+            boolean isClojure = String.valueOf(withoutClojure.getMessage()).startsWith("clojure/");
+            say(answers, Answer.MISSING + " " + (isClojure ? "there is no Clojure" : oneLine(withoutClojure)));
             return;
-        } catch (Exception withoutKnossos) {
+        } catch (Exception | LinkageError withoutKnossos) {
             say(answers, Answer.MISSING + " " + oneLine(withoutKnossos));
             return;
         }
@@ -60,7 +63,13 @@ public final class KnossosMain {
     }
 
     private static String oneLine(Throwable failure) {
-        return failure.toString().replaceAll("\\s+", " ");
+        // Clojure wraps the error of a missing dependency in one that only names the file that was being loaded.
+        Throwable root = failure;
+        for (int depth = 0; root.getCause() != null && depth < CAUSES_MAX; depth++) {
+            root = root.getCause();
+        }
+        String text = failure.getCause() == null ? failure.toString() : failure + " Caused by " + root;
+        return text.replaceAll("\\s+", " ");
     }
 
     private static void say(Writer answers, String line) throws IOException {

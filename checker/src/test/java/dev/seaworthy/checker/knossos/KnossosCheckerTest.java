@@ -1,5 +1,6 @@
 package dev.seaworthy.checker.knossos;
 
+import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -177,6 +178,21 @@ class KnossosCheckerTest {
         assertTrue(missing.getMessage().contains("knossos:knossos:0.3.16 from Clojars"), missing.getMessage());
         assertTrue(missing.getMessage().contains("--classpath or SEAWORTHY_CLASSPATH"), missing.getMessage());
         assertTrue(missing.getMessage().lines().count() == 1, missing.getMessage());
+    }
+
+    @Test
+    void aMissingDependencyOfKnossosIsNamed(@TempDir Path folder) throws IOException {
+        Files.createDirectory(folder.resolve("knossos"));
+        Files.writeString(folder.resolve("knossos/model.clj"), "(ns knossos.model (:require [absent.library]))");
+        KnossosChecker incomplete = new KnossosChecker(KnossosSettings.of(KnossosAlgorithm.WGL)
+                .withClassPath(folder.toString())
+                .withTimeMaxMillis(TIME_MAX_MILLIS));
+        Assumptions.assumeTrue(
+                getClass().getClassLoader().getResource("knossos/model.clj") == null, "skipped: Knossos is there");
+        KnossosMissingException missing = assertThrows(
+                KnossosMissingException.class,
+                () -> incomplete.check(written("1"), Models.casRegister(), Budget.SMALL));
+        assertTrue(missing.getMessage().contains("Could not locate absent/library"), missing.getMessage());
     }
 
     private static CheckResult check(KnossosAlgorithm algorithm, String text, Model<?> model) throws IOException {
