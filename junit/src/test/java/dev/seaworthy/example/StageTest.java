@@ -61,6 +61,15 @@ class StageTest {
                 failure.violation().story().matches(".*, which allows (abba|queen|slade|nobody)"), failure::toString);
     }
 
+    @Test
+    void theReportOfAFailureShowsTheViolationAndTheConflictingOperations() {
+        Simulation simulation = simulation(StageTest::endless).clients(2, 30);
+        Failure failure = simulation.seeds(1, 1).run().failures().get(0);
+        String page = simulation.report(failure, "run the test");
+        assertTrue(page.contains("<b>VIOLATION</b> of <b>AsSpecified</b>"));
+        assertTrue(page.contains("client history"));
+    }
+
     private static Simulation simulation(Supplier<? extends StateMachine> machines) {
         return Simulation.of(machines).workload(StageTest::next).closing(look()).model(new StageModel());
     }

@@ -282,7 +282,7 @@ final class World implements ViolationSink {
     /** Hands the history of the finished run to the listener, if there is one. */
     void tellHistory() {
         if (listener != null) {
-            listener.judged(history.history(), history.numbers());
+            listener.judged(history.judgedHistory(), history.numbers());
         }
     }
 

@@ -310,8 +310,7 @@ public final class HistoryRecorder {
 
     /** Judges the history recorded so far, and reports a violation if it is not linearizable. */
     public Judgement judge() {
-        int[] numbers = numbers();
-        History history = specification.placed(history(), index -> indexOf(operations.get(numbers[index])));
+        History history = judgedHistory();
         CheckResult result = new WitnessChecker().check(history, specification.model(), witness());
         boolean explained = result.isLinearizable();
         if (!explained || searchInAnyCase && history.size() <= SEARCHED_OPERATIONS_MAX) {
@@ -331,6 +330,12 @@ public final class HistoryRecorder {
         }
         return new Judgement(
                 result.verdict(), result.algorithm(), explanation(result), history.size(), unknownOperations());
+    }
+
+    /** The history so far, in the form in which the model of the specification judges it. */
+    public History judgedHistory() {
+        int[] numbers = numbers();
+        return specification.placed(history(), index -> indexOf(operations.get(numbers[index])));
     }
 
     /** The history so far, in terms of the checker's model; operations that have not ended have an unknown outcome. */

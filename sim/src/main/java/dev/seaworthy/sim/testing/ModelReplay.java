@@ -41,7 +41,7 @@ final class ModelReplay<S> implements Specification {
 
     @Override
     public Model<?> model() {
-        return model instanceof TimedModel<S> timed ? new StampedModel<>(timed) : model;
+        return StampedModel.ifTimed(model);
     }
 
     @Override

@@ -267,7 +267,7 @@ public final class Simulation {
                 .map(found -> Necessity.ofFaults(runs(), failure.scenario(), found))
                 .orElse(List.of());
         Findings findings = new Findings(failure.scenario(), violation, command, null, needs, List.of());
-        Model<?> model = subject instanceof UserSubject user ? user.model() : Models.keyValue();
+        Model<?> model = subject instanceof UserSubject user ? StampedModel.ifTimed(user.model()) : Models.keyValue();
         return ReportPage.of(recorder.recording(), findings, model);
     }
 

@@ -16,6 +16,11 @@ import java.util.function.IntToLongFunction;
  * @param <S> the state of one partition
  */
 record StampedModel<S>(TimedModel<S> model) implements Model<S> {
+    /** The model that judges a simulation's history, which has times in its arguments if the model is timed. */
+    static <S> Model<S> ifTimed(Model<S> model) {
+        return model instanceof TimedModel<S> timed ? new StampedModel<>(timed) : model;
+    }
+
     /** The history with times in its arguments. */
     static History stamped(History history, IntToLongFunction timeOf) {
         List<Operation> stamped = new ArrayList<>();
