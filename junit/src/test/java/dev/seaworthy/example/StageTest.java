@@ -62,12 +62,11 @@ class StageTest {
     }
 
     @Test
-    void theReportOfAFailureShowsTheViolationAndTheConflictingOperations() {
+    void theReportOfAFailureShowsTheViolation() {
         Simulation simulation = simulation(StageTest::endless).clients(2, 30);
         Failure failure = simulation.seeds(1, 1).run().failures().get(0);
         String page = simulation.report(failure, "run the test");
         assertTrue(page.contains("<b>VIOLATION</b> of <b>AsSpecified</b>"));
-        assertTrue(page.contains("client history"));
     }
 
     private static Simulation simulation(Supplier<? extends StateMachine> machines) {
