@@ -1,6 +1,7 @@
 package dev.seaworthy.checker.edn;
 
 import dev.seaworthy.checker.Keyword;
+
 /**
  * Parses the numbers of EDN. Stateless.
  *

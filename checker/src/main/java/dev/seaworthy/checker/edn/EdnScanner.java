@@ -1,8 +1,8 @@
 package dev.seaworthy.checker.edn;
 
-import java.util.ArrayList;
 import dev.seaworthy.checker.HistoryFormatException;
 import dev.seaworthy.checker.Keyword;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -12,8 +12,8 @@ import java.util.List;
  *
  * <p>nil, booleans, integers, strings and keywords become null, {@link Boolean}, {@link Long}, {@link String} and
  * {@link Keyword}. Vectors, lists, sets and maps (key, value, key, …) become a {@link List}; equal sets and equal maps
- * become equal lists. Floating-point numbers become {@link Double}, characters become strings. Tags, metadata,
- * comments and {@code #_} forms are dropped. Any other form that Clojure prints, such as a symbol, a var or a regular
+ * become equal lists. Floating-point numbers become {@link Double}, characters become strings. Tags, metadata, comments
+ * and {@code #_} forms are dropped. Any other form that Clojure prints, such as a symbol, a var or a regular
  * expression, becomes an {@link Unreadable}, because it matters only where a history requires a value.
  */
 final class EdnScanner {

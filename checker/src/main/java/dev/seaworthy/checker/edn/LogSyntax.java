@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 final class LogSyntax {
     private static final String TYPE = ":(?:invoke|ok|fail|info)";
 
-    private static final Pattern EVENT =
-            Pattern.compile("-?\\d\\S*+\\s++" + TYPE + "(?:\\s|$)|:\\S++(?:\\t" + TYPE + "$|\\s++" + TYPE + "\\s++\\S)");
+    private static final Pattern EVENT = Pattern.compile(
+            "-?\\d\\S*+\\s++" + TYPE + "(?:\\s|$)|:\\S++(?:\\t" + TYPE + "$|\\s++" + TYPE + "\\s++\\S)");
 
     /** Only clients invoke, and sometimes the nemesis. Leaving out a client would change the verdict. */
     private static final Pattern NON_CLIENT =
@@ -30,8 +30,9 @@ final class LogSyntax {
             Pattern.compile("\\S++\\s++:(?:fail|info)\\s[^\\t]*+\\t?[^\\t]*#error \\{$");
 
     /** The layouts of Jepsen's loggers, and what the JVM and SLF4J print without a logger. */
-    private static final Pattern MESSAGE = Pattern.compile(" - |\\t\\[|\\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL)\\b"
-            + "|^(?:SLF4J|Exception in thread |Reflection warning|\\s++at |[\\w.$]+(?:Exception|Error)(?:Info)?\\b)");
+    private static final Pattern MESSAGE = Pattern.compile(
+            " - |\\t\\[|\\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL)\\b"
+                    + "|^(?:SLF4J|Exception in thread |Reflection warning|\\s++at |[\\w.$]+(?:Exception|Error)(?:Info)?\\b)");
 
     private LogSyntax() {}
 

@@ -36,14 +36,15 @@
  *
  * <ul>
  *   <li>The format above, also with all maps in one vector or list. Commas are blanks, {@code ;} begins a comment,
- *       {@code #_} discards the next form, and metadata and tags such as {@code #jepsen.history.Op} are ignored. Only the fields
- *       above are kept, except by {@link dev.seaworthy.checker.edn.EdnHistoryReader#readWhole}. A {@code :process} such
- *       as {@code :nemesis} is not a client, and its events are ignored.
+ *       {@code #_} discards the next form, and metadata and tags such as {@code #jepsen.history.Op} are ignored. Only
+ *       the fields above are kept, except by {@link dev.seaworthy.checker.edn.EdnHistoryReader#readWhole}. A
+ *       {@code :process} such as {@code :nemesis} is not a client, and its events are ignored.
  *   <li>The order of the events is their real-time order, as in Jepsen. {@code :time} is an additional field and is
  *       never compared, because clocks may go backwards, while the recorded order does not.
  *   <li>Jepsen's log: lines with {@code jepsen.util - PROCESS<TAB>:TYPE<TAB>:F<TAB>VALUE}, or {@code jepsen.util:} or
- *       {@code jepsen.print:} as newer releases write it. Other messages, and the further lines of errors, are
- *       skipped unless they have the shape of an operation. Jepsen's {@code history.txt} has the same lines with nothing before the process.
+ *       {@code jepsen.print:} as newer releases write it. Other messages, and the further lines of errors, are skipped
+ *       unless they have the shape of an operation. Jepsen's {@code history.txt} has the same lines with nothing before
+ *       the process.
  *   <li>The same events as JSON objects, one after the other or in one array. Strings stand for keywords in
  *       {@code type} and {@code f}.
  *   <li>The values of {@code jepsen.independent}, which {@link dev.seaworthy.checker.edn.IndependentKeys} separates

@@ -66,7 +66,8 @@ record CheckInput(Path file, History history, Model<?> model) {
         }
     }
 
-    private static void requireLanguageOf(Model<?> model, Path file, History history, boolean asRead) throws IOException {
+    private static void requireLanguageOf(Model<?> model, Path file, History history, boolean asRead)
+            throws IOException {
         for (Operation operation : history.operations()) {
             Optional<String> objection = model.objectionTo(operation);
             if (objection.isPresent()) {

@@ -33,8 +33,8 @@ class ApiFlagsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "5", "s", "5s5", "5 s", "-5s", "1d", "0s", "99ms", "99999999999999999999h"})
     void badIntervalIsRejectedWithTheNameOfTheOption(String text) {
-        String message =
-                assertThrows(RuntimeException.class, () -> parse(INTERVAL + text)).getMessage();
+        String message = assertThrows(RuntimeException.class, () -> parse(INTERVAL + text))
+                .getMessage();
         assertTrue(message.contains("watch-progress-notify-interval"), message);
     }
 }
