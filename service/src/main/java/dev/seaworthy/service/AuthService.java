@@ -44,11 +44,13 @@ import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvReply.AuthReply;
+import dev.seaworthy.kv.Permission;
 import dev.seaworthy.kv.Role;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.User;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -57,6 +59,9 @@ import java.util.function.Supplier;
 
 /** etcd's Auth service: users, their roles, and what these permit. */
 final class AuthService extends AuthGrpc.AuthImplBase {
+    /** The role root permits everything, whatever was granted to it. */
+    private static final List<Permission> ROOT_PERMISSIONS =
+            List.of(new Permission(KeyRange.all(), Permission.Access.READWRITE));
 
     private final Requests requests;
     private final Queries queries;
@@ -331,7 +336,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             }
             AuthRoleGetResponse.Builder response =
                     AuthRoleGetResponse.newBuilder().setHeader(headers.at(state.revision()));
-            role.permissions().forEach(permission -> response.addPerm(ToEtcd.permission(permission)));
+            List<Permission> permissions = role.name().equals(User.ROOT) ? ROOT_PERMISSIONS : role.permissions();
+            permissions.forEach(permission -> response.addPerm(ToEtcd.permission(permission)));
             return response.build();
         });
     }

@@ -75,6 +75,9 @@ final class EtcdErrors {
     static final Status STATE_MACHINE_NOT_EVERYWHERE = Status.FAILED_PRECONDITION.withDescription(
             "for the first command, every member must be running, with the state machine");
 
+    static final Status NO_DOWNGRADE = Status.UNIMPLEMENTED.withDescription("seaworthy: there is no downgrade to "
+            + "another version of etcd; to move the data to etcd, use 'seaworthy snapshot convert'");
+
     static final Status INVALID_TOKEN = Login.INVALID_TOKEN;
     static final Status AUTH_FAILED = Login.AUTH_FAILED;
     static final Status AUTH_NOT_ENABLED = Login.AUTH_NOT_ENABLED;

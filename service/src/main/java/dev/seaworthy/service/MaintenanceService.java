@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
@@ -11,8 +12,12 @@ import dev.seaworthy.etcd.AlarmResponse;
 import dev.seaworthy.etcd.AlarmType;
 import dev.seaworthy.etcd.DefragmentRequest;
 import dev.seaworthy.etcd.DefragmentResponse;
+import dev.seaworthy.etcd.DowngradeRequest;
+import dev.seaworthy.etcd.DowngradeResponse;
 import dev.seaworthy.etcd.HashKVRequest;
 import dev.seaworthy.etcd.HashKVResponse;
+import dev.seaworthy.etcd.HashRequest;
+import dev.seaworthy.etcd.HashResponse;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.MoveLeaderRequest;
 import dev.seaworthy.etcd.MoveLeaderResponse;
@@ -25,6 +30,7 @@ import dev.seaworthy.etcd.TakeSnapshotRequest;
 import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.kv.HashAt;
 import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.ops.DiskUse;
@@ -38,8 +44,10 @@ import java.util.concurrent.Executor;
 
 /** etcd's Maintenance service. Each request concerns the member that receives it. */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
-    /** The version of etcd whose clients find everything here that they expect of it. */
-    static final String ETCD_VERSION = "3.4.31";
+    /** The version of etcd by which clients choose what they use. kubeadm requires 3.5.24 or later. */
+    static final String ETCD_VERSION = "3.5.33";
+
+    private static final String STORAGE_VERSION = "3.5.0";
 
     private final RaftNode node;
     private final Queries queries;
@@ -81,18 +89,20 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
-        CallResults.give(client, () -> header().thenCombineAsync(node.status(), this::status, files));
+        CallResults.give(client, () -> queries.state(true).thenCombineAsync(node.status(), this::status, files));
     }
 
-    private StatusResponse status(ResponseHeader header, NodeStatus now) {
+    private StatusResponse status(StoreView state, NodeStatus now) {
         Status replica = now.replica();
         long bytes = DiskUse.bytes(data);
         StatusResponse.Builder response = StatusResponse.newBuilder()
-                .setHeader(header)
+                .setHeader(headers.at(state.revision()))
                 .setVersion(ETCD_VERSION)
+                .setStorageVersion(STORAGE_VERSION)
                 .setRelease(version)
                 .setDbSize(bytes)
                 .setDbSizeInUse(bytes)
+                .setDbSizeQuota(MeteredStateMachine.FOOTPRINT_MAX)
                 .setLeader(replica.leaderId())
                 .setRaftIndex(replica.commitIndex())
                 .setRaftTerm(replica.term())
@@ -112,6 +122,32 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             response.addErrors("this member's disk has lost entries that it is being given back");
         }
         return response.build();
+    }
+
+    /** Returns the hash of the keys at the latest revision: there is no database file to hash. */
+    @Override
+    public void hash(HashRequest request, StreamObserver<HashResponse> client) {
+        CallResults.give(
+                client,
+                () -> queries.answer(
+                        new HashAt(0),
+                        0,
+                        true,
+                        reply -> HashResponse.newBuilder()
+                                .setHash((int) ToEtcd.as(KvReply.HashReply.class, reply)
+                                        .hash()
+                                        .low())
+                                .setHeader(headers.at(reply.revision()))
+                                .build()));
+    }
+
+    @Override
+    public void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> client) {
+        CallResults.give(
+                client,
+                () -> queries.stateForRoot(Callers.current(), true).thenApply(state -> {
+                    throw Certainty.notExecuted(EtcdErrors.NO_DOWNGRADE);
+                }));
     }
 
     @Override

@@ -147,7 +147,7 @@ class HttpTest {
     @Test
     void pagesAreThereAsWithEtcd() throws Exception {
         assertEquals(
-                "{\"etcdserver\":\"3.4.31\",\"etcdcluster\":\"3.4.0\",\"seaworthy\":\"test\"}",
+                "{\"etcdserver\":\"3.5.33\",\"etcdcluster\":\"3.5.0\",\"seaworthy\":\"test\"}",
                 get("/version").body());
         assertTrue(get("/health").body().startsWith("{\"health\":\"true\""));
         assertTrue(get("/metrics").body().contains("etcd_server_has_leader 1"));
