@@ -19,9 +19,17 @@ final class Execution {
     private final List<Change> changes = new ArrayList<>(1);
     private SortedTree<byte[], Stored> live;
     private long replyBytes;
+    /** How much more the replies to ranges may occupy, in bytes; negative if they exceed the bound. */
+    private long footprintLeft;
 
     Execution(StoreView store) {
+        this(store, Long.MAX_VALUE);
+    }
+
+    /** @param footprintMax a bound on the replies to ranges that is not part of the format, so only for queries */
+    Execution(StoreView store, long footprintMax) {
         this.store = store;
+        footprintLeft = footprintMax;
         live = store.live();
     }
 
@@ -72,7 +80,7 @@ final class Execution {
 
     /** Whether the reply exceeds its limit, in which case the execution was abandoned. */
     private boolean isTooLarge() {
-        return replyBytes > KvLimits.REPLY_BYTES_MAX;
+        return replyBytes > KvLimits.REPLY_BYTES_MAX || footprintLeft < 0;
     }
 
     /** The revision that the store would have if the execution ended here. */
@@ -121,6 +129,10 @@ final class Execution {
             StoreView.visit(live, range.keys(), selection::accept);
         } else {
             store.visit(range.keys(), range.revision(), selection::accept);
+        }
+        footprintLeft -= selection.footprint();
+        if (isTooLarge()) {
+            return store.refusal(Reason.REPLY_TOO_LARGE);
         }
         KvReply.RangeReply reply = selection.reply(revision());
         told(reply.pairs());

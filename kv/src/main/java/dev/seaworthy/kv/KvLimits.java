@@ -16,7 +16,7 @@ public final class KvLimits {
 
     /**
      * Maximum size in bytes of all pairs in one reply. A command or query that would exceed it is refused and has no
-     * effect.
+     * effect. {@link StoreView#pairs} reads ranges of any size.
      */
     public static final long REPLY_BYTES_MAX = 64L << 20;
 

@@ -3,8 +3,14 @@ package dev.seaworthy.kv;
 import dev.seaworthy.kv.KvReply.RangeReply;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Selects the pairs of a {@link Range} from those in its keys, which must be added in order of keys. Not thread safe.
@@ -12,7 +18,7 @@ import java.util.List;
 final class Selection {
     private final Range range;
     private final boolean inOrder;
-    private final List<KeyValue> taken;
+    private List<KeyValue> taken;
     private long count;
     private long admitted;
 
@@ -20,6 +26,24 @@ final class Selection {
         this.range = range;
         inOrder = range.order().isByKey();
         taken = range.keys().isSingle() ? new ArrayList<>(1) : new ArrayList<>();
+    }
+
+    /** Selects from the pairs in the range's keys as they are consumed, unless they have to be sorted. */
+    static Iterator<KeyValue> iterate(Range range, Iterator<KeyValue> inKeys) {
+        if (range.form() == Range.Form.COUNT) {
+            return Collections.emptyIterator();
+        }
+        Stream<KeyValue> selected;
+        if (range.order().isByKey()) {
+            selected = StreamSupport.stream(Spliterators.spliteratorUnknownSize(inKeys, Spliterator.ORDERED), false)
+                    .filter(range.filter()::admits)
+                    .limit(range.limit() > 0 ? range.limit() : Long.MAX_VALUE);
+        } else {
+            Selection selection = new Selection(range);
+            inKeys.forEachRemaining(selection::accept);
+            selected = selection.sortAndLimit().stream();
+        }
+        return (range.form() == Range.Form.KEYS ? selected.map(KeyValue::withoutValue) : selected).iterator();
     }
 
     void accept(KeyValue pair) {
@@ -34,15 +58,32 @@ final class Selection {
         }
     }
 
+    /** Returns the {@linkplain KvReply#footprint footprint} of the reply after all pairs have been added. */
+    long footprint() {
+        long sum = 0;
+        for (KeyValue pair : exceedsLimit() ? sortAndLimit() : taken) {
+            sum += pair.footprint() - (range.form() == Range.Form.KEYS ? pair.value().length : 0);
+        }
+        return sum;
+    }
+
+    private boolean exceedsLimit() {
+        return range.limit() > 0 && taken.size() > range.limit();
+    }
+
+    private List<KeyValue> sortAndLimit() {
+        if (!inOrder) {
+            taken.sort(comparator());
+        }
+        if (exceedsLimit()) {
+            taken = new ArrayList<>(taken.subList(0, (int) range.limit()));
+        }
+        return taken;
+    }
+
     /** Returns the selected pairs after all have been added. */
     List<KeyValue> pairs() {
-        List<KeyValue> pairs = taken;
-        if (!inOrder) {
-            pairs.sort(comparator());
-        }
-        if (range.limit() > 0 && pairs.size() > range.limit()) {
-            pairs = pairs.subList(0, (int) range.limit());
-        }
+        List<KeyValue> pairs = sortAndLimit();
         if (range.form() == Range.Form.KEYS) {
             pairs.replaceAll(KeyValue::withoutValue);
         }

@@ -8,7 +8,6 @@ import dev.seaworthy.kv.KvReply.HashReply;
 import dev.seaworthy.kv.KvReply.Reason;
 import dev.seaworthy.kv.KvReply.Refusal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -126,6 +125,34 @@ public final class StoreView {
     public KvReply answer(Identity by, KvQuery query) {
         Reason objection = auth.enabled() ? Permissions.objection(this, by, query) : null;
         return objection == null ? query(query) : refusal(objection);
+    }
+
+    /**
+     * Like {@link #answer(Identity, KvQuery)}, but also refuses with {@link Reason#REPLY_TOO_LARGE}, without building
+     * the reply, if its {@linkplain KvReply#footprint footprint} would exceed {@code footprintMax} bytes.
+     */
+    public KvReply answer(Identity by, KvQuery query, long footprintMax) {
+        if (!(query instanceof Range || query instanceof Transaction transaction && transaction.isReadOnly())) {
+            return answer(by, query);
+        }
+        Reason objection = auth.enabled() ? Permissions.objection(this, by, query) : null;
+        return objection == null ? new Execution(this, footprintMax).run((KvOperation) query) : refusal(objection);
+    }
+
+    /**
+     * Returns the pairs that the reply to a range would contain, however many they are, without checking permissions.
+     * In ascending order of keys, the iterator needs constant memory; in any other order, a reference per pair. It is
+     * not thread safe.
+     *
+     * @throws IllegalArgumentException if the range's revision is compacted or does not exist yet
+     */
+    public Iterator<KeyValue> pairs(Range range) {
+        Reason objection = objection(range.revision());
+        if (objection != null) {
+            throw new IllegalArgumentException("revision " + range.revision() + " cannot be read: " + objection);
+        }
+        return Selection.iterate(
+                range, new RevisionIterator(this, range.keys(), range.revision() == 0 ? revision : range.revision()));
     }
 
     /**
@@ -360,20 +387,7 @@ public final class StoreView {
             visit(live, keys, visitor);
             return;
         }
-        Iterator<SortedTree.Entry<byte[], Stored>> present = live.from(keys.first());
-        KeyValue fromLive = next(present, keys, at);
-        Past fromPast = nextPast(new Past(keys.first(), at + 1, null), keys, at);
-        while (fromLive != null || fromPast != null) {
-            boolean liveFirst =
-                    fromPast == null || fromLive != null && Arrays.compareUnsigned(fromLive.key(), fromPast.key()) < 0;
-            if (liveFirst) {
-                visitor.accept(fromLive);
-                fromLive = next(present, keys, at);
-            } else {
-                visitor.accept(fromPast.stored().pair());
-                fromPast = nextPast(new Past(fromPast.key(), Long.MAX_VALUE, null), keys, at);
-            }
-        }
+        new RevisionIterator(this, keys, at).forEachRemaining(visitor);
     }
 
     /** Visits the pairs of a tree, in order of keys. */
@@ -391,7 +405,8 @@ public final class StoreView {
         }
     }
 
-    private static KeyValue next(Iterator<SortedTree.Entry<byte[], Stored>> walk, KeyRange keys, long at) {
+    /** Advances to the next pair in the range that was last changed at or before a revision; null if there is none. */
+    static KeyValue next(Iterator<SortedTree.Entry<byte[], Stored>> walk, KeyRange keys, long at) {
         while (walk.hasNext()) {
             KeyValue pair = walk.next().value().pair();
             if (!keys.endsAfter(pair.key())) {
@@ -402,30 +417,5 @@ public final class StoreView {
             }
         }
         return null;
-    }
-
-    /**
-     * Finds the next past pair that was present at a revision. Skips other versions of the same key instead of
-     * iterating over them.
-     */
-    private Past nextPast(Past from, KeyRange keys, long at) {
-        Past place = from;
-        while (true) {
-            Iterator<SortedTree.Entry<Past, Past>> walk = past.from(place);
-            if (!walk.hasNext()) {
-                return null;
-            }
-            Past found = walk.next().value();
-            if (!keys.endsAfter(found.key())) {
-                return null;
-            }
-            if (found.end() <= at) {
-                place = new Past(found.key(), at + 1, null);
-            } else if (found.stored().pair().modRevision() > at) {
-                place = new Past(found.key(), Long.MAX_VALUE, null);
-            } else {
-                return found;
-            }
-        }
     }
 }

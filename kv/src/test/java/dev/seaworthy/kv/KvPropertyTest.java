@@ -44,7 +44,20 @@ class KvPropertyTest {
                         ? machine.view().query(query)
                         : machine.view().answer(null, query);
                 assertEquals(reference.query(query), seen, query.toString());
+                assertBoundedAndIteratedReadsAgree(machine.view(), query, seen);
             }
+        }
+    }
+
+    private static void assertBoundedAndIteratedReadsAgree(StoreView view, KvQuery query, KvReply reply) {
+        if (query instanceof KvOperation && reply.footprint() > 0) {
+            assertEquals(reply, view.answer(null, query, reply.footprint()));
+            assertEquals(view.refusal(KvReply.Reason.REPLY_TOO_LARGE), view.answer(null, query, reply.footprint() - 1));
+        }
+        if (query instanceof Range range && reply instanceof KvReply.RangeReply expected) {
+            List<KeyValue> iterated = new ArrayList<>();
+            view.pairs(range).forEachRemaining(iterated::add);
+            assertEquals(expected.pairs(), iterated, query.toString());
         }
     }
 
