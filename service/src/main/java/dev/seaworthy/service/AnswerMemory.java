@@ -17,6 +17,9 @@ final class AnswerMemory {
     /** How much the answers of one connection may occupy. */
     static final long CONNECTION_BYTES_MAX = partOfHeap(16, 8L << 20, 64L << 20);
 
+    /** The largest answer to a range that is built as a whole: a connection's share of the memory for large answers. */
+    static final long BUILT_BYTES_MAX = CONNECTION_BYTES_MAX / 2;
+
     /** How much all answers may occupy. */
     static final long BYTES_MAX = partOfHeap(4, 32L << 20, 512L << 20);
 

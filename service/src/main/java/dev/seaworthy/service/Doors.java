@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Creates the servers and gRPC channels for clients, with TLS on both sides or in plaintext. */
 public final class Doors {
-    /** The largest response: the most that the store returns, plus room for the surrounding message. */
-    private static final int RESPONSE_BYTES_MAX = 96 << 20;
+    /** The largest response, as in etcd's own client. A range can be as large as the store. */
+    private static final int RESPONSE_BYTES_MAX = Integer.MAX_VALUE;
 
     /**
      * As in etcd. Requests that are only slightly too large get through, so that the service can refuse them with

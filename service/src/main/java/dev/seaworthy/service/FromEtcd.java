@@ -49,6 +49,23 @@ final class FromEtcd {
                 order(request));
     }
 
+    /** The range of a call of RangeStream, which supports the same options as in etcd. */
+    static Range streamedRange(RangeRequest request) {
+        Range range = range(request);
+        if (request.getSortOrder() != RangeRequest.SortOrder.NONE
+                && !range.order().equals(Range.Order.BY_KEY)) {
+            throw refused(Status.UNIMPLEMENTED.withDescription("RangeStream does not support custom sort orders"));
+        }
+        if ((request.getMinModRevision()
+                        | request.getMaxModRevision()
+                        | request.getMinCreateRevision()
+                        | request.getMaxCreateRevision())
+                != 0) {
+            throw refused(Status.UNIMPLEMENTED.withDescription("RangeStream does not support revision filters"));
+        }
+        return range;
+    }
+
     static Put put(PutRequest request) {
         checkKey(request.getKey());
         if (request.getIgnoreValue() && !request.getValue().isEmpty()) {

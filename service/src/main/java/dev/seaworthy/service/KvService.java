@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
+import dev.seaworthy.etcd.RangeStreamResponse;
 import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
@@ -34,6 +35,7 @@ final class KvService extends KVGrpc.KVImplBase {
 
     private final Requests requests;
     private final Queries queries;
+    private final RangeReader ranges;
     private final CapabilityGate gate;
     private final StoreRoom room;
     private final Headers headers;
@@ -41,6 +43,7 @@ final class KvService extends KVGrpc.KVImplBase {
     KvService(Requests requests, Queries queries, CapabilityGate gate, StoreRoom room, Headers headers) {
         this.requests = requests;
         this.queries = queries;
+        ranges = new RangeReader(queries, headers);
         this.gate = gate;
         this.room = room;
         this.headers = headers;
@@ -50,8 +53,26 @@ final class KvService extends KVGrpc.KVImplBase {
     public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
         CallResults.give(client, () -> {
             Range range = FromEtcd.range(checked(request));
-            return queries.answer(range, request.getSerializedSize(), request.getSerializable(), answer(ToEtcd::range));
+            return ranges.answer(range, request.getSerializedSize(), request.getSerializable(), ToEtcd::range);
         });
+    }
+
+    @Override
+    public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> client) {
+        RangeStream stream = new RangeStream(client, queries.threads());
+        try {
+            Range range = FromEtcd.streamedRange(checked(request));
+            CompletableFuture<?> unused = ranges.open(range, request.getSerializedSize(), request.getSerializable())
+                    .whenComplete((source, failure) -> {
+                        if (failure == null) {
+                            stream.start(source);
+                        } else {
+                            stream.fail(failure);
+                        }
+                    });
+        } catch (RuntimeException e) {
+            stream.fail(e);
+        }
     }
 
     @Override
@@ -73,11 +94,11 @@ final class KvService extends KVGrpc.KVImplBase {
         CallResults.give(client, () -> {
             Transaction transaction = FromEtcd.transaction(checked(request));
             return transaction.isReadOnly()
-                    ? queries.answer(
+                    ? ranges.answer(
                             transaction,
                             request.getSerializedSize(),
                             FromEtcd.isSerializable(request),
-                            answer(ToEtcd::transaction))
+                            ToEtcd::transaction)
                     : transact(request);
         });
     }

@@ -56,6 +56,13 @@ final class Queries {
     }
 
     /**
+     * An answer that has been read from the store, and is built when there is memory for it.
+     *
+     * @param bytes the memory that it will take
+     */
+    record Prepared<R>(long bytes, Supplier<R> build) {}
+
+    /**
      * Answers a client's query.
      *
      * @param bytes the size of the client's request
@@ -63,56 +70,70 @@ final class Queries {
      * @param form converts the reply to the client's answer; throws if the reply is a refusal
      */
     <R> CompletableFuture<R> answer(KvQuery query, long bytes, boolean serializable, Function<KvReply, R> form) {
-        AnswerMemory.Place room = UnreadAnswers.place();
         Identity caller = Callers.current();
-        Function<StoreView, KvReply> reader = state -> state.answer(caller, query);
+        return read(query, bytes, serializable, state -> {
+            KvReply reply = state.answer(caller, query);
+            return new Prepared<>(reply.footprint(), () -> form.apply(reply));
+        });
+    }
+
+    /**
+     * Like {@link #answer}, with a reader that checks permissions and reads the query from a state. It may be called
+     * several times, and throws to refuse the query.
+     */
+    <R> CompletableFuture<R> read(
+            KvQuery query, long bytes, boolean serializable, Function<StoreView, Prepared<R>> reader) {
+        AnswerMemory.Place room = UnreadAnswers.place();
         return requests.read(bytes, serializable, read -> {
             StoreView now = store.get();
             if (query instanceof KvOperation operation && now.isShort(operation, SHORT_PAIRS)) {
-                KvReply reply = reader.apply(now);
-                if (reply.footprint() <= AnswerMemory.SMALL_BYTES && room.take(reply.footprint())) {
-                    read.succeed(form.apply(reply));
+                Prepared<R> answer = reader.apply(now);
+                if (answer.bytes() <= AnswerMemory.SMALL_BYTES && room.take(answer.bytes())) {
+                    read.succeed(answer.build().get());
                     return;
                 }
             }
             read.waitsForOthers();
-            later(reader, form, read, room);
+            later(reader, read, room);
         });
     }
 
-    private <R> void later(
-            Function<StoreView, KvReply> reader,
-            Function<KvReply, R> form,
-            Requests.Attempt<R> read,
-            AnswerMemory.Place room) {
+    private <R> void later(Function<StoreView, Prepared<R>> reader, Requests.Attempt<R> read, AnswerMemory.Place room) {
         try {
-            threads.execute(() -> answerLong(reader, form, read, room));
+            threads.execute(() -> answerLong(reader, read, room));
         } catch (RejectedExecutionException stopping) {
             read.fail(Certainty.notExecuted(EtcdErrors.STOPPED));
         }
     }
 
     private <R> void answerLong(
-            Function<StoreView, KvReply> reader,
-            Function<KvReply, R> form,
-            Requests.Attempt<R> read,
-            AnswerMemory.Place room) {
+            Function<StoreView, Prepared<R>> reader, Requests.Attempt<R> read, AnswerMemory.Place room) {
         if (read.isOver()) {
             // Otherwise the threads would be busy with answers that are too late, and all later ones would be, too.
             return;
         }
         try {
-            KvReply reply = reader.apply(store.get());
-            if (room.take(reply.footprint())) {
-                read.succeed(form.apply(reply));
+            Prepared<R> answer = reader.apply(store.get());
+            if (room.take(answer.bytes())) {
+                read.succeed(answer.build().get());
             } else {
                 // Nothing is kept while the answer waits. Whatever state it is read from then also includes everything
                 // that this one does.
-                room.await(reply.footprint(), () -> later(reader, form, read, room));
+                room.await(answer.bytes(), () -> later(reader, read, room));
             }
         } catch (RuntimeException e) {
             read.fail(e);
         }
+    }
+
+    /** Returns this member's state at once, without a read. */
+    StoreView latest() {
+        return store.get();
+    }
+
+    /** The threads for long queries. */
+    Executor threads() {
+        return threads;
     }
 
     /**

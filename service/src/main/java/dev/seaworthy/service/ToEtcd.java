@@ -74,9 +74,12 @@ final class ToEtcd {
     }
 
     /** Inside a transaction, headers contain only the revision. */
+    static ResponseHeader nestedHeader(KvReply reply) {
+        return ResponseHeader.newBuilder().setRevision(reply.revision()).build();
+    }
+
     private static ResponseOp operation(KvReply reply) {
-        ResponseHeader header =
-                ResponseHeader.newBuilder().setRevision(reply.revision()).build();
+        ResponseHeader header = nestedHeader(reply);
         ResponseOp.Builder operation = ResponseOp.newBuilder();
         if (reply instanceof KvReply.RangeReply range) {
             operation.setResponseRange(range(range).setHeader(header));

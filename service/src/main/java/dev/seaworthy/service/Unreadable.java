@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.node.transport.Complaints;
+import dev.seaworthy.service.http.IncrementalGrpc;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
@@ -55,6 +56,7 @@ final class Unreadable implements ServerInterceptor {
                 strict.toBuilder(
                                 new Lenient<>(strict.getRequestMarshaller(), instead(strict)),
                                 strict.getResponseMarshaller())
+                        .setType(IncrementalGrpc.registeredType(strict))
                         .build(),
                 method.getServerCallHandler());
     }

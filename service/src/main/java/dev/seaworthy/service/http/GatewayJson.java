@@ -56,7 +56,7 @@ final class GatewayJson {
 
     /** Writes a value. */
     @FunctionalInterface
-    private interface Writing {
+    interface Writing {
         void to(JsonGenerator json) throws IOException;
     }
 
@@ -106,11 +106,19 @@ final class GatewayJson {
         return failure.getDescription() == null ? failure.getCode().toString() : failure.getDescription();
     }
 
+    static JsonGenerator generator(OutputStream out) {
+        try {
+            return FACTORY.createGenerator(out);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
     private static ByteBuf write(int messageBytes, Writing value) {
         // Most of a large message is bytes, which grow by a third.
         ByteBuf written = Unpooled.buffer(messageBytes + messageBytes / 3 + OVERHEAD_BYTES);
         try (OutputStream out = new ByteBufOutputStream(written);
-                JsonGenerator json = FACTORY.createGenerator(out)) {
+                JsonGenerator json = generator(out)) {
             value.to(json);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
@@ -136,7 +144,8 @@ final class GatewayJson {
         json.writeEndObject();
     }
 
-    private static void write(FieldDescriptor field, Object value, JsonGenerator json) throws IOException {
+    /** Writes the value, or one element, of a field. */
+    static void write(FieldDescriptor field, Object value, JsonGenerator json) throws IOException {
         switch (field.getType()) {
             case MESSAGE -> write((Message) value, json);
             case BYTES -> {

@@ -192,14 +192,10 @@ final class HttpConnection extends ChannelDuplexHandler {
         }
     }
 
-    /**
-     * Sends a part of an answer whose length is not known.
-     *
-     * @param sent runs when the client has taken it
-     */
-    void stream(ByteBuf line, Runnable sent) {
+    /** Sends a part of an answer whose length is not known. */
+    void stream(ByteBuf part, Receipt receipt) {
         beginStream();
-        ChannelFuture unused = write(new DefaultHttpContent(line)).addListener(done -> sent.run());
+        ChannelFuture unused = write(new DefaultHttpContent(part)).addListener(done -> receipt.taken(done.isSuccess()));
     }
 
     private void beginStream() {
@@ -250,7 +246,7 @@ final class HttpConnection extends ChannelDuplexHandler {
         });
     }
 
-    private void hangUp() {
+    void hangUp() {
         ChannelFuture unused = context.close();
     }
 

@@ -9,9 +9,11 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +45,7 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
     private ServerCall.Listener<Q> listener = new ServerCall.Listener<>() {};
     private int wanted;
     private boolean halfClosed;
+    private boolean incremental;
     private boolean answered;
     private boolean over;
 
@@ -50,7 +53,9 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
     JsonCall(HttpConnection connection, MethodDescriptor<Q, R> method, Attributes attributes, List<Q> requests) {
         this.connection = connection;
         this.method = method;
-        this.attributes = attributes;
+        this.attributes = attributes.toBuilder()
+                .set(IncrementalResponse.FACTORY, (call, headers, bytes) -> new IncrementalJson(this::sendPart))
+                .build();
         this.requests = new ArrayDeque<>(requests);
     }
 
@@ -114,9 +119,30 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
         unsentBytes.addAndGet(bytes);
         connection.execute(() -> {
             if (!over && !answered) {
-                connection.stream(line, () -> sent(bytes));
+                connection.stream(line, taken -> sent(bytes));
             }
         });
+    }
+
+    /** Sends a part of an incremental response. */
+    private CompletableFuture<Void> sendPart(ByteBuf part) {
+        CompletableFuture<Void> sent = new CompletableFuture<>();
+        HttpConnection.Receipt receipt = taken -> {
+            if (taken) {
+                sent.complete(null);
+            } else {
+                sent.completeExceptionally(new ClosedChannelException());
+            }
+        };
+        connection.execute(() -> {
+            if (over || answered) {
+                receipt.taken(false);
+            } else {
+                incremental = true;
+                connection.stream(part, receipt);
+            }
+        });
+        return sent;
     }
 
     private void sent(int bytes) {
@@ -143,7 +169,10 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
             return;
         }
         answered = true;
-        if (method.getType().serverSendsOneMessage()) {
+        if (incremental && !status.isOk()) {
+            // The status has been sent, so only a truncated response can signal the failure.
+            connection.hangUp();
+        } else if (!incremental && method.getType().serverSendsOneMessage()) {
             connection.answer(status, status.isOk() ? answer : GatewayJson.of(status), this::end);
         } else {
             connection.endStream(status, this::end);

@@ -65,8 +65,12 @@ final class ProtocolChoice implements InternalProtocolNegotiator.ProtocolNegotia
 
     private static void speakGrpc(
             ChannelHandlerContext context, GrpcHttp2ConnectionHandler grpc, ProtocolNegotiationEvent agreed) {
+        Http2Requests.install(grpc);
+        Attributes attributes = InternalProtocolNegotiationEvent.getAttributes(agreed).toBuilder()
+                .set(IncrementalResponse.FACTORY, new IncrementalGrpc(grpc, context.channel()))
+                .build();
         context.pipeline().replace(context.name(), null, InternalProtocolNegotiators.grpcNegotiationHandler(grpc));
-        context.fireUserEventTriggered(agreed);
+        context.fireUserEventTriggered(InternalProtocolNegotiationEvent.withAttributes(agreed, attributes));
     }
 
     private void speakHttp(ChannelHandlerContext context, ProtocolNegotiationEvent agreed) {
