@@ -24,13 +24,13 @@ import java.util.concurrent.TimeUnit;
  * including a partly replaced set, change nothing. Thread-safe.
  */
 final class DoorTls {
-    /** Whoever can speak HTTP/1.1 wants it, because clients of gRPC offer nothing but HTTP/2. */
+    /** HTTP/2 is preferred, as in etcd: proxies offer both, and can forward gRPC only over HTTP/2. */
     private static final ApplicationProtocolConfig HTTP_AND_GRPC = new ApplicationProtocolConfig(
             ApplicationProtocolConfig.Protocol.ALPN,
             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
             ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-            ApplicationProtocolNames.HTTP_1_1,
-            ApplicationProtocolNames.HTTP_2);
+            ApplicationProtocolNames.HTTP_2,
+            ApplicationProtocolNames.HTTP_1_1);
 
     private record Contexts(SslContext clients, SslContext http, SslContext client) {}
 
@@ -73,7 +73,7 @@ final class DoorTls {
         return contexts.expiry();
     }
 
-    /** For the endpoint that serves clients, over gRPC and HTTP/1.1. */
+    /** For the endpoint that serves clients, over HTTP/2 and HTTP/1.1. */
     SslContext clients() {
         return new LatestTls(() -> contexts.latest().clients());
     }

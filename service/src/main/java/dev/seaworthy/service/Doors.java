@@ -125,6 +125,7 @@ public final class Doors {
                 // Services only decode requests and pass them on, without blocking. A thread per call would cost more.
                 .directExecutor()
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                .maxInboundMetadataSize(HttpDoor.HEADERS_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .handshakeTimeout(GREETING_SECONDS, TimeUnit.SECONDS)
                 .maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)

@@ -265,12 +265,25 @@ class DoorsTest {
     }
 
     @Test
-    void theDoorForClientsSpeaksHttpWithWhoeverOffersItOrOffersNothing() throws Exception {
+    void theClientPortPrefersHttp2AndServesPagesOverBothVersions() throws Exception {
         URI version = URI.create("https://" + servers.address(1) + "/version");
         HttpResponse<String> page = get(version, ours);
         assertEquals(200, page.statusCode());
-        // The JDK's client offers both, and would use HTTP/2 for gRPC.
-        assertEquals(HttpClient.Version.HTTP_1_1, page.version());
+        // The JDK's client offers both, as proxies do, which need HTTP/2 for gRPC.
+        assertEquals(HttpClient.Version.HTTP_2, page.version());
+        HttpClient http = HttpClient.newBuilder().sslContext(jdkContext(ours)).build();
+        HttpRequest grpc = HttpRequest.newBuilder(version.resolve("/etcdserverpb.Maintenance/Status"))
+                .headers("content-type", "application/grpc", "te", "trailers")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[5]))
+                .build();
+        assertTrue(
+                http.send(grpc, HttpResponse.BodyHandlers.ofString()).body().contains(MaintenanceService.ETCD_VERSION));
+        HttpRequest older = HttpRequest.newBuilder(version)
+                .version(HttpClient.Version.HTTP_1_1)
+                .build();
+        assertEquals(
+                page.body(),
+                http.send(older, HttpResponse.BodyHandlers.ofString()).body());
         assertThrows(IOException.class, () -> get(version, null));
         assertThrows(
                 IOException.class,

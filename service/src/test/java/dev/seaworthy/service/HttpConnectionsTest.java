@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -215,6 +216,53 @@ class HttpConnectionsTest {
         send(client, "WHAT is this\r\n\r\n");
         assertEquals("HTTP/1.1 400 Bad Request this is no request of HTTP/1.1\n", response(client));
         assertEquals("", line(client));
+    }
+
+    private static String chunk(String text) {
+        return Integer.toHexString(text.length()) + "\r\n" + text + "\r\n";
+    }
+
+    private static String chunkedHead(String path) {
+        return "POST " + path + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n";
+    }
+
+    /** Skips lines up to one that contains this text. */
+    private static void awaitLine(Client client, String text) throws IOException {
+        for (String line = line(client); !line.contains(text); line = line(client)) {
+            assertFalse(line.isEmpty(), "the connection has ended before " + text);
+        }
+    }
+
+    @Test
+    void streamedRenewalsAreAnsweredOneByOneAndTheConnectionGoesOn() throws Exception {
+        Client client = connect();
+        send(client, request("/v3/lease/grant", "{\"ID\":5,\"TTL\":60}"));
+        assertTrue(response(client).startsWith("HTTP/1.1 200 OK "));
+        send(client, chunkedHead("/v3/lease/keepalive") + chunk("{\"ID\":5}\n{\"note\":\"\\\"}\\\\"));
+        awaitLine(client, "\"ID\":\"5\",\"TTL\":\"60\"");
+        send(client, chunk("\",\"other\":{},") + chunk("\"ID\":6}"));
+        awaitLine(client, "\"ID\":\"6\"}");
+        // The limit applies to each message, not to their sum.
+        for (int i = 0; i < 4; i++) {
+            send(client, chunk("{\"ID\":5,\"note\":\"" + "x".repeat(MEGABYTE) + "\"}"));
+            awaitLine(client, "\"ID\":\"5\",\"TTL\":\"60\"");
+        }
+        send(client, chunk("") + request("/v3/kv/range", GET));
+        awaitLine(client, "HTTP/1.1 200 OK");
+    }
+
+    @Test
+    void aStreamedWatchTakesFurtherRequestsAndEndsAtAMalformedOne() throws Exception {
+        Client client = connect();
+        send(client, chunkedHead("/v3/watch") + chunk(WATCH));
+        awaitLine(client, "\"created\":true");
+        send(client, chunk("{\"cancel_request\":{}}"));
+        awaitLine(client, "\"canceled\":true");
+        send(client, chunk("]"));
+        awaitLine(client, "\"grpc_code\":3");
+        while (metric("etcd_debugging_mvcc_watch_stream_total") > 0) {
+            Servers.pause();
+        }
     }
 
     @Test

@@ -6,8 +6,8 @@ import io.netty.buffer.Unpooled;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The body of the request that a connection reads. One that is too large, or for which there is no room, is read to its
- * end without being kept, so that the client can read why it is refused. Not thread-safe.
+ * The part of a request's body that has arrived and has not been parsed. One that is too large, or for which there is
+ * no room, is read to its end without being kept, so that the client can read why it is refused. Not thread-safe.
  */
 final class Body {
     /** The largest message that gRPC takes, in base64, and some room for the names around it. */
@@ -41,6 +41,13 @@ final class Body {
     private ByteBuf content = Unpooled.EMPTY_BUFFER;
     private int taken;
     private Status refusal;
+    private boolean ended;
+
+    private final MessageBoundaries boundaries = new MessageBoundaries();
+    /** How many bytes of the content have been scanned for the ends of messages. */
+    private int scannedBytes;
+    /** How many bytes of the content belong to messages that are known to be complete. */
+    private int completeBytes;
 
     Body(Room room) {
         this.room = room;
@@ -82,11 +89,53 @@ final class Body {
         return content;
     }
 
-    /** Forgets it, and is ready for the next one. */
+    /** Notes that nothing more will arrive. */
+    void end() {
+        ended = true;
+    }
+
+    boolean isEnded() {
+        return ended;
+    }
+
+    /** Looks for the ends of messages in what has been added. Returns whether there was one. */
+    boolean scan() {
+        int before = completeBytes;
+        while (scannedBytes < content.readableBytes()) {
+            if (boundaries.isBoundaryAfter(content.getByte(scannedBytes++))) {
+                completeBytes = scannedBytes;
+            }
+        }
+        return completeBytes > before;
+    }
+
+    boolean hasPartialMessage() {
+        return completeBytes < content.readableBytes();
+    }
+
+    /** Removes and returns the complete messages that {@link #scan} has found; everything if the body has ended. */
+    ByteBuf removeMessages() {
+        int bytes = ended ? content.readableBytes() : completeBytes;
+        if (bytes == 0) {
+            return Unpooled.EMPTY_BUFFER;
+        }
+        ByteBuf messages = content.slice(0, bytes);
+        content = Unpooled.buffer(0).writeBytes(content, bytes, content.readableBytes() - bytes);
+        scannedBytes = content.readableBytes();
+        completeBytes = 0;
+        int kept = content.readableBytes() > FREE_BYTES ? content.readableBytes() : 0;
+        room.bytes.addAndGet(kept - taken);
+        taken = kept;
+        return messages;
+    }
+
+    /** Forgets the content and the refusal. */
     void free() {
         room.bytes.addAndGet(-taken);
         taken = 0;
         content = Unpooled.EMPTY_BUFFER;
+        scannedBytes = 0;
+        completeBytes = 0;
         refusal = null;
     }
 }

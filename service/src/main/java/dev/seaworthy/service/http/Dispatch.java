@@ -4,19 +4,18 @@ import com.google.protobuf.Message;
 import dev.seaworthy.service.ops.Reply;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import java.io.IOException;
+import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,21 +28,36 @@ final class Dispatch {
     /** Headers that services read as gRPC's metadata. */
     private static final List<String> HEADERS = List.of("authorization", "hasleader");
 
-    private final HttpConnection connection;
-    private final HttpDoor door;
+    /** All headers of a request that matter once its framing has been decoded. */
+    static final List<AsciiString> READ_HEADERS = Stream.concat(
+                    Stream.of("accept", "content-length", "expect", "origin"),
+                    HEADERS.stream().flatMap(name -> Stream.of(name, "grpc-metadata-" + name)))
+            .map(AsciiString::of)
+            .toList();
 
-    Dispatch(HttpConnection connection, HttpDoor door) {
-        this.connection = connection;
+    private final Exchange exchange;
+    private final HttpDoor door;
+    private final Attributes attributes;
+
+    Dispatch(Exchange exchange, HttpDoor door, Attributes attributes) {
+        this.exchange = exchange;
         this.door = door;
+        this.attributes = attributes;
+    }
+
+    /** Whether a request calls a method that takes a stream of messages. */
+    boolean takesStream(HttpRequest request) {
+        Routes.Method<?, ?> method = door.routes().methodAt(request.uri());
+        return method != null && !method.type().clientSendsOneMessage();
     }
 
     /**
-     * Answers a request that has arrived, now or later.
+     * Answers a request, now or later. Its body must have ended, unless it {@link #takesStream}.
      *
      * @return the call that it has begun; null if there is none
      */
-    JsonCall<?, ?> answer(HttpRequest request, Body body, Attributes attributes) {
-        String path = request.uri().replaceFirst("\\?.*", "");
+    JsonCall<?, ?> answer(HttpRequest request, Body body) {
+        String path = Routes.pathOf(request.uri());
         boolean posted = HttpMethod.POST.equals(request.method());
         if (!Routes.isCall(path)) {
             if (posted) {
@@ -57,12 +71,12 @@ final class Dispatch {
             // Only browsers send it. Any web page could otherwise write to a store on the reader's own machine.
             fail(Status.PERMISSION_DENIED.withDescription("seaworthy: web pages may not call methods"));
         } else {
-            return call(path, request, body, attributes);
+            return call(path, request, body);
         }
         return null;
     }
 
-    private JsonCall<?, ?> call(String path, HttpRequest request, Body body, Attributes attributes) {
+    private JsonCall<?, ?> call(String path, HttpRequest request, Body body) {
         String name = door.routes().nameOf(path);
         Routes.Method<?, ?> method = door.routes().method(name);
         if (name == null) {
@@ -72,33 +86,14 @@ final class Dispatch {
         } else if (body.refusal() != null) {
             fail(body.refusal());
         } else {
-            return call(method, request, body, attributes);
+            return call(method, request, body);
         }
         return null;
     }
 
-    private <Q extends Message, R> JsonCall<Q, R> call(
-            Routes.Method<Q, R> method, HttpRequest request, Body body, Attributes attributes) {
-        MethodDescriptor<Q, R> descriptor = method.definition().getMethodDescriptor();
-        boolean one = descriptor.getType().clientSendsOneMessage();
-        List<Q> messages;
-        try {
-            messages = GatewayJson.read(new ByteBufInputStream(body.content()), method.form());
-        } catch (IOException e) {
-            fail(Status.INVALID_ARGUMENT.withDescription("seaworthy: the request cannot be read: " + e.getMessage()));
-            return null;
-        }
-        body.free();
-        if (one && messages.size() > 1) {
-            fail(Status.INVALID_ARGUMENT.withDescription(
-                    "seaworthy: the method takes one message, and here are " + messages.size()));
-            return null;
-        }
-        if (one && messages.isEmpty()) {
-            messages = List.of(method.form());
-        }
-        JsonCall<Q, R> call = new JsonCall<>(connection, descriptor, attributes, messages);
-        call.start(method.definition().getServerCallHandler(), metadata(request));
+    private <Q extends Message, R> JsonCall<Q, R> call(Routes.Method<Q, R> method, HttpRequest request, Body body) {
+        JsonCall<Q, R> call = new JsonCall<>(exchange, method, attributes, body);
+        call.start(metadata(request));
         return call;
     }
 
@@ -130,18 +125,18 @@ final class Dispatch {
                     if (failure != null) {
                         LOG.error("{} could not be answered", uri, failure);
                     }
-                    connection.execute(() -> page(reply));
+                    exchange.execute(() -> page(reply));
                 });
     }
 
     private void page(Reply reply) {
-        HttpConnection.Receipt done = taken -> door.pagesAtOnce().release();
+        Exchange.Receipt done = taken -> door.pagesAtOnce().release();
         if (reply == null) {
-            connection.answer(HttpResponseStatus.INTERNAL_SERVER_ERROR, TEXT, bytes("see the log of the node"), done);
+            exchange.answer(HttpResponseStatus.INTERNAL_SERVER_ERROR, TEXT, bytes("see the log of the node"), done);
             return;
         }
         ByteBuf content = Unpooled.wrappedBuffer(reply.body());
-        connection.answer(HttpResponseStatus.valueOf(reply.status()), reply.type(), content, done);
+        exchange.answer(HttpResponseStatus.valueOf(reply.status()), reply.type(), content, done);
     }
 
     private static ByteBuf bytes(String text) {
@@ -149,10 +144,10 @@ final class Dispatch {
     }
 
     void text(HttpResponseStatus status, String text) {
-        connection.answer(status, TEXT, bytes(text), taken -> {});
+        exchange.answer(status, TEXT, bytes(text), taken -> {});
     }
 
     private void fail(Status failure) {
-        connection.answer(failure, GatewayJson.of(failure), taken -> {});
+        exchange.answer(failure, GatewayJson.of(failure), taken -> {});
     }
 }

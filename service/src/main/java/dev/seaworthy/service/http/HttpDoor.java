@@ -12,10 +12,13 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /**
- * What a member offers at its port for clients to those that speak HTTP/1.1 instead of gRPC: its services as JSON, and
- * pages. Thread-safe.
+ * What a member offers at its port for clients to those that do not speak gRPC: its services as JSON, and pages.
+ * Thread-safe.
  */
 public final class HttpDoor {
+    /** The largest size of the headers of a request in bytes, in any version of HTTP. */
+    public static final int HEADERS_BYTES_MAX = 16_384;
+
     private static final int PAGES_AT_ONCE_MAX = 32;
 
     private static final long MEMORY_LEAST = 8L << 20;

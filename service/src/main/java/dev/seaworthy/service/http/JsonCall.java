@@ -6,30 +6,31 @@ import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufInputStream;
+import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A call of a gRPC service whose messages are JSON on an {@link HttpConnection}. The service sees no difference: its
- * listener hears everything in the order and under the conditions that gRPC promises, on the connection's thread. As in
- * gRPC, one thread at a time may answer, and any thread.
+ * A call of a gRPC service whose messages are JSON in an {@link Exchange}. The service sees no difference: its listener
+ * hears everything in the order and under the conditions that gRPC promises, on the connection's thread. As in gRPC,
+ * one thread at a time may answer, and any thread.
  */
-final class JsonCall<Q, R> extends ServerCall<Q, R> {
+final class JsonCall<Q extends Message, R> extends ServerCall<Q, R> {
     private static final Logger LOG = LoggerFactory.getLogger(JsonCall.class);
 
     /** A stream is ready for more while fewer bytes than this wait for the client, as in gRPC. */
     private static final int READY_BYTES = 32 << 10;
 
-    private final HttpConnection connection;
+    private final Exchange exchange;
+    private final Routes.Method<Q, R> route;
     private final MethodDescriptor<Q, R> method;
     private final Attributes attributes;
     private final Context.CancellableContext context = Context.ROOT.withCancellation();
@@ -41,7 +42,8 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
     private volatile boolean cancelled;
 
     // What follows belongs to the connection's thread.
-    private final Deque<Q> requests;
+    private final Body body;
+    private final Deque<Q> requests = new ArrayDeque<>();
     private ServerCall.Listener<Q> listener = new ServerCall.Listener<>() {};
     private int wanted;
     private boolean halfClosed;
@@ -49,19 +51,31 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
     private boolean answered;
     private boolean over;
 
-    /** @param requests all that the client sends */
-    JsonCall(HttpConnection connection, MethodDescriptor<Q, R> method, Attributes attributes, List<Q> requests) {
-        this.connection = connection;
-        this.method = method;
+    JsonCall(Exchange exchange, Routes.Method<Q, R> route, Attributes attributes, Body body) {
+        this.exchange = exchange;
+        this.route = route;
+        this.body = body;
+        method = route.definition().getMethodDescriptor();
         this.attributes = attributes.toBuilder()
                 .set(IncrementalResponse.FACTORY, (call, headers, bytes) -> new IncrementalJson(this::sendPart))
                 .build();
-        this.requests = new ArrayDeque<>(requests);
     }
 
-    /** Calls the service. Must run on the connection's thread, like {@link #cancel}. */
-    void start(ServerCallHandler<Q, R> service, Metadata headers) {
-        tell(() -> listener = service.startCall(this, headers));
+    /** Calls the service. Must run on the connection's thread, like {@link #deliver} and {@link #cancel}. */
+    void start(Metadata headers) {
+        if (method.getType().clientSendsOneMessage()) {
+            parse();
+            if (requests.size() > 1) {
+                refuse(Status.INVALID_ARGUMENT.withDescription(
+                        "seaworthy: the method takes one message, and here are " + requests.size()));
+            } else if (requests.isEmpty()) {
+                requests.add(route.form());
+            }
+        }
+        if (answered) {
+            return;
+        }
+        tell(() -> listener = route.definition().getServerCallHandler().startCall(this, headers));
         tell(() -> listener.onReady());
         deliver();
     }
@@ -71,15 +85,46 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
         end(false);
     }
 
-    private void deliver() {
-        while (!answered && !over && wanted > 0 && !requests.isEmpty()) {
+    /** Passes the messages that have arrived on to the service, as far as it wants them. */
+    void deliver() {
+        if (body.refusal() != null) {
+            refuse(body.refusal());
+        }
+        while (!answered && !over && hasRequest() && wanted > 0) {
             wanted--;
             Q next = requests.remove();
             tell(() -> listener.onMessage(next));
         }
-        if (!answered && !over && requests.isEmpty() && !halfClosed) {
+        if (!answered && !over && requests.isEmpty() && body.isEnded() && !halfClosed) {
             halfClosed = true;
             tell(() -> listener.onHalfClose());
+        }
+    }
+
+    /** Parses only when the queue is empty, so that further messages wait in the body, whose size is bounded. */
+    private boolean hasRequest() {
+        if (requests.isEmpty()) {
+            parse();
+        }
+        return !requests.isEmpty();
+    }
+
+    private void parse() {
+        ByteBuf text = body.removeMessages();
+        try {
+            if (text.isReadable()) {
+                requests.addAll(GatewayJson.read(new ByteBufInputStream(text), route.form()));
+            }
+        } catch (IOException e) {
+            refuse(Status.INVALID_ARGUMENT.withDescription("seaworthy: the request cannot be read: " + e.getMessage()));
+        }
+    }
+
+    /** Ends the call because of what the client has sent. To the service, it is cancelled. */
+    private void refuse(Status reason) {
+        if (!answered) {
+            answer(reason, null, taken -> {});
+            cancel();
         }
     }
 
@@ -91,13 +136,13 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
             context.run(event);
         } catch (RuntimeException e) {
             LOG.error("{} failed for a reason nobody foresaw", method.getFullMethodName(), e);
-            answer(Status.UNKNOWN.withDescription("seaworthy: a bug, see the node's log"), null);
+            answer(Status.UNKNOWN.withDescription("seaworthy: a bug, see the node's log"), null, this::end);
         }
     }
 
     @Override
     public void request(int count) {
-        connection.execute(() -> {
+        exchange.execute(() -> {
             wanted += count;
             deliver();
         });
@@ -117,9 +162,9 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
         ByteBuf line = GatewayJson.line((Message) message);
         int bytes = line.readableBytes();
         unsentBytes.addAndGet(bytes);
-        connection.execute(() -> {
+        exchange.execute(() -> {
             if (!over && !answered) {
-                connection.stream(line, taken -> sent(bytes));
+                exchange.stream(line, taken -> sent(bytes));
             }
         });
     }
@@ -127,19 +172,19 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
     /** Sends a part of an incremental response. */
     private CompletableFuture<Void> sendPart(ByteBuf part) {
         CompletableFuture<Void> sent = new CompletableFuture<>();
-        HttpConnection.Receipt receipt = taken -> {
+        Exchange.Receipt receipt = taken -> {
             if (taken) {
                 sent.complete(null);
             } else {
                 sent.completeExceptionally(new ClosedChannelException());
             }
         };
-        connection.execute(() -> {
+        exchange.execute(() -> {
             if (over || answered) {
                 receipt.taken(false);
             } else {
                 incremental = true;
-                connection.stream(part, receipt);
+                exchange.stream(part, receipt);
             }
         });
         return sent;
@@ -161,21 +206,21 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> {
     public void close(Status status, Metadata trailers) {
         closed = true;
         ByteBuf answer = onlyAnswer;
-        connection.execute(() -> answer(status, answer));
+        exchange.execute(() -> answer(status, answer, this::end));
     }
 
-    private void answer(Status status, ByteBuf answer) {
+    private void answer(Status status, ByteBuf answer, Exchange.Receipt receipt) {
         if (over || answered) {
             return;
         }
         answered = true;
         if (incremental && !status.isOk()) {
             // The status has been sent, so only a truncated response can signal the failure.
-            connection.hangUp();
+            exchange.abort();
         } else if (!incremental && method.getType().serverSendsOneMessage()) {
-            connection.answer(status, status.isOk() ? answer : GatewayJson.of(status), this::end);
+            exchange.answer(status, status.isOk() ? answer : GatewayJson.of(status), receipt);
         } else {
-            connection.endStream(status, this::end);
+            exchange.endStream(status, receipt);
         }
     }
 

@@ -17,13 +17,14 @@ final class OneRequest extends HttpRequestDecoder {
     private static final int AHEAD_BYTES_MAX = 64 << 10;
 
     private static final int LINE_BYTES_MAX = 4_096;
-    private static final int HEADERS_BYTES_MAX = 16_384;
 
     private ChannelHandlerContext context;
     private boolean paused;
 
     OneRequest() {
-        super(new HttpDecoderConfig().setMaxInitialLineLength(LINE_BYTES_MAX).setMaxHeaderSize(HEADERS_BYTES_MAX));
+        super(new HttpDecoderConfig()
+                .setMaxInitialLineLength(LINE_BYTES_MAX)
+                .setMaxHeaderSize(HttpDoor.HEADERS_BYTES_MAX));
     }
 
     @Override

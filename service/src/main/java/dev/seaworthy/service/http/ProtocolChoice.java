@@ -25,9 +25,8 @@ import java.util.Optional;
 import javax.net.ssl.SSLSession;
 
 /**
- * Decides for each connection whether gRPC or HTTP/1.1 is spoken on it: with TLS, by the protocol agreed in the
- * handshake, otherwise by the first bytes. From then on, a connection for gRPC is handled as if there were nothing
- * else.
+ * Decides for each connection whether HTTP/2 or HTTP/1.1 is spoken on it: with TLS, by the protocol agreed in the
+ * handshake, otherwise by the first bytes. A connection of HTTP/2 is handed to gRPC, behind {@link Http2Requests}.
  */
 final class ProtocolChoice implements InternalProtocolNegotiator.ProtocolNegotiator {
     /** How the first bytes of HTTP/2 differ from any request of HTTP/1.1. */
@@ -40,7 +39,7 @@ final class ProtocolChoice implements InternalProtocolNegotiator.ProtocolNegotia
     private final Optional<SslContext> tls;
     private final List<ServerTransportFilter> filters;
 
-    /** @param filters complete the attributes of connections that speak HTTP/1.1, as gRPC's do for its own */
+    /** @param filters complete the attributes of connections for JSON and pages, as gRPC's do for its calls */
     ProtocolChoice(HttpDoor door, Optional<SslContext> tls, List<ServerTransportFilter> filters) {
         this.door = door;
         this.tls = tls;
@@ -63,9 +62,9 @@ final class ProtocolChoice implements InternalProtocolNegotiator.ProtocolNegotia
         // Connections hold whatever they need themselves.
     }
 
-    private static void speakGrpc(
+    private void speakHttp2(
             ChannelHandlerContext context, GrpcHttp2ConnectionHandler grpc, ProtocolNegotiationEvent agreed) {
-        Http2Requests.install(grpc);
+        Http2Requests.install(grpc, door, () -> greet(agreed));
         Attributes attributes = InternalProtocolNegotiationEvent.getAttributes(agreed).toBuilder()
                 .set(IncrementalResponse.FACTORY, new IncrementalGrpc(grpc, context.channel()))
                 .build();
@@ -73,7 +72,7 @@ final class ProtocolChoice implements InternalProtocolNegotiator.ProtocolNegotia
         context.fireUserEventTriggered(InternalProtocolNegotiationEvent.withAttributes(agreed, attributes));
     }
 
-    private void speakHttp(ChannelHandlerContext context, ProtocolNegotiationEvent agreed) {
+    private void speakHttp1(ChannelHandlerContext context, ProtocolNegotiationEvent agreed) {
         context.channel().config().setOption(EpollChannelOption.TCP_KEEPIDLE, PING_SECONDS);
         context.channel().config().setOption(EpollChannelOption.TCP_KEEPINTVL, PING_SECONDS);
         context.channel().config().setOption(EpollChannelOption.TCP_KEEPCNT, 2);
@@ -119,14 +118,14 @@ final class ProtocolChoice implements InternalProtocolNegotiator.ProtocolNegotia
                 if (arrived.getByte(first + i) != PREFACE[i]) {
                     // No request begins with anything but a capital letter. gRPC knows how to hang up on the rest.
                     if (Character.isUpperCase(arrived.getByte(first))) {
-                        speakHttp(context, agreed);
+                        speakHttp1(context, agreed);
                     } else {
-                        speakGrpc(context, grpc, agreed);
+                        speakHttp2(context, grpc, agreed);
                     }
                     return;
                 }
             }
-            speakGrpc(context, grpc, agreed);
+            speakHttp2(context, grpc, agreed);
         }
     }
 
@@ -168,9 +167,9 @@ final class ProtocolChoice implements InternalProtocolNegotiator.ProtocolNegotia
                     .build();
             ProtocolNegotiationEvent secured = InternalProtocolNegotiationEvent.withAttributes(agreed, attributes);
             if (ApplicationProtocolNames.HTTP_2.equals(handler.applicationProtocol())) {
-                speakGrpc(context, grpc, secured);
+                speakHttp2(context, grpc, secured);
             } else {
-                speakHttp(context, secured);
+                speakHttp1(context, secured);
             }
         }
     }

@@ -69,6 +69,10 @@ final class Routes {
 
     /** A method that a path calls. */
     record Method<Q extends Message, R>(ServerMethodDefinition<Q, R> definition) {
+        MethodDescriptor.MethodType type() {
+            return definition.getMethodDescriptor().getType();
+        }
+
         /** Any request. */
         Q form() {
             MethodDescriptor.PrototypeMarshaller<Q> requests = (MethodDescriptor.PrototypeMarshaller<Q>)
@@ -99,6 +103,17 @@ final class Routes {
     /** Whether calls of methods have such paths. */
     static boolean isCall(String path) {
         return PREFIXES.stream().anyMatch(path::startsWith);
+    }
+
+    /** The target of a request without its query. */
+    static String pathOf(String target) {
+        int query = target.indexOf('?');
+        return query < 0 ? target : target.substring(0, query);
+    }
+
+    /** The method that the target of a request calls; null if it calls none that the member has. */
+    Method<?, ?> methodAt(String target) {
+        return isCall(target) ? method(nameOf(pathOf(target))) : null;
     }
 
     /** The name of the method that a path calls; null if it calls none. */

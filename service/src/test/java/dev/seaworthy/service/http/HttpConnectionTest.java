@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.service.ops.Reply;
 import io.grpc.Attributes;
+import io.grpc.BindableService;
+import io.grpc.ServerCall;
+import io.grpc.ServerServiceDefinition;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -27,9 +31,22 @@ class HttpConnectionTest {
     private final HttpDoor door = new HttpDoor(
             (wanted, accept) ->
                     CompletableFuture.completedFuture(new Reply(200, "text/plain", new byte[] {'f', 'i', 'n', 'e'})),
-            List.of(),
+            List.of(new SilentLeases().bindService()),
             List.of());
     private final EmbeddedChannel channel = new EmbeddedChannel();
+
+    /** Accepts renewals and never answers them. */
+    private static final class SilentLeases implements BindableService {
+        @Override
+        public ServerServiceDefinition bindService() {
+            return ServerServiceDefinition.builder(LeaseGrpc.SERVICE_NAME)
+                    .addMethod(LeaseGrpc.getLeaseKeepAliveMethod(), (call, headers) -> {
+                        call.request(Integer.MAX_VALUE);
+                        return new ServerCall.Listener<>() {};
+                    })
+                    .build();
+        }
+    }
 
     HttpConnectionTest() {
         channel.freezeTime();
@@ -66,6 +83,20 @@ class HttpConnectionTest {
             pass(1);
             say("x");
         }
+        assertTrue(channel.isOpen());
+        pass(1);
+        assertFalse(channel.isOpen());
+    }
+
+    @Test
+    void aStreamedRequestMayLastButEachMessageHasHalfAMinute() {
+        say("POST /v3/lease/keepalive HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n");
+        pass(1_000);
+        say("1\r\n{\r\n");
+        pass(29);
+        say("2\r\n}{\r\n");
+        pass(29);
+        say("1\r\n \r\n");
         assertTrue(channel.isOpen());
         pass(1);
         assertFalse(channel.isOpen());
