@@ -268,10 +268,10 @@ public final class KvReference {
                     reason = objectionInside(inner);
                 } else if (operation instanceof Range range) {
                     reason = unreadable(range.revision());
-                } else if (operation instanceof Put put && put.needsKey() && !unchanged.containsKey(put.key())) {
-                    reason = Reason.KEY_NOT_FOUND;
                 } else if (operation instanceof Put put && put.lease() != 0 && !leases.containsKey(put.lease())) {
                     reason = Reason.LEASE_NOT_FOUND;
+                } else if (operation instanceof Put put && put.needsKey() && !unchanged.containsKey(put.key())) {
+                    reason = Reason.KEY_NOT_FOUND;
                 }
                 if (reason != null) {
                     return reason;

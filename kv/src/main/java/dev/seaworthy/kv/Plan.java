@@ -52,10 +52,10 @@ record Plan(boolean succeeded, List<KvOperation> operations, List<Plan> inner) {
     }
 
     private static Reason objection(Put put, StoreView store) {
-        if (put.needsKey() && store.live().get(put.key()) == null) {
-            return Reason.KEY_NOT_FOUND;
+        if (put.lease() != 0 && store.lease(put.lease()) == null) {
+            return Reason.LEASE_NOT_FOUND;
         }
-        return put.lease() != 0 && store.lease(put.lease()) == null ? Reason.LEASE_NOT_FOUND : null;
+        return put.needsKey() && store.live().get(put.key()) == null ? Reason.KEY_NOT_FOUND : null;
     }
 
     private static boolean hold(List<Compare> conditions, SortedTree<byte[], Stored> live) {

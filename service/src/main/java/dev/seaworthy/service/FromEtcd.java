@@ -33,6 +33,11 @@ final class FromEtcd {
     private FromEtcd() {}
 
     static Range range(RangeRequest request) {
+        return range(request, 0);
+    }
+
+    /** @param ifNegative the revision to read if the request's is negative */
+    private static Range range(RangeRequest request, long ifNegative) {
         Range.Form form =
                 request.getCountOnly() ? Range.Form.COUNT : request.getKeysOnly() ? Range.Form.KEYS : Range.Form.PAIRS;
         Range.Filter filter = new Range.Filter(
@@ -42,7 +47,7 @@ final class FromEtcd {
                 upperBound(request.getMaxCreateRevision()));
         return new Range(
                 keys(request.getKey(), request.getRangeEnd()),
-                atLeastZero(request.getRevision()),
+                request.getRevision() < 0 ? ifNegative : request.getRevision(),
                 atLeastZero(request.getLimit()),
                 form,
                 filter,
@@ -95,12 +100,16 @@ final class FromEtcd {
         return new Compact(request.getRevision());
     }
 
-    static Transaction transaction(TxnRequest request) {
+    /** @param compacted the revision at which the store is compacted, as far as this member knows */
+    static Transaction transaction(TxnRequest request, long compacted) {
+        // Inside a transaction, etcd compares a negative revision with the compacted one. Commands have no negative
+        // revisions, so it becomes the one just below, which every replica refuses if that branch is chosen.
+        long ifNegative = Math.max(0, compacted - 1);
         // Checks size and depth, which the client chooses, before anything is allocated.
-        return transaction(request, 1);
+        return transaction(request, 1, ifNegative);
     }
 
-    private static Transaction transaction(TxnRequest request, int depth) {
+    private static Transaction transaction(TxnRequest request, int depth, long ifNegative) {
         if (depth > KvLimits.DEPTH_MAX
                 || request.getCompareCount() > KvLimits.OPERATIONS_MAX
                 || request.getSuccessCount() > KvLimits.OPERATIONS_MAX
@@ -111,8 +120,8 @@ final class FromEtcd {
         for (dev.seaworthy.etcd.Compare compare : request.getCompareList()) {
             conditions.add(condition(compare));
         }
-        List<KvOperation> then = operations(request.getSuccessList(), depth);
-        List<KvOperation> otherwise = operations(request.getFailureList(), depth);
+        List<KvOperation> then = operations(request.getSuccessList(), depth, ifNegative);
+        List<KvOperation> otherwise = operations(request.getFailureList(), depth, ifNegative);
         try {
             return new Transaction(conditions, then, otherwise);
         } catch (IllegalArgumentException tooLarge) {
@@ -134,15 +143,15 @@ final class FromEtcd {
                 .flatMap(it -> it.hasRequestTxn() ? ranges(it.getRequestTxn()) : Stream.of(it.getRequestRange()));
     }
 
-    private static List<KvOperation> operations(List<RequestOp> requests, int depth) {
+    private static List<KvOperation> operations(List<RequestOp> requests, int depth, long ifNegative) {
         List<KvOperation> operations = new ArrayList<>();
         for (RequestOp request : requests) {
             operations.add(
                     switch (request.getRequestCase()) {
-                        case REQUEST_RANGE -> range(request.getRequestRange());
+                        case REQUEST_RANGE -> range(request.getRequestRange(), ifNegative);
                         case REQUEST_PUT -> put(request.getRequestPut());
                         case REQUEST_DELETE_RANGE -> delete(request.getRequestDeleteRange());
-                        case REQUEST_TXN -> transaction(request.getRequestTxn(), depth + 1);
+                        case REQUEST_TXN -> transaction(request.getRequestTxn(), depth + 1, ifNegative);
                         case REQUEST_NOT_SET -> throw refused(EtcdErrors.KEY_NOT_FOUND);
                     });
         }

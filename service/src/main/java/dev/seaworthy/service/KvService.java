@@ -92,7 +92,7 @@ final class KvService extends KVGrpc.KVImplBase {
     @Override
     public void txn(TxnRequest request, StreamObserver<TxnResponse> client) {
         CallResults.give(client, () -> {
-            Transaction transaction = FromEtcd.transaction(checked(request));
+            Transaction transaction = transaction(request);
             return transaction.isReadOnly()
                     ? ranges.answer(
                             transaction,
@@ -103,15 +103,34 @@ final class KvService extends KVGrpc.KVImplBase {
         });
     }
 
+    private Transaction transaction(TxnRequest request) {
+        return FromEtcd.transaction(checked(request), queries.latest().compacted());
+    }
+
     /** Executes a transaction that writes. */
     CompletableFuture<TxnResponse> transact(TxnRequest request) {
-        return carryOut(KVGrpc.getTxnMethod(), request, FromEtcd.transaction(checked(request)), ToEtcd::transaction);
+        return carryOut(KVGrpc.getTxnMethod(), request, transaction(request), ToEtcd::transaction);
     }
 
     @Override
     public void compact(CompactionRequest request, StreamObserver<CompactionResponse> client) {
         CallResults.give(
-                client, () -> carryOut(KVGrpc.getCompactMethod(), request, FromEtcd.compact(request), ToEtcd::compact));
+                client,
+                () -> request.getRevision() == 0
+                        ? compactNothing()
+                        : carryOut(KVGrpc.getCompactMethod(), request, FromEtcd.compact(request), ToEtcd::compact));
+    }
+
+    /** etcd accepts revision 0 if it has never been compacted. That removes nothing, so it needs no command. */
+    private CompletableFuture<CompactionResponse> compactNothing() {
+        return queries.stateForRoot(Callers.current(), false).thenApply(state -> {
+            if (state.compacted() > 0) {
+                throw Certainty.notExecuted(EtcdErrors.COMPACTED);
+            }
+            return CompactionResponse.newBuilder()
+                    .setHeader(headers.at(state.revision()))
+                    .build();
+        });
     }
 
     private <Q extends Message, R extends Message> CompletableFuture<R> carryOut(
