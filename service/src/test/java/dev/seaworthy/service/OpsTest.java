@@ -84,6 +84,11 @@ class OpsTest {
         assertEquals(
                 "{\"health\":\"true\",\"reason\":\"\"}",
                 get(survivor, "/health").body());
+        assertEquals(
+                "[+]linearizable_read ok\nreadyz check passed\n",
+                get(survivor, "/readyz/linearizable_read?verbose").body());
+        assertEquals(404, get(survivor, "/readyz/nothing").statusCode());
+        assertEquals(404, get(survivor, "/livez/leader").statusCode());
         assertEquals(ServingStatus.SERVING, serving(survivor, ""));
         assertEquals(ServingStatus.SERVING, serving(survivor, "etcdserverpb.KV"));
         assertThrows(StatusRuntimeException.class, () -> serving(survivor, "nobody.knows.It"));
@@ -104,6 +109,18 @@ class OpsTest {
         String term = "in term \\d+";
         assertEquals(shown.replaceFirst(term, ""), unready.body().replaceFirst(term, ""));
         assertEquals(200, get(survivor, "/livez").statusCode());
+        for (String passing : List.of(
+                "/livez/serializable_read",
+                "/readyz/serializable_read",
+                "/readyz/data_corruption",
+                "/readyz/non_learner",
+                "/readyz/disk",
+                "/readyz?exclude=linearizable_read")) {
+            assertEquals("ok\n", get(survivor, passing).body(), passing);
+        }
+        for (String failing : List.of("/readyz/linearizable_read", "/readyz/leader", "/readyz?exclude=disk")) {
+            assertEquals(503, get(survivor, failing).statusCode(), failing);
+        }
         HttpResponse<String> health = get(survivor, "/health");
         assertEquals(503, health.statusCode());
         assertEquals("{\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}", health.body());

@@ -7,9 +7,19 @@ import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.node.NodeStatus;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** Judges a member's health by its status. Pure functions. */
 public final class Health {
+    static final String LINEARIZABLE_READ = "linearizable_read";
+    static final String SERIALIZABLE_READ = "serializable_read";
+
+    /** The checks that {@code /readyz} consists of. */
+    static final Set<String> READINESS = Set.of("replica", "member", "leader", "disk", LINEARIZABLE_READ);
+
+    /** The checks that are made only on request. */
+    static final Set<String> OPTIONAL = Set.of(SERIALIZABLE_READ, "data_corruption", "non_learner");
+
     private Health() {}
 
     /**
@@ -34,6 +44,18 @@ public final class Health {
     /** The conditions for sending clients to this member, except for the linearizable read that proves them. */
     static List<Check> ready(NodeStatus now) {
         return List.of(replica(now), member(now.replica()), leader(now.replica()), disk(now.replica()));
+    }
+
+    /** The checks that etcd has at {@code /readyz/NAME}, other than the linearizable read. */
+    static List<Check> ofEtcd(NodeStatus now) {
+        // Local reads work as long as the replica runs, and it halts when it finds its data damaged.
+        String trouble = replica(now).trouble();
+        boolean learner =
+                now.replica().configuration().learners().contains(now.replica().self());
+        return List.of(
+                new Check(SERIALIZABLE_READ, trouble),
+                new Check("data_corruption", trouble),
+                new Check("non_learner", learner ? "it is a learner" : ""));
     }
 
     private static Check member(Status replica) {
@@ -66,13 +88,12 @@ public final class Health {
      * @param outcome null if there was none in time
      */
     static Check read(ReadOutcome outcome) {
-        String name = "linearizable_read";
         if (outcome == null) {
-            return new Check(name, "it was not answered in time");
+            return new Check(LINEARIZABLE_READ, "it was not answered in time");
         }
         return outcome instanceof ReadOutcome.Failed failed
-                ? new Check(name, failed.reason().sentence())
-                : Check.passed(name);
+                ? new Check(LINEARIZABLE_READ, failed.reason().sentence())
+                : Check.passed(LINEARIZABLE_READ);
     }
 
     /** Whether a read failed because there is no leader. */

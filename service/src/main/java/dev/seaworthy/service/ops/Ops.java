@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -23,6 +24,7 @@ import java.util.concurrent.Executors;
  */
 public final class Ops implements Pages, AutoCloseable {
     private static final int NOT_FOUND = 404;
+    private static final String READY_CHECK = "/readyz/";
     private static final String CONTENTS =
             "there are /livez, /readyz (both with ?verbose), /health, /metrics and /version\n";
 
@@ -89,12 +91,17 @@ public final class Ops implements Pages, AutoCloseable {
     @Override
     public CompletionStage<Reply> answer(QueryStringDecoder wanted, String accept) {
         boolean verbose = wanted.parameters().containsKey("verbose");
+        Set<String> excluded = new HashSet<>(wanted.parameters().getOrDefault("exclude", List.of()));
+        String check = wanted.path().startsWith(READY_CHECK) ? wanted.path().substring(READY_CHECK.length()) : "";
+        if (Health.READINESS.contains(check) || Health.OPTIONAL.contains(check)) {
+            return probes.ready(Set.of(check), verbose);
+        }
         return switch (wanted.path()) {
-            case "/livez" -> probes.live(verbose);
-            case "/readyz" -> probes.ready(verbose);
+            case "/livez", "/livez/replica", "/livez/" + Health.SERIALIZABLE_READ -> probes.live(verbose);
+            case "/readyz" -> probes.ready(readinessChecks(excluded), verbose);
             case "/health" ->
                 probes.health(
-                        new HashSet<>(wanted.parameters().getOrDefault("exclude", List.of())),
+                        excluded,
                         wanted.parameters()
                                 .getOrDefault("serializable", List.of())
                                 .contains("true"));
@@ -102,6 +109,16 @@ public final class Ops implements Pages, AutoCloseable {
             case "/version" -> CompletableFuture.completedFuture(version);
             default -> CompletableFuture.completedFuture(Reply.text(NOT_FOUND, CONTENTS));
         };
+    }
+
+    private static Set<String> readinessChecks(Set<String> excluded) {
+        Set<String> checks = new HashSet<>(Health.READINESS);
+        checks.removeAll(excluded);
+        if (excluded.contains(Health.LINEARIZABLE_READ)) {
+            // In etcd, this is the only check that needs a leader.
+            checks.remove("leader");
+        }
+        return checks;
     }
 
     /** The metrics for another registry, which has those of the process already. */

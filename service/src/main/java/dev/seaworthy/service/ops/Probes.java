@@ -96,12 +96,16 @@ final class Probes {
         });
     }
 
-    /** Whether clients should be sent to this member. */
-    CompletableFuture<Reply> ready(boolean verbose) {
-        return checks().thenApply(checks -> Reply.of("readyz", checks, verbose));
+    /**
+     * Whether clients should be sent to this member.
+     *
+     * @param names the checks to make; regardless of them, a member that is starting or stopping is not ready
+     */
+    CompletableFuture<Reply> ready(Set<String> names, boolean verbose) {
+        return checks(names).thenApply(checks -> Reply.of("readyz", checks, verbose));
     }
 
-    private CompletableFuture<List<Check>> checks() {
+    private CompletableFuture<List<Check>> checks(Set<String> names) {
         RaftNode running = node;
         if (running == null || stopping) {
             String why = stopping ? "it is told to stop" : "it is starting: its log is being read";
@@ -112,7 +116,9 @@ final class Probes {
                 return CompletableFuture.completedFuture(List.of(new Check("replica", "its loop does not answer")));
             }
             List<Check> checks = new ArrayList<>(Health.ready(now));
-            if (checks.stream().anyMatch(check -> !check.isPassed())) {
+            checks.addAll(Health.ofEtcd(now));
+            checks.removeIf(check -> !names.contains(check.name()));
+            if (!names.contains(Health.LINEARIZABLE_READ) || checks.stream().anyMatch(check -> !check.isPassed())) {
                 return CompletableFuture.completedFuture(checks);
             }
             return read(running).thenApply(outcome -> {
