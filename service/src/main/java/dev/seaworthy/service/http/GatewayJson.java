@@ -1,5 +1,6 @@
 package dev.seaworthy.service.http;
 
+import com.fasterxml.jackson.core.Base64Variant;
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -24,15 +25,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Messages as the JSON of etcd's gateway: fields under their names in the protocol, bytes in base64, 64-bit numbers as
- * text, and nothing that has its default value. Reading also accepts names in camel case and 64-bit numbers as numbers,
- * and ignores unknown fields. It builds the messages as it reads, so its memory is proportional to its input. Pure
- * functions.
+ * text, and nothing that has its default value. Reading accepts all spellings of protobuf's JSON mapping, and ignores
+ * unknown fields. It builds the messages as it reads, so its memory is proportional to its input. Pure functions.
  */
 final class GatewayJson {
     /** A transaction in a transaction takes three levels, and gRPC takes 50 of them. */
@@ -42,6 +44,13 @@ final class GatewayJson {
     private static final int TOKENS_MAX = 100_000;
 
     private static final int OVERHEAD_BYTES = 256;
+
+    private static final Base64Variant BASE64 = Base64Variants.MIME_NO_LINEFEEDS.withPaddingAllowed();
+
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
+
+    /** A number with a fraction or an exponent; bounded, because expanding an arbitrary one could take any time. */
+    private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,40}(?=[.eE])(\\.\\d{1,40})?([eE][+-]?\\d{1,2})?");
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             // Clients must not fill the JVM's table of names.
@@ -244,10 +253,10 @@ final class GatewayJson {
         try {
             return switch (field.getType()) {
                 case BYTES -> bytes(json, field, isText);
-                case UINT64, FIXED64 -> Long.parseUnsignedLong(json.getText());
-                case INT64, SINT64, SFIXED64 -> Long.parseLong(json.getText());
-                case UINT32, FIXED32 -> Integer.parseUnsignedInt(json.getText());
-                case INT32, SINT32, SFIXED32 -> Integer.parseInt(json.getText());
+                case UINT64, FIXED64 -> Long.parseUnsignedLong(digits(json));
+                case INT64, SINT64, SFIXED64 -> Long.parseLong(digits(json));
+                case UINT32, FIXED32 -> Integer.parseUnsignedInt(digits(json));
+                case INT32, SINT32, SFIXED32 -> Integer.parseInt(digits(json));
                 case BOOL -> {
                     if (!token.isBoolean()) {
                         throw wrong(json, field.getName() + " is true or false");
@@ -268,20 +277,29 @@ final class GatewayJson {
         }
     }
 
+    /** The text of a number, without fraction and exponent if it is a whole one. */
+    private static String digits(JsonParser json) throws IOException {
+        String text = json.getText();
+        return DECIMAL.matcher(text).matches()
+                ? new BigDecimal(text).stripTrailingZeros().toPlainString()
+                : text;
+    }
+
     private static ByteString bytes(JsonParser json, FieldDescriptor field, boolean isText) throws IOException {
         try {
             if (isText) {
-                return UnsafeByteOperations.unsafeWrap(json.getBinaryValue(Base64Variants.MIME_NO_LINEFEEDS));
+                String standard = json.getText().replace('-', '+').replace('_', '/');
+                return UnsafeByteOperations.unsafeWrap(BASE64.decode(standard));
             }
-        } catch (JsonParseException notBase64) {
-            // Its message speaks of the parser's settings.
+        } catch (IllegalArgumentException notBase64) {
+            // Its message speaks of the decoder's settings.
         }
         throw wrong(json, field.getName() + " is text in base64");
     }
 
-    private static EnumValueDescriptor enumValue(JsonParser json, FieldDescriptor field, boolean isName)
+    private static EnumValueDescriptor enumValue(JsonParser json, FieldDescriptor field, boolean isText)
             throws IOException {
-        EnumValueDescriptor value = isName
+        EnumValueDescriptor value = isText && !NUMBER.matcher(json.getText()).matches()
                 ? field.getEnumType().findValueByName(json.getText())
                 : field.getEnumType().findValueByNumber(Integer.parseInt(json.getText()));
         if (value == null) {

@@ -99,6 +99,24 @@ class GatewayJsonTest {
     }
 
     @Test
+    void allSpellingsOfProtobufsJsonMappingAreRead() throws IOException {
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(ByteString.fromHex("fbff"))
+                .setLimit(120)
+                .setSortOrder(RangeRequest.SortOrder.ASCEND)
+                .build();
+        for (String key : List.of("+/8=", "+/8", "-_8=", "-_8", "+/8=\\n")) {
+            for (String limit : List.of("120", "120.0", "1.2e2", "\"12E+1\"", "1200e-1")) {
+                String text = "{\"key\":\"" + key + "\",\"limit\":" + limit + ",\"sort_order\":\"1\"}";
+                assertEquals(List.of(request), read(text, request), text);
+            }
+        }
+        for (String field : List.of("\"key\":\"Y\"", "\"limit\":1e19", "\"limit\":1e999999999", "\"limit\":12e-1")) {
+            assertThrows(IOException.class, () -> read("{" + field + "}", request), field);
+        }
+    }
+
+    @Test
     void transactionsAreNestedAsDeeplyAsGrpcTakesThem() throws IOException {
         String inner = "{\"success\":[{\"request_txn\":";
         String outer = "}]}";
