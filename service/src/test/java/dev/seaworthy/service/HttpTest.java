@@ -159,6 +159,12 @@ class HttpTest {
     }
 
     @Test
+    void theMaintenanceRoutesOfEtcd35AreThere() throws Exception {
+        assertTrue(call("/v3/maintenance/hashkv", "{\"revision\":1}").startsWith("{H,\"hash\":"));
+        assertTrue(post("/v3/maintenance/downgrade", "{}").body().startsWith("{\"error\":"));
+    }
+
+    @Test
     void streamsAreLines() throws Exception {
         call("/v3/lease/grant", "{\"ID\":\"5\",\"TTL\":\"60\"}");
         String renewed = "{\"result\":{H,\"ID\":\"5\",\"TTL\":\"60\"}}\n";
@@ -220,8 +226,8 @@ class HttpTest {
         Socket page = new Socket(servers.address(1).host(), servers.address(1).port());
         try (page) {
             page.getOutputStream()
-                    .write(("POST /v3/kv/deleterange HTTP/1.1\r\nOrigin: http://elsewhere\r\nConnection: close\r\n"
-                                    + "Content-Length: 14\r\n\r\n{\"key\":\"YQ==\"}")
+                    .write(("POST /v3/kv/deleterange HTTP/1.1\r\nHost: x\r\nOrigin: http://elsewhere\r\n"
+                                    + "Connection: close\r\nContent-Length: 14\r\n\r\n{\"key\":\"YQ==\"}")
                             .getBytes(StandardCharsets.US_ASCII));
             String response = new String(page.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
             assertTrue(response.startsWith("HTTP/1.1 403 "), response);

@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
 final class Dispatch {
     private static final Logger LOG = LoggerFactory.getLogger(Dispatch.class);
 
+    static final String WEB_PAGES_REFUSED = "seaworthy: web pages may not call methods";
+
     private static final String TEXT = "text/plain; charset=utf-8";
 
     /** Headers that services read as gRPC's metadata. */
@@ -69,7 +71,7 @@ final class Dispatch {
             text(HttpResponseStatus.METHOD_NOT_ALLOWED, "methods are called with POST");
         } else if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
             // Only browsers send it. Any web page could otherwise write to a store on the reader's own machine.
-            fail(Status.PERMISSION_DENIED.withDescription("seaworthy: web pages may not call methods"));
+            fail(Status.PERMISSION_DENIED.withDescription(WEB_PAGES_REFUSED));
         } else {
             return call(path, request, body);
         }

@@ -1,5 +1,6 @@
 package dev.seaworthy.service.http;
 
+import dev.seaworthy.service.ops.HttpConventions;
 import io.grpc.Attributes;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
@@ -10,7 +11,6 @@ import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
@@ -205,10 +205,7 @@ final class Exchange {
     }
 
     private void describe(HttpResponse response, String type) {
-        response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, type)
-                .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
-                .set("X-Content-Type-Options", "nosniff");
+        HttpConventions.describe(response, type);
         HttpUtil.setKeepAlive(response, !closesConnection);
         if (response.status().equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
             response.headers().set(HttpHeaderNames.ALLOW, Routes.isCall(request.uri()) ? "POST" : "GET, HEAD");

@@ -1,13 +1,17 @@
 package dev.seaworthy.service.http;
 
+import dev.seaworthy.service.ops.HttpConventions;
 import io.grpc.Attributes;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
@@ -16,6 +20,9 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
@@ -23,6 +30,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -50,6 +58,10 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
     /** Null if there is no request. */
     private Exchange exchange;
 
+    /** Null unless the connection has been upgraded. */
+    private WebSocketTransport webSocket;
+
+    private boolean inputEnded;
     private boolean closing;
     private boolean serverEnds;
     private int unsent;
@@ -85,7 +97,11 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
     @Override
     public void channelRead(ChannelHandlerContext same, Object message) {
         try {
-            read((HttpObject) message);
+            if (message instanceof WebSocketFrame frame) {
+                webSocket.read(frame);
+            } else if (webSocket == null) {
+                read((HttpObject) message);
+            }
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -97,7 +113,7 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
             if (attributes == null && readable) {
                 attributes = greeting.get();
             }
-            request = head;
+            request = head.setUri(HttpConventions.originForm(head.uri()));
             exchange = new Exchange(door, this, head, attributes);
         }
         Exchange current = exchange;
@@ -108,7 +124,7 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
         if (!readable) {
             current.reject(HttpResponseStatus.BAD_REQUEST, "this is no request of HTTP/1.1");
         } else if (part instanceof HttpRequest) {
-            current.begin();
+            begin();
         } else if (part instanceof HttpContent content) {
             current.content(content.content());
             if (part instanceof LastHttpContent) {
@@ -118,6 +134,39 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
         if (exchange != null && exchange.hasRequestEnded()) {
             requests.pause();
         }
+    }
+
+    private void begin() {
+        int hosts = request.headers().getAll(HttpHeaderNames.HOST).size();
+        List<String> codings = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
+        if (hosts > 1 || hosts == 0 && !request.protocolVersion().equals(HttpVersion.HTTP_1_0)) {
+            // RFC 9112 3.2
+            exchange.reject(HttpResponseStatus.BAD_REQUEST, "a request needs exactly one Host header");
+        } else if (!codings.stream().allMatch(HttpHeaderValues.CHUNKED::contentEqualsIgnoreCase)) {
+            // RFC 9112 6.1
+            exchange.reject(HttpResponseStatus.NOT_IMPLEMENTED, "the only supported Transfer-Encoding is chunked");
+        } else if (WebSocketTransport.isRequested(request, door.routes())) {
+            upgrade();
+        } else {
+            exchange.begin();
+        }
+    }
+
+    private void upgrade() {
+        if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
+            exchange.reject(HttpResponseStatus.FORBIDDEN, Dispatch.WEB_PAGES_REFUSED);
+            return;
+        }
+        try {
+            WebSocketTransport.accept(context, request);
+        } catch (WebSocketHandshakeException e) {
+            exchange.reject(HttpResponseStatus.BAD_REQUEST, e.getMessage());
+            return;
+        }
+        requests.pause();
+        webSocket = new WebSocketTransport(this, door, request, attributes);
+        exchange = webSocket.exchange();
+        exchange.begin();
     }
 
     @Override
@@ -134,8 +183,17 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
             HttpUtil.setKeepAlive(response, !closing);
             HttpUtil.setTransferEncodingChunked(response, chunked);
         }
+        return send(part);
+    }
+
+    /** Sends a part of a response, or a WebSocket frame. */
+    ChannelFuture send(Object message) {
         unsent++;
-        return context.writeAndFlush(part).addListener(done -> unsent--);
+        return context.writeAndFlush(message).addListener(done -> unsent--);
+    }
+
+    boolean isWritable() {
+        return context.channel().isWritable();
     }
 
     @Override
@@ -146,7 +204,20 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
             requests.pause();
             abort();
         } else {
-            requests.resume();
+            requests.resume(this::closeIfInputEnded);
+        }
+    }
+
+    /**
+     * A client that has closed its sending side gets the answers to its complete requests. It may just as well have
+     * gone, so it must not keep a watch or acquire a lock.
+     */
+    private void closeIfInputEnded() {
+        if (inputEnded
+                && (exchange == null
+                        || !exchange.hasRequestEnded()
+                        || door.routes().waitsIndefinitely(request.uri()))) {
+            abort();
         }
     }
 
@@ -166,7 +237,11 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
     /** Ends connections on which nothing happens, and those whose clients do not read. */
     @Override
     public void userEventTriggered(ChannelHandlerContext same, Object event) {
-        if (event instanceof IdleStateEvent idle) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            inputEnded = true;
+            // Behind the decoding of requests that were sent ahead, if that is pending.
+            executor().execute(this::closeIfInputEnded);
+        } else if (event instanceof IdleStateEvent idle) {
             boolean unread = idle.state() == IdleState.WRITER_IDLE && !idle.isFirst() && unsent > 0;
             boolean unused = idle.state() == IdleState.ALL_IDLE && request == null;
             if (unread || unused) {
@@ -202,7 +277,7 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
 
     @Override
     public void exceptionCaught(ChannelHandlerContext same, Throwable cause) {
-        if (cause instanceof IOException) {
+        if (cause instanceof IOException || cause instanceof CorruptedWebSocketFrameException) {
             LOG.debug("a client was hung up on: {}", cause.toString());
         } else {
             LOG.warn("{} was hung up on", same.channel().remoteAddress(), cause);

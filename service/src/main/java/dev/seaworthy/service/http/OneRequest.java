@@ -1,10 +1,11 @@
 package dev.seaworthy.service.http;
 
+import dev.seaworthy.service.ops.HttpConventions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import java.util.List;
 
@@ -22,9 +23,7 @@ final class OneRequest extends HttpRequestDecoder {
     private boolean paused;
 
     OneRequest() {
-        super(new HttpDecoderConfig()
-                .setMaxInitialLineLength(LINE_BYTES_MAX)
-                .setMaxHeaderSize(HttpDoor.HEADERS_BYTES_MAX));
+        super(HttpConventions.decoderConfig(LINE_BYTES_MAX, HttpDoor.HEADERS_BYTES_MAX));
     }
 
     @Override
@@ -37,17 +36,32 @@ final class OneRequest extends HttpRequestDecoder {
         paused = true;
     }
 
-    /** The current request is answered. */
-    void resume() {
+    /**
+     * The current request is answered.
+     *
+     * @param decoded runs when what has arrived so far has been decoded, up to the end of the next request
+     */
+    void resume(Runnable decoded) {
         paused = false;
         // What has arrived already is decoded now, or by the caller of the caller, if that is decode() itself.
         context.executor().execute(() -> {
             try {
                 channelRead(context, Unpooled.EMPTY_BUFFER);
+                decoded.run();
             } catch (Exception e) {
                 context.fireExceptionCaught(e);
             }
         });
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext same, Object event) throws Exception {
+        if (event instanceof ChannelInputShutdownEvent) {
+            // Netty's decoder would discard the requests that wait.
+            same.fireUserEventTriggered(event);
+        } else {
+            super.userEventTriggered(same, event);
+        }
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.ApplicationProtocolNames;
@@ -73,6 +74,7 @@ final class ProtocolChoice implements InternalProtocolNegotiator.ProtocolNegotia
     }
 
     private void speakHttp1(ChannelHandlerContext context, ProtocolNegotiationEvent agreed) {
+        context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         context.channel().config().setOption(EpollChannelOption.TCP_KEEPIDLE, PING_SECONDS);
         context.channel().config().setOption(EpollChannelOption.TCP_KEEPINTVL, PING_SECONDS);
         context.channel().config().setOption(EpollChannelOption.TCP_KEEPCNT, 2);

@@ -9,12 +9,17 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Which method each path calls, and which HTTP status each failure has, as in etcd's gateway. Immutable. */
 final class Routes {
     /** The second prefix is that of etcd 3.3, which later versions keep. */
     private static final List<String> PREFIXES = List.of("/v3/", "/v3beta/");
 
+    private static final Set<String> WAIT_INDEFINITELY =
+            Set.of("Watch/Watch", "Election/Observe", "Election/Campaign", "Lock/Lock");
+
+    /** maintenance/hash calls HashKV, as in etcd 3.4; its response has all fields of that of Hash. */
     private static final String TABLE = """
             kv/range                        KV/Range
             kv/put                          KV/Put
@@ -39,6 +44,8 @@ final class Routes {
             maintenance/status              Maintenance/Status
             maintenance/defragment          Maintenance/Defragment
             maintenance/hash                Maintenance/HashKV
+            maintenance/hashkv              Maintenance/HashKV
+            maintenance/downgrade           Maintenance/Downgrade
             maintenance/snapshot            Maintenance/Snapshot
             maintenance/transfer-leadership Maintenance/MoveLeader
             auth/enable                     Auth/AuthEnable
@@ -114,6 +121,11 @@ final class Routes {
     /** The method that the target of a request calls; null if it calls none that the member has. */
     Method<?, ?> methodAt(String target) {
         return isCall(target) ? method(nameOf(pathOf(target))) : null;
+    }
+
+    /** Whether the target of a request calls a method that waits for other clients, without a time limit. */
+    boolean waitsIndefinitely(String target) {
+        return methodAt(target) != null && WAIT_INDEFINITELY.contains(nameOf(pathOf(target)));
     }
 
     /** The name of the method that a path calls; null if it calls none. */

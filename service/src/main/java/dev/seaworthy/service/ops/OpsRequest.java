@@ -5,6 +5,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -50,7 +51,7 @@ final class OpsRequest extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     private void ask(ChannelHandlerContext context, FullHttpRequest request, boolean head) {
-        String uri = request.uri();
+        String uri = HttpConventions.originForm(request.uri());
         CompletionStage<Reply> answer = pages.answer(uri, request.headers().get(HttpHeaderNames.ACCEPT, ""));
         CompletionStage<Reply> unused = answer.whenComplete((reply, failure) -> {
             if (failure != null) {
@@ -66,16 +67,22 @@ final class OpsRequest extends SimpleChannelInboundHandler<FullHttpRequest> {
                 HttpVersion.HTTP_1_1,
                 HttpResponseStatus.valueOf(reply.status()),
                 head ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(reply.body()));
+        HttpConventions.describe(response, reply.type());
         response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, reply.type())
                 .set(HttpHeaderNames.CONTENT_LENGTH, reply.body().length)
-                .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
-                .set("X-Content-Type-Options", "nosniff")
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         if (reply.status() == NO_METHOD) {
             response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD");
         }
         ChannelFuture unused = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    /** A client that has closed its sending side still gets the answer to a complete request. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent && !answered) {
+            ChannelFuture unused = context.close();
+        }
     }
 
     @Override

@@ -51,6 +51,7 @@ final class OpsServer implements AutoCloseable {
                 .channelFactory(Sockets::server)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel made) {
@@ -61,7 +62,9 @@ final class OpsServer implements AutoCloseable {
                         }
                         made.pipeline()
                                 .addLast(
-                                        new HttpServerCodec(LINE_BYTES_MAX, HEADERS_BYTES_MAX, PIECE_BYTES_MAX),
+                                        new HttpServerCodec(
+                                                HttpConventions.decoderConfig(LINE_BYTES_MAX, HEADERS_BYTES_MAX)
+                                                        .setMaxChunkSize(PIECE_BYTES_MAX)),
                                         new HttpObjectAggregator(0),
                                         new OpsRequest(connections, pages));
                     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** How long a connection lasts, in virtual time. */
 class HttpConnectionTest {
-    private static final String GET = "GET /version HTTP/1.1\r\n\r\n";
+    private static final String GET = "GET /version HTTP/1.1\r\nHost: x\r\n\r\n";
 
     private final HttpDoor door = new HttpDoor(
             (wanted, accept) ->
@@ -78,7 +78,7 @@ class HttpConnectionTest {
 
     @Test
     void aRequestHasHalfAMinuteToArrive() {
-        say("POST /v3/kv/put HTTP/1.1\r\nContent-Length: 100\r\n\r\n");
+        say("POST /v3/kv/put HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n");
         for (int i = 0; i < 29; i++) {
             pass(1);
             say("x");
@@ -121,7 +121,7 @@ class HttpConnectionTest {
     @Test
     void norIsTheLastAnswerOfAConnectionCutShortByIt() {
         stopReading();
-        say("GET /version HTTP/1.1\r\nConnection: close\r\n\r\n");
+        say("GET /version HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
         channel.writeOutbound("gRPC's command");
         assertTrue(channel.isOpen());
         ChannelFuture unused = channel.close();
