@@ -93,7 +93,8 @@ public final class Login implements ClientInterceptor {
                                 // The cluster may have had no use for a token until now.
                                 boolean wanted = USER_EMPTY.getCode() == status.getCode()
                                         && USER_EMPTY.getDescription().equals(status.getDescription());
-                                Status told = wanted || refused ? INVALID_TOKEN : status;
+                                Status told =
+                                        wanted || refused || isOldJwt(status.getDescription()) ? INVALID_TOKEN : status;
                                 if (isOutdated(told)) {
                                     // Another call may have got a new one since.
                                     token.compareAndSet(sent.get(), null);
@@ -109,7 +110,15 @@ public final class Login implements ClientInterceptor {
     /** A stream of watches stays open with a token that is not valid: each of its watches is refused. */
     private static boolean refusesToken(Object message) {
         return message instanceof WatchResponse watch
-                && watch.getCancelReason().endsWith(INVALID_TOKEN.getDescription());
+                && (watch.getCancelReason().endsWith(INVALID_TOKEN.getDescription())
+                        || isOldJwt(watch.getCancelReason()));
+    }
+
+    /** etcd refuses a JWT that was issued before the last change of any user or role, in one of two wordings. */
+    private static boolean isOldJwt(String reason) {
+        return reason != null
+                && (reason.endsWith("etcdserver: revision of auth store is old")
+                        || reason.endsWith("auth: revision in header is old"));
     }
 
     /** @param sent takes the token with which the call is sent */

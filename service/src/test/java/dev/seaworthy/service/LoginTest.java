@@ -17,6 +17,7 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +52,13 @@ class LoginTest {
                 lateArrived.complete(null);
                 lateRefused.get();
             }
-            if (!key.equals("welcome")) {
+            if (key.equals("jwt")) {
+                if (logins.get() == 1) {
+                    throw Status.INVALID_ARGUMENT
+                            .withDescription("etcdserver: revision of auth store is old")
+                            .asRuntimeException();
+                }
+            } else if (!key.equals("welcome")) {
                 throw Login.INVALID_TOKEN.asRuntimeException();
             }
             return PutResponse.getDefaultInstance();
@@ -70,6 +77,20 @@ class LoginTest {
         return client.send(
                 KVGrpc.getPutMethod(),
                 PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
+    }
+
+    @Test
+    void aJwtFromBeforeAChangeOfRolesIsReplaced() throws Exception {
+        admitting.complete(null);
+        try (Relay server = server();
+                KvClient client = client(server)) {
+            client.change(
+                    KVGrpc.getPutMethod(),
+                    PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("jwt"))
+                            .build());
+            assertEquals(2, logins.get());
+        }
     }
 
     @Test
