@@ -41,6 +41,11 @@ public final class KvClientException extends RuntimeException {
         return new KvClientException(Kind.REFUSED, what, null);
     }
 
+    /** Says that another cluster answers than before. */
+    static String clusterReplaced(long before, long now) {
+        return "the cluster id has changed from " + before + " to " + now + ", as after a restore from a backup";
+    }
+
     /**
      * Describes how a call ended.
      *

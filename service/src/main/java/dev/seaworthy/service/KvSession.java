@@ -9,6 +9,7 @@ import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.LeaseRevokeRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
+import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.SeaworthyRenewRequest;
 import dev.seaworthy.etcd.election.CampaignRequest;
 import dev.seaworthy.etcd.election.ElectionGrpc;
@@ -25,7 +26,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A lease that is kept alive in the background, and what is held with it: locks and leaderships. All of them end when
- * the session is closed, or when it could not be kept alive for its time to live, even if this process hangs or dies.
+ * the session is closed, when another cluster answers, as after a restore, or when it could not be kept alive for its
+ * time to live, even if this process hangs or dies.
  *
  * <p>Made by {@link KvClient#session}. Thread-safe.
  */
@@ -119,9 +121,27 @@ public final class KvSession implements AutoCloseable {
         SeaworthyRenewRequest request =
                 SeaworthyRenewRequest.newBuilder().addIDs(lease()).build();
         // A member that is silent must leave time to ask another.
-        return client.ask(LeaseGrpc.getSeaworthyRenewMethod(), request, ttlNanos() / RENEWALS)
-                        .getTTLs(0)
-                > 0;
+        var renewed = client.ask(LeaseGrpc.getSeaworthyRenewMethod(), request, ttlNanos() / RENEWALS);
+        return fromSameCluster(renewed).getTTLs(0) > 0;
+    }
+
+    /**
+     * Ends the session if another cluster has answered. A restored cluster may have a lease with the same id, but gives
+     * the locks to those who held them when the backup was made.
+     *
+     * @throws KvClientException if the session has ended for that reason
+     */
+    private <R extends Message> R fromSameCluster(R response) {
+        var header = (ResponseHeader)
+                response.getField(response.getDescriptorForType().findFieldByName("header"));
+        long own = granted.getHeader().getClusterId();
+        if (header.getClusterId() != 0 && header.getClusterId() != own) {
+            KvClientException lost = KvClientException.lost(
+                    KvClientException.clusterReplaced(own, header.getClusterId()) + ", so the session has ended");
+            end.completeExceptionally(lost);
+            throw lost;
+        }
+        return response;
     }
 
     /**
@@ -134,7 +154,7 @@ public final class KvSession implements AutoCloseable {
         LockRequest request =
                 LockRequest.newBuilder().setName(name).setLease(lease()).build();
         ByteString key = await(LockGrpc.getLockMethod(), request).getKey();
-        RangeResponse own = read(key);
+        RangeResponse own = fromSameCluster(read(key));
         if (own.getKvsCount() == 0) {
             throw KvClientException.lost("the lock was lost again at once");
         }
@@ -189,9 +209,12 @@ public final class KvSession implements AutoCloseable {
         CompletableFuture<Object> unused =
                 CompletableFuture.anyOf(end, answered).whenComplete((closed, failure) -> waiting.cancel(failure));
         try {
-            return waiting.wrap(() -> client.await(method, request)).call();
+            return fromSameCluster(
+                    waiting.wrap(() -> client.await(method, request)).call());
         } catch (KvClientException e) {
-            throw e;
+            // The end of the session cancels the call, and is the reason to report.
+            Throwable lost = end.handle((closed, failure) -> failure).getNow(null);
+            throw lost instanceof KvClientException reason ? reason : e;
         } catch (Exception e) {
             throw new IllegalStateException(e);
         } finally {

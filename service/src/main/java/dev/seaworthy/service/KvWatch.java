@@ -41,6 +41,9 @@ public final class KvWatch implements AutoCloseable {
     /** How many events of that revision the listener has got, if they come in several fragments. */
     private int delivered;
 
+    /** The cluster whose revisions these are; 0 before the first answer. */
+    private long clusterId;
+
     private ClientCall<WatchRequest, WatchResponse> call;
     /** Whether the current member has answered. */
     private boolean answered;
@@ -58,8 +61,8 @@ public final class KvWatch implements AutoCloseable {
 
     /**
      * Completes when the watch has ended: normally if it was closed, with a {@link KvClientException} if a member has
-     * refused it or the revision from which it has to go on has been compacted, or with what the listener has thrown.
-     * Unreachable members do not end it.
+     * refused it, the revision from which it has to go on has been compacted, or another cluster answers, as after a
+     * restore, or with what the listener has thrown. Unreachable members do not end it.
      */
     public CompletableFuture<Void> end() {
         return end;
@@ -106,11 +109,8 @@ public final class KvWatch implements AutoCloseable {
         public void onNext(WatchResponse response) {
             WatchResponse news = accept(response);
             if (news.getCanceled()) {
-                String reason = news.getCompactRevision() == 0
-                        ? news.getCancelReason()
-                        : "the events from revision " + what.getStartRevision() + " on have been compacted up to "
-                                + news.getCompactRevision() + ": read the keys, and watch from there";
-                fail(Status.OUT_OF_RANGE.withDescription(reason).asRuntimeException());
+                fail(Status.OUT_OF_RANGE.withDescription(news.getCancelReason()).asRuntimeException());
+                close();
             } else if (news.getEventsCount() > 0 && !wantsMore(news)) {
                 close();
             }
@@ -136,6 +136,17 @@ public final class KvWatch implements AutoCloseable {
                     return WatchResponse.getDefaultInstance();
                 }
                 answered = true;
+                long answering = response.getHeader().getClusterId();
+                clusterId = clusterId == 0 ? answering : clusterId;
+                if (answering != 0 && answering != clusterId) {
+                    return cancellation(KvClientException.clusterReplaced(clusterId, answering)
+                            + ", so the watch cannot continue at revision " + next
+                            + ": read the keys again, and watch from there");
+                }
+                if (response.getCanceled() && response.getCompactRevision() != 0) {
+                    return cancellation("the events from revision " + next + " on have been compacted up to "
+                            + response.getCompactRevision() + ": read the keys, and watch from there");
+                }
                 if (response.getEventsCount() == 0) {
                     if (next == 0 || !response.getCreated()) {
                         next = Math.max(next, response.getHeader().getRevision() + 1);
@@ -160,6 +171,13 @@ public final class KvWatch implements AutoCloseable {
             }
         }
 
+        private WatchResponse cancellation(String reason) {
+            return WatchResponse.newBuilder()
+                    .setCanceled(true)
+                    .setCancelReason(reason)
+                    .build();
+        }
+
         private void goOnFrom(long revision) {
             next = revision;
             delivered = 0;
@@ -174,7 +192,8 @@ public final class KvWatch implements AutoCloseable {
         public void onError(Throwable failure) {
             Status status = Status.fromThrowable(failure);
             boolean refused = status.getCode() == Status.Code.UNIMPLEMENTED
-                    || status.getCode() == Status.Code.UNAUTHENTICATED && !Login.isOutdated(status);
+                    || status.getCode() == Status.Code.UNAUTHENTICATED && !Login.isOutdated(status)
+                    || status.getCause() instanceof OutOfMemoryError;
             if (refused) {
                 fail(status.asRuntimeException());
             } else {

@@ -12,6 +12,7 @@ import dev.seaworthy.etcd.LeaseGrantResponse;
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
+import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.SeaworthyRenewRequest;
 import dev.seaworthy.etcd.SeaworthyRenewResponse;
 import dev.seaworthy.etcd.lock.LockGrpc;
@@ -71,6 +72,37 @@ class KvSessionTest {
         @Override
         public void seaworthyRenew(SeaworthyRenewRequest request, StreamObserver<SeaworthyRenewResponse> client) {
             asked.countDown();
+        }
+    }
+
+    @Test
+    void aSessionEndsWhenARestoredClusterRenewsALeaseWithItsId() throws Exception {
+        HostPort address = member(new LeaseGrpc.LeaseImplBase() {
+            @Override
+            public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> client) {
+                client.onNext(LeaseGrantResponse.newBuilder()
+                        .setHeader(ResponseHeader.newBuilder().setClusterId(11))
+                        .setID(1)
+                        .setTTL(request.getTTL())
+                        .build());
+                client.onCompleted();
+            }
+
+            @Override
+            public void seaworthyRenew(SeaworthyRenewRequest request, StreamObserver<SeaworthyRenewResponse> client) {
+                client.onNext(SeaworthyRenewResponse.newBuilder()
+                        .setHeader(ResponseHeader.newBuilder().setClusterId(22))
+                        .addTTLs(6)
+                        .build());
+                client.onCompleted();
+            }
+        });
+        try (KvClient client = new KvClient(List.of(address), Optional.empty(), Duration.ofSeconds(20));
+                KvSession session = client.session(Duration.ofSeconds(6))) {
+            ExecutionException end =
+                    assertThrows(ExecutionException.class, () -> session.end().get(20, TimeUnit.SECONDS));
+            String message = end.getCause().getMessage();
+            assertTrue(message.startsWith("the cluster id has changed from 11 to 22"), message);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.ResponseHeader;
@@ -216,6 +217,25 @@ class KvWatchTest {
         ManagedChannel resting = new Resting(channel, Doors.connect(address, Optional.empty()));
         try (KvWatch watch = watch(List.of(Map.entry(address, resting)))) {
             seesNext("a5");
+        }
+    }
+
+    @Test
+    void aWatchEndsWhenAnotherClusterAnswers() {
+        for (long clusterId : new long[] {11, 11, 22}) {
+            script.add(client -> {
+                WatchResponse.Builder created = at(clusterId == 11 ? 49 : 6).setCreated(true);
+                created.getHeaderBuilder().setClusterId(clusterId);
+                client.onNext(created.build());
+                client.onError(Status.UNAVAILABLE.asRuntimeException());
+            });
+        }
+        try (KvWatch watch = watch(List.of(Map.entry(address, channel)))) {
+            ExecutionException end =
+                    assertThrows(ExecutionException.class, () -> watch.end().get(20, TimeUnit.SECONDS));
+            String message = end.getCause().getMessage();
+            assertTrue(message.startsWith("the cluster id has changed from 11 to 22"), message);
+            assertEquals(List.of(0L, 50L, 50L), List.copyOf(asked));
         }
     }
 

@@ -59,9 +59,9 @@ final class HoldingOptions {
                 return code;
             }
             killed.join();
-            return lost(options.err());
+            return lost(session, options.err());
         } catch (CompletionException lost) {
-            return lost(options.err());
+            return lost(session, options.err());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.UNAVAILABLE;
@@ -70,8 +70,11 @@ final class HoldingOptions {
         }
     }
 
-    private static int lost(PrintWriter err) {
-        err.println("seaworthy: the cluster could not be reached for the time to live: it is held no longer");
+    private static int lost(KvSession session, PrintWriter err) {
+        String reason = session.end()
+                .handle((closed, failure) -> failure == null ? "the session was closed" : failure.getMessage())
+                .join();
+        err.println("seaworthy: " + reason + ": it is held no longer");
         return ExitCode.UNAVAILABLE;
     }
 }

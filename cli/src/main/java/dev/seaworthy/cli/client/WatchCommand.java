@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
                     + "member fails, the watch goes on at the next endpoint, without losing or repeating changes."
         },
         footerHeading = "%nExit codes: ",
-        footer = "0 ended by --count, 2 refused, or the revision has been compacted.")
+        footer = "0 ended by --count, 2 refused, the revision has been compacted, or another cluster answers, as after "
+                + "a restore.")
 public final class WatchCommand implements Callable<Integer> {
     @Parameters(paramLabel = "KEY", description = "The key, as UTF-8.")
     private String key;
