@@ -12,6 +12,9 @@ import java.util.List;
  * <p>Every method throws an {@link IllegalArgumentException} if the history is not possible. Not thread safe.
  */
 public final class StoreDraft {
+    /** Leaves more revisions than a cluster can use before they overflow. */
+    private static final long BUMPED_REVISION_MAX = 1L << 62;
+
     private final long compacted;
     private final List<Change> changes = new ArrayList<>();
     private SortedTree<byte[], Stored> live = SortedTree.empty(Arrays::compareUnsigned);
@@ -67,6 +70,24 @@ public final class StoreDraft {
         } else {
             change(at, key, null);
         }
+    }
+
+    /**
+     * Returns a store with the current pairs, leases and users of another one, at a revision that is higher by
+     * {@code amount}, and compacted at that revision. Pairs keep their own revisions.
+     *
+     * @throws IllegalArgumentException if the amount is not positive, or the revision would exceed 2^62
+     */
+    public static KvStateMachine withBumpedRevision(StoreView store, long amount) {
+        if (amount < 1 || amount > BUMPED_REVISION_MAX - store.revision()) {
+            throw new IllegalArgumentException("revision " + store.revision() + " can be raised by 1 to "
+                    + (BUMPED_REVISION_MAX - store.revision()) + ", not by " + amount);
+        }
+        long bumped = store.revision() + amount;
+        History history = new History(bumped, bumped, store.live(), SortedTree.empty(Past.ORDER), List.of());
+        history.become(store.leaseState());
+        history.become(store.auth());
+        return new KvStateMachine(new KvStore(history));
     }
 
     private void change(long at, byte[] key, Stored after) {

@@ -73,6 +73,29 @@ class StoreDraftTest {
     }
 
     @Test
+    void aBumpedStoreHasThePairsAndLeasesButNoHistory() throws IOException {
+        StoreView before = written(new Random(1), 61).view();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        StoreDraft.withBumpedRevision(before, 1000).snapshot().writeTo(bytes);
+        KvStateMachine bumped = new KvStateMachine();
+        bumped.restore(new ByteArrayInputStream(bytes.toByteArray()));
+
+        assertEquals(before.revision() + 1000, bumped.revision());
+        assertEquals(bumped.revision(), bumped.compactedRevision());
+        assertEquals(0, bumped.pastSize());
+        assertEquals(pairs(before), pairs(bumped.view()));
+        assertEquals(before.leases(), bumped.view().leases());
+        assertEquals(before.keysOf(7).size(), bumped.view().keysOf(7).size());
+        assertThrows(IllegalArgumentException.class, () -> StoreDraft.withBumpedRevision(before, Long.MAX_VALUE));
+    }
+
+    private static List<KeyValue> pairs(StoreView store) {
+        List<KeyValue> pairs = new ArrayList<>();
+        store.visit(KeyRange.all(), store.revision(), pairs::add);
+        return pairs;
+    }
+
+    @Test
     void aKeyWhoseLeaseIsMissingStays() {
         StoreDraft draft = new StoreDraft(0);
         draft.put(new KeyValue(key("a"), key("1"), 2, 2, 1, 99));

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.storage.Directories;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 
 /**
  * The complete state of a cluster as a stream of bytes that is independent of any member, as sent by
@@ -46,9 +46,9 @@ import java.util.Arrays;
  */
 public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes) {
     private static final long MAGIC = 0x5345_4153_4156_4501L;
-    private static final int HEAD_BYTES = 8 * Long.BYTES;
-    private static final int BLOCK_BYTES = 512;
-    private static final int CHECKSUM_BYTES = 32;
+    static final int HEAD_BYTES = 8 * Long.BYTES;
+    static final int BLOCK_BYTES = 512;
+    static final int CHECKSUM_BYTES = 32;
     /** What a state from etcd is taken to include. Its own log has nothing to do with the new cluster's. */
     private static final EntryId FIRST = new EntryId(1, 1);
 
@@ -91,46 +91,105 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes)
     }
 
     /**
-     * Reads and verifies a file of this form, or a snapshot of etcd: all bytes against the checksum, and the state by
-     * restoring it.
+     * Reads and verifies a file of this form, a snapshot of etcd, or etcd's database {@code member/snap/db}: all bytes
+     * against the checksum, which only the last of these lacks, and the state by restoring it.
      *
      * @param state receives the state; null if it is not needed
      * @throws IOException if the file cannot be read or is not a valid backup; the message says what is wrong
      */
     public static Backup read(Path file, ServedStateMachine state) throws IOException {
-        verifyChecksum(file);
+        return read(file, state, false);
+    }
+
+    /**
+     * The same, optionally without comparing the checksum. The structure of the content is verified in any case.
+     *
+     * @throws IOException if the file cannot be read or is not a valid backup; the message says what is wrong
+     */
+    public static Backup read(Path file, ServedStateMachine state, boolean skipChecksum) throws IOException {
+        long content = BackupFile.contentBytes(file);
+        if (!skipChecksum && hasChecksum(file)) {
+            BackupFile.verifyChecksum(file);
+        }
         ServedStateMachine restored = state == null ? new ServedStateMachine(records -> {}) : state;
-        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-            if (in.readLong() != MAGIC) {
-                return readEtcds(file, restored);
+        return decode(
+                file,
+                (backup, in) -> {
+                    restored.restore(in);
+                    if (restored.lastApplied() > backup.last.index()) {
+                        throw new IllegalArgumentException("its head and its state do not go together");
+                    }
+                    return backup;
+                },
+                () -> {
+                    restored.become(EtcdSnapshot.read(file, content));
+                    return new Backup(0, 0, FIRST, content);
+                });
+    }
+
+    /**
+     * Whether a file that {@link #read} accepts ends with a checksum. If not, it is etcd's database rather than a
+     * snapshot, and may lack the last writes, which etcd keeps in its write-ahead log.
+     *
+     * @throws IOException if the size of the file cannot be read
+     */
+    public static boolean hasChecksum(Path file) throws IOException {
+        return Files.size(file) % BLOCK_BYTES == CHECKSUM_BYTES;
+    }
+
+    /** The head of a backup and the totals of its state. */
+    public record Summary(Backup backup, StateSummary state) {}
+
+    /**
+     * Summarizes a file without loading its state. Verifies neither the checksum nor all of the content.
+     *
+     * @throws IOException if the file cannot be read or is not a backup; the message says what is wrong
+     */
+    public static Summary summarize(Path file) throws IOException {
+        long content = BackupFile.contentBytes(file);
+        return decode(
+                file,
+                (backup, in) -> new Summary(backup, StateSummary.read(in)),
+                () -> new Summary(new Backup(0, 0, FIRST, content), EtcdSnapshot.summarize(file, content)));
+    }
+
+    private interface StateDecoder<T> {
+        T decode(Backup head, InputStream state) throws IOException;
+    }
+
+    private interface DatabaseDecoder<T> {
+        T decode() throws IOException;
+    }
+
+    private static <T> T decode(Path file, StateDecoder<T> ours, DatabaseDecoder<T> etcds) throws IOException {
+        DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
+        try (in) {
+            long magic = in.readLong();
+            if (!isOurs(magic)) {
+                return etcds.decode();
+            }
+            if (magic != MAGIC) {
+                throw new IOException("it has format " + (magic & 0xFF) + ", which needs a later release");
             }
             Backup backup =
                     new Backup(in.readLong(), in.readLong(), new EntryId(in.readLong(), in.readLong()), in.readLong());
             in.skipNBytes(2 * Long.BYTES);
             if (backup.stateBytes < 0 || backup.bytes() != Files.size(file)) {
-                throw new IOException(file + " has " + Files.size(file) + " bytes, its head tells of others");
+                throw new IOException("it has " + Files.size(file) + " bytes, and its head says " + backup.bytes());
             }
-            restored.restore(new Limited(in, backup.stateBytes));
-            if (restored.lastApplied() > backup.last.index()) {
-                throw new IOException(file + ": its head and its state do not go together");
-            }
-            return backup;
+            return ours.decode(backup, new Limited(in, backup.stateBytes));
         } catch (EOFException e) {
             throw new IOException(file + " is cut short", e);
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " holds no state: " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be used: " + e.getMessage(), e);
         }
     }
 
-    private static Backup readEtcds(Path file, ServedStateMachine state) throws IOException {
-        long bytes = Files.size(file) - CHECKSUM_BYTES;
-        try {
-            state.become(EtcdSnapshot.read(file, bytes));
-        } catch (IOException e) {
-            throw new IOException(
-                    file + " is a snapshot neither of seaworthy nor of etcd that can be used: " + e.getMessage(), e);
-        }
-        return new Backup(0, 0, FIRST, bytes);
+    /** Whether a file that begins with these eight bytes has our format, in any version. */
+    static boolean isOurs(long magic) {
+        return magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE;
     }
 
     /**
@@ -158,7 +217,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes)
                 long bytes = file.size();
                 try (InputStream written = new BufferedInputStream(Files.newInputStream(to))) {
                     file.position(bytes);
-                    out.write(checksum(to, written, bytes));
+                    out.write(BackupFile.checksum(to, written, bytes));
                 }
             } else {
                 SnapshotView view = state.snapshot();
@@ -168,34 +227,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes)
         }
     }
 
-    private static void verifyChecksum(Path file) throws IOException {
-        long content = Files.size(file) - CHECKSUM_BYTES;
-        if (content < HEAD_BYTES || content % BLOCK_BYTES != 0) {
-            throw new IOException(file + " is no snapshot, or cut short: it has " + Files.size(file) + " bytes");
-        }
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            if (!Arrays.equals(checksum(file, in, content), in.readNBytes(CHECKSUM_BYTES))) {
-                throw new IOException(file + " is damaged: its checksum is wrong");
-            }
-        }
-    }
-
-    private static byte[] checksum(Path file, InputStream in, long bytes) throws IOException {
-        MessageDigest digest = sha256();
-        byte[] buffer = new byte[64 << 10];
-        long left = bytes;
-        while (left > 0) {
-            int read = in.read(buffer, 0, (int) Math.min(buffer.length, left));
-            if (read < 0) {
-                throw new IOException(file + " becomes shorter while it is read");
-            }
-            digest.update(buffer, 0, read);
-            left -= read;
-        }
-        return digest.digest();
-    }
-
-    private static MessageDigest sha256() {
+    static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {

@@ -60,7 +60,10 @@ final class EtcdUsers {
         database.read(USERS, (name, value) -> {
             var user = dev.seaworthy.etcd.authpb.User.parseFrom(value);
             String known = user.getName().toStringUtf8();
-            draft.add(new AuthCommand.AddUser(known, user.getPassword().toStringUtf8()));
+            // etcd accepts no password for such a user, even if one has been stored for it.
+            String hash =
+                    user.getOptions().getNoPassword() ? "" : user.getPassword().toStringUtf8();
+            draft.add(new AuthCommand.AddUser(known, hash));
             user.getRolesList().stream()
                     .filter(roles::contains)
                     .forEach(role -> draft.add(new AuthCommand.GrantRole(known, role)));

@@ -10,12 +10,14 @@ import dev.seaworthy.cli.common.Figures;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.node.AddressMap;
+import dev.seaworthy.cli.node.RevisionBump;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.TakeSnapshotRequest;
 import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.Backup;
 import dev.seaworthy.service.Standby;
@@ -28,7 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,6 +53,9 @@ public final class SnapshotCommand implements Runnable {
     private static final RangeRequest ANY_KEY =
             RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1])).build();
 
+    private static final String SKIP_HASH_CHECK =
+            "Use the file even if its checksum is wrong. Not needed for etcd's member/snap/db, which has none.";
+
     @Spec
     private CommandSpec spec;
 
@@ -64,21 +68,31 @@ public final class SnapshotCommand implements Runnable {
             name = "save",
             mixinStandardHelpOptions = true,
             description = "Write the complete state of a running cluster to FILE, including every write "
-                    + "acknowledged so far. The file is verified before it gets its name.")
+                    + "acknowledged so far. The file gets its name when its checksum has been verified.")
     int save(
             @Parameters(paramLabel = "FILE", description = "The file to create. It must not exist yet.") Path file,
             @Mixin ClientOptions options) {
-        AtomicLong acknowledged = new AtomicLong();
-        return create(file, part -> {
-            int code = options.run(client -> {
-                // A member of an etcd sends what it has, however far it is behind. This read lets it catch up.
-                acknowledged.set(
-                        client.ask(KVGrpc.getRangeMethod(), ANY_KEY).getHeader().getRevision());
-                StateTransfer.download(client, part);
-                return ExitCode.CLEAN;
-            });
-            return code == ExitCode.CLEAN ? verify(part, file, acknowledged.get(), options.json()) : code;
-        });
+        return create(
+                file,
+                part -> options.run(client -> {
+                    // A member of an etcd sends what it has, however far it is behind. This read lets it catch up.
+                    long acknowledged = client.ask(KVGrpc.getRangeMethod(), ANY_KEY)
+                            .getHeader()
+                            .getRevision();
+                    if (!StateTransfer.download(client, part)) {
+                        return unsound(StateTransfer.WRONG_CHECKSUM);
+                    }
+                    try {
+                        Backup.Summary summary = Backup.summarize(part);
+                        long revision = summary.state().revision();
+                        return revision >= acknowledged
+                                ? print(file, summary, options.json())
+                                : unsound("the backup has revision " + revision + ", but the cluster had reached "
+                                        + acknowledged + ": the member that sent it is behind; name another one first");
+                    } catch (IOException e) {
+                        return failed(e);
+                    }
+                }));
     }
 
     @Command(
@@ -113,23 +127,24 @@ public final class SnapshotCommand implements Runnable {
     @Command(
             name = "verify",
             mixinStandardHelpOptions = true,
-            description = "Read and verify every byte of a file written by 'snapshot save' or 'etcdctl snapshot save'.")
+            description = "Read and verify every byte of a file written by 'snapshot save' or 'etcdctl snapshot save', "
+                    + "or of etcd's member/snap/db. Loads the store, and needs a heap of its size.")
     int verify(
             @Parameters(paramLabel = "FILE", description = "The file.") Path file,
+            @Option(names = "--skip-hash-check", description = SKIP_HASH_CHECK) boolean skipHashCheck,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
-        return verify(file, file, 0, json);
+        return verify(file, file, skipHashCheck, json);
     }
 
-    private int verify(Path file, Path name, long revisionMin, boolean json) {
+    private int verify(Path file, Path name, boolean skipHashCheck, boolean json) {
         ServedStateMachine state = new ServedStateMachine(records -> {});
-        Backup backup = read(file, state);
-        if (backup == null) {
-            return ExitCode.FOUND;
-        }
-        if (state.store().revision() < revisionMin) {
-            return unsound("the backup has revision " + state.store().revision() + ", but the cluster had reached "
-                    + revisionMin + ": the member that sent it is behind; name another one first");
-        }
+        Backup backup = read(file, state, skipHashCheck);
+        return backup == null ? ExitCode.FOUND : print(name, new Backup.Summary(backup, StateSummary.of(state)), json);
+    }
+
+    private int print(Path name, Backup.Summary summary, boolean json) {
+        Backup backup = summary.backup();
+        StateSummary state = summary.state();
         PrintWriter out = spec.commandLine().getOut();
         ObjectNode found = Json.object()
                 .put("file", name.toString())
@@ -137,16 +152,16 @@ public final class SnapshotCommand implements Runnable {
                 .put("node", backup.nodeId())
                 .put("term", backup.last().term())
                 .put("index", backup.last().index())
-                .put("revision", state.store().revision())
-                .put("compactedRevision", state.store().compactedRevision())
-                .put("keys", state.store().size())
+                .put("revision", state.revision())
+                .put("compactedRevision", state.compactedRevision())
+                .put("keys", state.keys())
                 .put("stateMachine", state.hasApplicationState())
                 .put("bytes", backup.stateBytes());
         if (json) {
             Json.print(out, found);
         } else {
-            out.println(name + ": valid; " + Figures.count(state.store().size(), "key") + " at revision "
-                    + state.store().revision() + (state.hasApplicationState() ? " and a state machine, " : ", ")
+            out.println(name + ": valid; " + Figures.count(state.keys(), "key") + " at revision "
+                    + state.revision() + (state.hasApplicationState() ? " and a state machine, " : ", ")
                     + backup.stateBytes() + " bytes, "
                     + (backup.clusterId() == 0
                             ? "from etcd"
@@ -175,10 +190,11 @@ public final class SnapshotCommand implements Runnable {
         return create(to, part -> {
             try {
                 Backup.convert(from, part);
+                warnIfUnchecked(from, false);
             } catch (IOException e) {
                 return failed(e);
             }
-            return verify(part, to, 0, json);
+            return verify(part, to, false, json);
         });
     }
 
@@ -224,21 +240,36 @@ public final class SnapshotCommand implements Runnable {
     }
 
     private int unsound(String why) {
-        spec.commandLine()
-                .getErr()
-                .println("seaworthy snapshot: " + Shown.inMessages().text(why));
+        printError(why);
         return ExitCode.FOUND;
     }
 
+    private void printError(String message) {
+        spec.commandLine()
+                .getErr()
+                .println("seaworthy snapshot: " + Shown.inMessages().text(message));
+    }
+
     /** Null where it is not sound, which is then said. */
-    private Backup read(Path file, ServedStateMachine state) {
+    private Backup read(Path file, ServedStateMachine state, boolean skipHashCheck) {
         try {
-            return Backup.read(file, state);
+            Backup backup = Backup.read(file, state, skipHashCheck);
+            warnIfUnchecked(file, skipHashCheck);
+            return backup;
         } catch (NoSuchFileException e) {
             throw new BadInputException("there is no file " + file, e);
         } catch (IOException e) {
             int unused = failed(e);
             return null;
+        }
+    }
+
+    private void warnIfUnchecked(Path file, boolean skipHashCheck) throws IOException {
+        if (!Backup.hasChecksum(file)) {
+            printError("warning: " + file + " is a database of etcd without a checksum, so only its structure was"
+                    + " verified. It may lack the last writes, which etcd keeps in its write-ahead log");
+        } else if (skipHashCheck) {
+            printError("warning: the checksum of " + file + " was not verified, only its structure");
         }
     }
 
@@ -249,7 +280,8 @@ public final class SnapshotCommand implements Runnable {
                     + "does, with the state in FILE. The original cluster is not affected; clients must "
                     + "not use both.")
     int restore(
-            @Parameters(paramLabel = "FILE", description = "The file.") Path file,
+            @Parameters(paramLabel = "FILE", description = "A snapshot of either kind, or etcd's member/snap/db.")
+                    Path file,
             @Option(
                             names = "--dir",
                             paramLabel = "DIR",
@@ -269,14 +301,20 @@ public final class SnapshotCommand implements Runnable {
                             required = true,
                             converter = AddressMap.Converter.class,
                             description = "The address at which each member listens for clients.")
-                    AddressMap clients) {
+                    AddressMap clients,
+            @Option(names = "--skip-hash-check", description = SKIP_HASH_CHECK) boolean skipHashCheck,
+            @Mixin RevisionBump bump) {
+        bump.validate();
         ServedStateMachine state = new ServedStateMachine(records -> {});
-        Backup backup = read(file, state);
+        Backup backup = read(file, state, skipHashCheck);
         if (backup == null) {
             return ExitCode.FOUND;
         }
+        bump.applyTo(state);
         StateTransfer.begin(folder, peers, clients, Standby.end(state, backup.last()), state)
                 .forEach(spec.commandLine().getOut()::println);
+        StateTransfer.warnOfLargeValues(
+                state, "seaworthy snapshot", spec.commandLine().getErr());
         return ExitCode.CLEAN;
     }
 }

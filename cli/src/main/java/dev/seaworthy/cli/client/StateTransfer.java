@@ -1,49 +1,97 @@
 package dev.seaworthy.cli.client;
 
+import com.google.protobuf.UnsafeByteOperations;
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.Figures;
+import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.node.AddressMap;
 import dev.seaworthy.cli.node.NewCluster;
 import dev.seaworthy.cli.node.NodeFile;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.etcd.MaintenanceGrpc;
-import dev.seaworthy.etcd.SnapshotRequest;
+import dev.seaworthy.etcd.PutRequest;
+import dev.seaworthy.kv.KeyRange;
+import dev.seaworthy.kv.KeyValue;
+import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.MemberData;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.service.SnapshotDownload;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
-import java.io.FileOutputStream;
+import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** The way of a state out of one cluster and into another one. */
 final class StateTransfer {
+    /** What is said of a download whose checksum is wrong. */
+    static final String WRONG_CHECKSUM =
+            "the snapshot that the member has sent does not match its checksum: try again, or name another member first";
+
+    /** The default of {@code --max-request-bytes}, here and in etcd. */
+    private static final int REQUEST_BYTES_DEFAULT = 3 << 19;
+
+    private static final int KEYS_NAMED_MAX = 100;
+
     private StateTransfer() {}
 
     /**
      * Writes the state of a running cluster to a file, which only its owner can read.
      *
+     * @return whether its checksum is right
      * @throws BadInputException if the file cannot be written
      */
-    static void download(KvClient client, Path file) {
-        try (FileOutputStream out = new FileOutputStream(file.toFile())) {
-            Directories.keepPrivate(file);
-            client.read(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance(), piece -> {
-                try {
-                    piece.getBlob().writeTo(out);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-            out.getChannel().force(true);
-        } catch (IOException | UncheckedIOException e) {
+    static boolean download(KvClient client, Path file) {
+        try {
+            return SnapshotDownload.save(client, file);
+        } catch (FileNotFoundException e) {
+            // The message has the name of the file and the reason.
+            throw new BadInputException("cannot write " + e.getMessage(), e);
+        } catch (IOException e) {
             throw new BadInputException("cannot write " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Names the keys that a node with the default request limit would not let clients write again. */
+    static void warnOfLargeValues(ServedStateMachine state, String command, PrintWriter err) {
+        StoreView store = state.store().view();
+        List<KeyValue> large = new ArrayList<>();
+        store.visit(KeyRange.all(), store.revision(), pair -> {
+            if (putBytes(pair) > REQUEST_BYTES_DEFAULT) {
+                large.add(pair);
+            }
+        });
+        if (large.isEmpty()) {
+            return;
+        }
+        large.sort(Comparator.comparingInt(StateTransfer::putBytes).reversed());
+        err.println(command + ": warning: " + Figures.count(large.size(), "key") + " can be read, but not written again"
+                + " within the default request limit of " + REQUEST_BYTES_DEFAULT + " bytes. Start the nodes with"
+                + " --max-request-bytes as the old cluster had it, or at least " + putBytes(large.get(0)) + ":");
+        for (KeyValue pair : large.subList(0, Math.min(large.size(), KEYS_NAMED_MAX))) {
+            String key = Shown.inMessages().line(new String(pair.key(), StandardCharsets.UTF_8));
+            err.println("  " + key + " (" + pair.value().length + " bytes)");
+        }
+        if (large.size() > KEYS_NAMED_MAX) {
+            err.println("  and " + (large.size() - KEYS_NAMED_MAX) + " smaller ones");
+        }
+        err.flush();
+    }
+
+    private static int putBytes(KeyValue pair) {
+        return PutRequest.newBuilder()
+                .setKey(UnsafeByteOperations.unsafeWrap(pair.key()))
+                .setValue(UnsafeByteOperations.unsafeWrap(pair.value()))
+                .setLease(pair.lease())
+                .build()
+                .getSerializedSize();
     }
 
     /**

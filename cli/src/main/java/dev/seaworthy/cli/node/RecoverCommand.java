@@ -21,7 +21,9 @@ import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -90,8 +93,12 @@ public final class RecoverCommand implements Callable<Integer> {
                     + "inspection, which needs space for a copy of the log.")
     private boolean acceptDamage;
 
+    @Mixin
+    private RevisionBump bump;
+
     @Override
     public Integer call() {
+        bump.validate();
         Map<String, String> environment = System.getenv();
         config = NodeFile.chosen(config, environment)
                 .orElseThrow(() -> new BadInputException("--config is required, as an option or in the environment"));
@@ -121,7 +128,12 @@ public final class RecoverCommand implements Callable<Integer> {
             finish(data, replacement, peer, client);
             tell(data, replacement, state.isPresent() ? state.get() : replayed(data));
             tellWhatOverrides(file);
-        } catch (StoreException | IOException e) {
+        } catch (AccessDeniedException e) {
+            throw new BadInputException(
+                    "the account " + System.getProperty("user.name") + " has no access to " + e.getMessage()
+                            + ": run the command as the owner of the node's files, or as root",
+                    e);
+        } catch (StoreException | IOException | UncheckedIOException e) {
             throw new BadInputException(e.getMessage(), e);
         }
         return ExitCode.CLEAN;
@@ -183,6 +195,7 @@ public final class RecoverCommand implements Callable<Integer> {
         if (last.index() == 0) {
             throw new BadInputException("cannot create a cluster from " + data + ": it has no entries");
         }
+        bump.applyTo(state);
         state.redescribe(MemberDirectory.NONE);
         // Of an earlier call that came no further: the node may have run since.
         Directories.delete(replacement.made());

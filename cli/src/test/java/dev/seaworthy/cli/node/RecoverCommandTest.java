@@ -114,6 +114,17 @@ class RecoverCommandTest {
         assertTrue(refused.err().contains("entry 1, and may have lost"), refused::err);
     }
 
+    @Test
+    void theRevisionCanBeBumpedAsInARestore() {
+        Shell.Outcome recovered =
+                recover("--bump-revision", "1000", "--mark-compacted").expect(0);
+
+        assertTrue(recovered.out().contains("with 3 keys at revision 1004"), recovered::out);
+        ServedStateMachine state = new ServedStateMachine(records -> {});
+        assertEquals(new EntryId(3, 3), MemberData.replay(data, state));
+        assertEquals(1004, state.store().compactedRevision());
+    }
+
     private void damageTheSecondKey() throws IOException {
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
