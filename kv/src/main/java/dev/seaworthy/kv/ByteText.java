@@ -1,14 +1,14 @@
 package dev.seaworthy.kv;
 
 /** Formats byte strings for people: printable ASCII as it is, all other bytes as {@code \xNN}, long ones truncated. */
-final class ByteText {
+public final class ByteText {
     private static final int SHOWN_BYTES_MAX = 64;
     private static final String DIGITS = "0123456789abcdef";
 
     private ByteText() {}
 
     /** Returns the text in quotes, or {@code absent} for null. */
-    static String of(byte[] bytes) {
+    public static String of(byte[] bytes) {
         if (bytes == null) {
             return "absent";
         }

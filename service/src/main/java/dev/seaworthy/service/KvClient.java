@@ -189,7 +189,7 @@ public final class KvClient implements AutoCloseable {
             return failure;
         }
         return told.withDescription(told.getDescription() + ": it has " + request.getSerializedSize()
-                        + " bytes, and a member takes " + KvService.REQUEST_BYTES_MAX + " at most")
+                        + " bytes, more than the member's --max-request-bytes")
                 .asRuntimeException(failure.getTrailers());
     }
 

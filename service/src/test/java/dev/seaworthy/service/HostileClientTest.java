@@ -219,7 +219,7 @@ class HostileClientTest {
                 assertEquals(KvClientException.Kind.REFUSED, told.kind());
                 assertEquals(
                         "etcdserver: request is too large: it has " + large.getSerializedSize()
-                                + " bytes, and a member takes 1572864 at most",
+                                + " bytes, more than the member's --max-request-bytes",
                         told.getMessage());
             }
             StatusRuntimeException far = assertThrows(

@@ -1,14 +1,14 @@
 package dev.seaworthy.service;
 
+import static dev.seaworthy.service.MirroredClusters.client;
+import static dev.seaworthy.service.MirroredClusters.pair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.DeleteRangeRequest;
 import dev.seaworthy.etcd.KVGrpc;
@@ -17,31 +17,18 @@ import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.LeaseLeasesRequest;
 import dev.seaworthy.etcd.LeaseRevokeRequest;
 import dev.seaworthy.etcd.LeaseTimeToLiveRequest;
-import dev.seaworthy.etcd.MaintenanceGrpc;
-import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RequestOp;
-import dev.seaworthy.etcd.SnapshotRequest;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.kv.Lease;
-import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.ServedStateMachine;
-import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.move.Mirror;
 import dev.seaworthy.service.move.MoveException;
-import dev.seaworthy.storage.LogStoreKind;
-import dev.seaworthy.storage.StoreIdentity;
 import io.grpc.Status;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster that follows another one has the same revisions. Our own stands for an etcd here. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 class MirrorTest {
-    private static final HostPort ANYWHERE = new HostPort("127.0.0.1", 0);
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
     private static final Mirror.Listener NOBODY = new Mirror.Listener() {
         @Override
@@ -69,67 +55,28 @@ class MirrorTest {
     @TempDir
     Path home;
 
-    private Servers servers;
+    private MirroredClusters clusters;
     private KvClient source;
-    private KvServer standby;
     private KvClient target;
 
     @BeforeEach
     void begin() throws Exception {
-        servers = new Servers(home.resolve("old"), 1, Duration.ofSeconds(20));
-        source = client(servers.address(1));
-        put("first", "1", 0);
-        put("first", "2", 0);
-        put("held", "x", grant(3, 600));
-        ServedStateMachine state = new ServedStateMachine(records -> {});
-        EntryId last = Standby.begin(state, snapshot(state));
-        state.redescribe(MemberDirectory.NONE);
-        Member only = new Member(7, 70);
-        Path data = Files.createDirectory(home.resolve("new")).resolve("data");
-        new MemberData(new StoreIdentity(99, only), Configuration.ofVoters(List.of(only)), last, state)
-                .writeTo(data, LogStoreKind.LEVELDB);
-        standby = KvServer.start(new ServiceOptions(
-                data,
-                ANYWHERE,
-                ANYWHERE,
-                Map.of(),
-                Map.of(),
-                Optional.empty(),
-                false,
-                Duration.ofSeconds(20),
-                "test",
-                Optional.empty()));
-        target = client(standby.clientAddress());
-    }
-
-    private EntryId snapshot(ServedStateMachine state) throws IOException {
-        Path file = home.resolve("snapshot");
-        try (OutputStream out = Files.newOutputStream(file)) {
-            source.read(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance(), piece -> {
-                try {
-                    piece.getBlob().writeTo(out);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        }
-        return Backup.read(file, state).last();
+        clusters = new MirroredClusters(home);
+        source = clusters.source;
+        target = clusters.target;
     }
 
     @AfterEach
     void end() {
-        target.close();
-        source.close();
-        standby.close();
-        servers.close();
+        clusters.close();
     }
 
     @Test
     void everyRevisionIsMadeWithItsNumber() throws Exception {
         for (int i = 0; i < 300; i++) {
-            put("k" + i % 7, "v" + i, 0);
+            clusters.put("k" + i % 7, "v" + i, 0);
         }
-        long lease = grant(0, 500);
+        long lease = clusters.grant(0, 500);
         // Between the keys of the lease are others: more ranges than a transaction can have operations.
         for (int from = 0; from < 1100; from += 50) {
             TxnRequest.Builder both = TxnRequest.newBuilder();
@@ -142,8 +89,8 @@ class MirrorTest {
         source.change(
                 LeaseGrpc.getLeaseRevokeMethod(),
                 LeaseRevokeRequest.newBuilder().setID(lease).build());
-        long kept = grant(0, 700);
-        put("s2", "between the removed ones", kept);
+        long kept = clusters.grant(0, 700);
+        clusters.put("s2", "between the removed ones", kept);
         delete("s10", "s11");
         delete("first", "");
         long revision = follow();
@@ -166,12 +113,12 @@ class MirrorTest {
         }
         // Its time is over. In the old cluster, another lease ends meanwhile, which takes longer than a leader
         // with leases stays idle.
-        long another = grant(0, 5);
+        long another = clusters.grant(0, 5);
         while (timeToLive(source, another) >= 0) {
             Servers.pause();
         }
         assertEquals(0, timeToLive(target, 5));
-        put("later", "y", 0);
+        clusters.put("later", "y", 0);
         assertEquals(5, follow());
         assertEquals(pairs(source, 0), pairs(target, 0));
         assertEquals(-1, timeToLive(target, 5), "the old cluster has none");
@@ -186,7 +133,7 @@ class MirrorTest {
     @Test
     void aBackupMadeMeanwhileIsNotOnStandby() throws IOException {
         ServedStateMachine state = new ServedStateMachine(records -> {});
-        EntryId last = snapshot(state);
+        EntryId last = clusters.snapshot(state);
         EntryId begun = Standby.begin(state, last);
         assertTrue(Standby.isOn(state.store().view()));
         assertEquals(last.index() + 2, begun.index());
@@ -200,8 +147,8 @@ class MirrorTest {
     @Test
     void othersWhoWriteAreNoticed() throws Exception {
         target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
-        put("a", "1", 0);
-        put("b", "1", 0);
+        clusters.put("a", "1", 0);
+        clusters.put("b", "1", 0);
         String told = assertThrows(MoveException.class, this::follow).getMessage();
         assertTrue(told.startsWith("revision 5 is not the same in both clusters"), told);
     }
@@ -210,7 +157,7 @@ class MirrorTest {
     void aWriteOfOthersIsNotTakenForTheRemovalOfAKeyThatNeverCame() {
         target.change(KVGrpc.getPutMethod(), pair("first", "3", 0));
         target.change(KVGrpc.getPutMethod(), pair("first", "4", 0));
-        put("lock", "1", 0);
+        clusters.put("lock", "1", 0);
         delete("lock", "");
         String told = assertThrows(MoveException.class, this::follow).getMessage();
         assertTrue(told.startsWith("revision 6 is not the same in both clusters"), told);
@@ -220,16 +167,16 @@ class MirrorTest {
     void clustersThatOnlyEndInTheSameRevisionAreNotTakenForEqual() {
         target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
         target.change(KVGrpc.getPutMethod(), pair("b", "1", 0));
-        put("first", "3", 0);
-        put("b", "1", 0);
+        clusters.put("first", "3", 0);
+        clusters.put("b", "1", 0);
         String told = assertThrows(MoveException.class, this::follow).getMessage();
         assertTrue(told.startsWith("at revision 6, the old cluster has 3 keys and the new one 4"), told);
     }
 
     @Test
     void aWriteOfOthersBetweenTwoRevisionsIsNoticed() {
-        put("a", "1", 0);
-        put("b", "1", 0);
+        clusters.put("a", "1", 0);
+        clusters.put("b", "1", 0);
         Relay.Passage strangerFirst = (request, member) -> {
             if (puts(request, "a")) {
                 target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
@@ -243,7 +190,7 @@ class MirrorTest {
 
     @Test
     void aWriteOfOthersIsNotTakenForARevisionWhoseAnswerIsLost() {
-        put("a", "1", 0);
+        clusters.put("a", "1", 0);
         Relay.Passage strangerInstead = (request, member) -> {
             if (puts(request, "a")) {
                 target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
@@ -258,7 +205,7 @@ class MirrorTest {
 
     @Test
     void aWriteOfOthersAfterTheLastRevisionIsNoticed() {
-        put("a", "1", 0);
+        clusters.put("a", "1", 0);
         Relay.Passage strangerLast = (request, member) -> {
             Message answer = member.get();
             if (puts(request, "a")) {
@@ -282,7 +229,7 @@ class MirrorTest {
     }
 
     private long follow(Relay.Passage passage) throws Exception {
-        try (Relay relay = new Relay(standby.clientAddress(), passage);
+        try (Relay relay = new Relay(clusters.standby.clientAddress(), passage);
                 KvClient relayed = client(relay.address())) {
             return new Mirror(source, relayed, NOBODY).follow(0, false);
         }
@@ -290,17 +237,17 @@ class MirrorTest {
 
     @Test
     void aRevisionAfterARemovalDoesNotOvertakeThePutOfTheRemovedKey() throws Exception {
-        put("slow", "1", 0);
+        clusters.put("slow", "1", 0);
         delete("slow", "");
-        put("fast", "1", 0);
+        clusters.put("fast", "1", 0);
         assertEquals(7, follow(overtaking()));
         assertEquals(pairs(source, 0), pairs(target, 0));
     }
 
     @Test
     void aRevisionTooLargeForItsGuardOvertakesNothing() throws Exception {
-        put("slow", "1", 0);
-        put("fast", "x".repeat(KvService.REQUEST_BYTES_MAX - 20), 0);
+        clusters.put("slow", "1", 0);
+        clusters.put("fast", "x".repeat(KvService.REQUEST_BYTES_MAX - 20), 0);
         assertEquals(6, follow(overtaking()));
         assertTrue(pairs(source, 0).equals(pairs(target, 0)), "the same pairs");
     }
@@ -363,7 +310,7 @@ class MirrorTest {
 
     @Test
     void theNewClusterIsCompactedAsFarAsTheOldOne() throws Exception {
-        put("a", "1", 0);
+        clusters.put("a", "1", 0);
         source.change(
                 KVGrpc.getCompactMethod(),
                 CompactionRequest.newBuilder().setRevision(3).build());
@@ -375,9 +322,9 @@ class MirrorTest {
 
     @Test
     void compactedRevisionsCannotBeFollowed() {
-        put("a", "1", 0);
-        put("a", "2", 0);
-        put("a", "3", 0);
+        clusters.put("a", "1", 0);
+        clusters.put("a", "2", 0);
+        clusters.put("a", "3", 0);
         source.change(
                 KVGrpc.getCompactMethod(),
                 CompactionRequest.newBuilder().setRevision(7).build());
@@ -388,28 +335,6 @@ class MirrorTest {
 
     private long follow() throws InterruptedException {
         return new Mirror(source, target, NOBODY).follow(0, false);
-    }
-
-    private static KvClient client(HostPort address) throws IOException {
-        return new KvClient(List.of(address), Optional.empty(), Duration.ofSeconds(20));
-    }
-
-    private long grant(long id, long ttl) {
-        LeaseGrantRequest request =
-                LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build();
-        return source.change(LeaseGrpc.getLeaseGrantMethod(), request).getID();
-    }
-
-    private void put(String key, String value, long lease) {
-        source.change(KVGrpc.getPutMethod(), pair(key, value, lease));
-    }
-
-    private static PutRequest pair(String key, String value, long lease) {
-        return PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(key))
-                .setValue(ByteString.copyFromUtf8(value))
-                .setLease(lease)
-                .build();
     }
 
     private void delete(String first, String end) {

@@ -1,5 +1,7 @@
 package dev.seaworthy.cli.client;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
@@ -22,6 +24,8 @@ import dev.seaworthy.service.move.MoveException;
 import dev.seaworthy.storage.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,8 +49,9 @@ import picocli.CommandLine.Option;
                     + "--until-caught-up has finished the import."
         },
         footerHeading = "%nExit codes: ",
-        footer = "0 finished; 1 the new cluster cannot follow the etcd; 2 bad usage, or refused; 4 the etcd cannot be "
-                + "reached.")
+        footer =
+                "0 finished; 1 the new cluster cannot follow the etcd, or differs from it; 2 bad usage, or refused; 4 the etcd cannot be "
+                        + "reached.")
 public final class ImportCommand implements Callable<Integer> {
     private static final long PLAIN_LINE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -60,8 +65,8 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Option(
             names = "--until-caught-up",
-            description = "End when the new cluster has everything, and make it independent. Stop the clients of the "
-                    + "etcd before.")
+            description = "When the new cluster has caught up, compare all keys, leases, users and roles, make it "
+                    + "independent, and end. Stop the clients of the etcd before.")
     private boolean untilCaughtUp;
 
     @Mixin
@@ -130,13 +135,19 @@ public final class ImportCommand implements Callable<Integer> {
         try {
             Directories.create(beginning.folder);
             try {
-                StateTransfer.download(from, snapshot);
-                last = Backup.read(snapshot, state).last();
+                if (!StateTransfer.download(from, snapshot)) {
+                    throw new BadInputException(StateTransfer.WRONG_CHECKSUM);
+                }
+                last = Backup.read(snapshot, state, true).last();
             } finally {
                 Files.deleteIfExists(snapshot);
             }
+        } catch (FileSystemException e) {
+            String reason = e instanceof AccessDeniedException ? "permission denied" : e.getReason();
+            throw new BadInputException(
+                    "cannot write to " + beginning.folder + ": " + (reason == null ? "it is not a folder" : reason), e);
         } catch (IOException e) {
-            throw new BadInputException("the etcd's snapshot cannot be used: " + e.getMessage(), e);
+            throw new BadInputException("the etcd's snapshot " + e.getMessage(), e);
         }
         if (state.hasApplicationState()) {
             throw new BadInputException("that cluster runs a state machine beside its store, which cannot be followed:"
@@ -148,6 +159,7 @@ public final class ImportCommand implements Callable<Integer> {
         out.println("Created a cluster at revision " + state.store().revision() + ". Start its nodes now:");
         starts.forEach(start -> out.println("  " + start));
         out.flush();
+        StateTransfer.warnOfLargeValues(state, "seaworthy import", options.err());
         return state.store().revision();
     }
 
@@ -155,10 +167,19 @@ public final class ImportCommand implements Callable<Integer> {
         Progress progress = new Progress();
         long revision = new Mirror(from, target, progress).follow(begun, !untilCaughtUp);
         progress.line.erase();
+        ObjectNode result = Json.object().put("revision", revision);
+        ArrayNode unverified = result.putArray("unverifiedPasswords");
+        progress.otherPasswords.forEach(unverified::add);
+        String users = Shown.onOutput().line(String.join(", ", progress.otherPasswords));
         options.print(
-                Json.object().put("revision", revision),
-                "The new cluster has everything up to revision " + revision
-                        + " and no longer follows the etcd. Its clients can start.");
+                result,
+                users.isEmpty()
+                        ? "The new cluster has everything up to revision " + revision
+                                + " and no longer follows the etcd. Its clients can start."
+                        : "The new cluster has the same keys, leases and roles at revision " + revision
+                                + " and no longer follows the etcd. But passwords that were set during the import are"
+                                + " not copied. Unless you have done so, set those of these users with 'seaworthy user"
+                                + " passwd' before the clients start: " + users);
         return ExitCode.CLEAN;
     }
 
@@ -166,6 +187,12 @@ public final class ImportCommand implements Callable<Integer> {
         private final ProgressLine line = new ProgressLine(
                 options.err(), surroundings.errorIsTerminal(), surroundings.nanoTime(), PLAIN_LINE_NANOS);
         private String last = "";
+        private List<String> otherPasswords = List.of();
+
+        @Override
+        public void passwordsMayDiffer(List<String> users) {
+            otherPasswords = users;
+        }
 
         @Override
         public void reached(long revision, long newest) {

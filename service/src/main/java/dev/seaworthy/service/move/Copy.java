@@ -5,10 +5,14 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.etcd.mvccpb.Event;
+import dev.seaworthy.kv.ByteText;
 import dev.seaworthy.service.KvClientException;
 import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -154,12 +158,14 @@ final class Copy {
                     throw MoveException.divided(revision.number());
                 }
             } catch (KvClientException e) {
-                if (e.kind() == KvClientException.Kind.REFUSED) {
-                    throw new MoveException(
-                            "revision " + revision.number() + ", which changes "
-                                    + revision.events().size() + " keys, is refused: " + e.getMessage()
-                                    + MoveException.ANEW,
-                            e);
+                Optional<String> limit = Transactions.exceededLimit(request, e);
+                if (limit.isPresent() && Transactions.isNested(request)) {
+                    // Without the nesting, it has no more bytes or operations than it had for the old cluster.
+                    request = Transactions.flattened(request);
+                    continue;
+                }
+                if (limit.isPresent() || e.kind() == KvClientException.Kind.REFUSED) {
+                    throw refusal(revision, limit, e);
                 }
                 target.waitsAfter(e);
                 there = target.revision();
@@ -170,6 +176,20 @@ final class Copy {
         }
         requireSame(revision);
         reached = there;
+    }
+
+    /** @param limit the option that would let the new cluster accept the revision */
+    private static MoveException refusal(Revision revision, Optional<String> limit, KvClientException failure) {
+        Event largest = Collections.max(revision.events(), Comparator.comparingInt(Event::getSerializedSize));
+        String key = ByteText.of(largest.getKv().getKey().toByteArray());
+        int count = revision.events().size();
+        String what = "revision " + revision.number() + ", which changes "
+                + (count == 1 ? "the key " : count + " keys including ") + key + ", ";
+        return new MoveException(
+                limit.map(option -> what + "exceeds a limit of the new cluster: restart its nodes with " + option
+                                + " or more" + MoveException.RESUME)
+                        .orElse(what + "is refused: " + failure.getMessage() + MoveException.ANEW),
+                failure);
     }
 
     /**

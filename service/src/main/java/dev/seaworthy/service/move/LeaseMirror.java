@@ -4,9 +4,11 @@ import dev.seaworthy.etcd.LeaseGrantRequest;
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.LeaseRevokeRequest;
 import dev.seaworthy.etcd.SeaworthyRenewRequest;
+import dev.seaworthy.kv.Lease;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.Standby;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -16,9 +18,14 @@ final class LeaseMirror {
     /** For a lease that has ended before its keys were put here. The removal of its keys is still to come. */
     private static final long PASSING_SECONDS = 60;
 
+    /** Our members raise a shorter time to live to this, which an etcd with short election timeouts does not. */
+    private static final long TTL_SECONDS_MIN = 2;
+
     private final Side source;
     private final Side target;
     private final Set<Long> known;
+    /** The leases that are known to have the same time to live in both clusters. */
+    private final Set<Long> compared = new HashSet<>();
 
     LeaseMirror(Side source, Side target) {
         this.source = source;
@@ -47,11 +54,43 @@ final class LeaseMirror {
         }
     }
 
-    /** Makes the leases equal, for a moment at which the keys are. */
+    /**
+     * Makes the leases equal, for a moment at which the keys are.
+     *
+     * @throws MoveException if a lease with keys has another time to live here
+     */
     void compare() {
         Set<Long> wanted = source.leases();
-        wanted.forEach(this::require);
-        endOthers(target.leases(), wanted);
+        Set<Long> here = target.leases();
+        known.retainAll(here);
+        known.addAll(here);
+        for (long id : wanted) {
+            if (id != Standby.LEASE && here.contains(id) && !compared.contains(id)) {
+                revokeIfOtherTtl(id);
+            }
+            require(id);
+            compared.add(id);
+        }
+        endOthers(here, wanted);
+    }
+
+    /** The old cluster may have granted the id a second time, between two looks at its leases. */
+    private void revokeIfOtherTtl(long id) {
+        long expected = source.lease(id).getGrantedTTL();
+        var found = target.lease(id);
+        if (expected <= 0 || grantable(expected) == grantable(found.getGrantedTTL())) {
+            return;
+        }
+        if (found.getKeysCount() > 0) {
+            throw new MoveException("lease " + Long.toHexString(id) + " has a time to live of " + expected
+                    + " s in the old cluster and of " + found.getGrantedTTL() + " s in the new one"
+                    + MoveException.ANEW);
+        }
+        revoke(id);
+    }
+
+    private static long grantable(long ttlSeconds) {
+        return Math.max(TTL_SECONDS_MIN, Math.min(ttlSeconds, Lease.TTL_SECONDS_MAX));
     }
 
     /** Ends the leases that have ended in the old cluster. No revision may be on its way. */
@@ -79,6 +118,7 @@ final class LeaseMirror {
             }
         }
         known.remove(id);
+        compared.remove(id);
     }
 
     /** Ends the standby: all leases begin anew, and end by themselves from now on. */

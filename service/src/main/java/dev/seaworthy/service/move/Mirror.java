@@ -3,6 +3,7 @@ package dev.seaworthy.service.move;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.Standby;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -32,6 +33,12 @@ public final class Mirror {
 
         /** Called whenever a cluster cannot be reached. */
         void waiting(String reason);
+
+        /**
+         * Called before the standby ends, if the passwords of these users cannot be shown to be equal: in at least one
+         * of the clusters, they have been set since the snapshot.
+         */
+        default void passwordsMayDiffer(List<String> users) {}
     }
 
     /**
@@ -45,7 +52,7 @@ public final class Mirror {
     }
 
     /**
-     * Follows until all is there, then ends the standby.
+     * Follows until all is there, verifies that pairs, leases, users and roles are equal, then ends the standby.
      *
      * @param from the revision with which the cluster began, whose changes are then kept in memory until it can be
      *     reached; 0 if that is possible now
@@ -65,12 +72,15 @@ public final class Mirror {
             }
             LeaseMirror leases = new LeaseMirror(source, target);
             Copy copy = new Copy(target, leases, reached);
+            PairComparison pairs = new PairComparison(source, target);
+            AuthComparison auth = new AuthComparison(source, target);
             long askedNanos = System.nanoTime();
             long tidiedNanos = askedNanos - TIDY_NANOS;
             while (true) {
                 Revision next = next(revisions, copy);
                 if (next != null && next.number() > reached) {
                     copy.make(next);
+                    pairs.onCopied(next);
                 } else if (next != null && next.number() == reached) {
                     copy.requireSame(next);
                 }
@@ -84,7 +94,10 @@ public final class Mirror {
                     long newest = source.revision();
                     askedNanos = System.nanoTime();
                     listener.reached(made, newest);
-                    if (!goesOn && made >= newest && isEqual(leases, made)) {
+                    if (!goesOn && made >= newest && isEqual(pairs, leases, auth, made)) {
+                        if (!auth.usersWithOtherPasswords().isEmpty()) {
+                            listener.passwordsMayDiffer(auth.usersWithOtherPasswords());
+                        }
                         leases.release();
                         return made;
                     }
@@ -94,24 +107,26 @@ public final class Mirror {
     }
 
     /**
-     * Makes the leases equal. Returns whether the old cluster has not changed meanwhile.
+     * Makes the leases equal, and compares everything. Returns whether the old cluster has not changed meanwhile.
      *
-     * @throws MoveException if the new one has more than the old one
+     * @throws MoveException if the clusters differ
      */
-    private boolean isEqual(LeaseMirror leases, long reached) {
+    private boolean isEqual(PairComparison pairs, LeaseMirror leases, AuthComparison auth, long reached) {
+        try {
+            pairs.requireEqual(reached);
+        } catch (KvClientException maybeCompacted) {
+            if (source.revision() == reached) {
+                throw maybeCompacted;
+            }
+            return false;
+        }
+        auth.requireEqual();
         leases.compare();
         if (source.revision() != reached) {
             return false;
         }
         if (target.revision() != reached) {
             throw MoveException.divided(reached + 1);
-        }
-        // A watch that goes on at the very revision of a compaction gets that revision from etcd without its removals.
-        long expected = source.count(reached);
-        long found = target.count(reached);
-        if (found != expected) {
-            throw new MoveException("at revision " + reached + ", the old cluster has " + expected
-                    + " keys and the new one " + found + MoveException.ANEW);
         }
         return true;
     }

@@ -5,6 +5,9 @@ public final class MoveException extends RuntimeException {
     /** The way out where the two clusters have gone apart. */
     static final String ANEW = "; begin again with a new snapshot: seaworthy import --dir";
 
+    /** The end of a remedy after which the new cluster can still be used. */
+    static final String RESUME = ", then continue: seaworthy import with --endpoints instead of --dir";
+
     private static final long serialVersionUID = 1L;
 
     MoveException(String message) {

@@ -34,10 +34,12 @@ final class Revisions implements AutoCloseable {
     private final TreeMap<Long, Map<ByteString, Event>> partial = new TreeMap<>();
 
     private final ArrayDeque<Revision> complete = new ArrayDeque<>();
+    private final long present;
     private long last;
 
-    /** @param first the first revision wanted */
+    /** @param first the first revision wanted, which the new cluster has already */
     Revisions(KvClient cluster, long first) {
+        present = first;
         last = first - 1;
         WatchCreateRequest all = WatchCreateRequest.newBuilder()
                 .setKey(ZERO)
@@ -59,7 +61,7 @@ final class Revisions implements AutoCloseable {
      * Returns the next revision, or null if there is none within this time.
      *
      * @throws KvClientException if the watch has ended, as when the next revision has been compacted
-     * @throws MoveException if a revision changes a key twice
+     * @throws MoveException if a revision after the first one changes a key twice
      */
     Revision next(long millis) throws InterruptedException {
         while (complete.isEmpty()) {
@@ -80,9 +82,14 @@ final class Revisions implements AutoCloseable {
             if (revision > last) {
                 Event before = partial.computeIfAbsent(revision, any -> new LinkedHashMap<>())
                         .put(event.getKv().getKey(), event);
-                if (before != null && before.getType() != event.getType()) {
-                    throw new MoveException("revision " + revision + " both deletes and puts a key, which etcd accepts"
-                            + " only by mistake: compact the etcd at a later revision" + MoveException.ANEW);
+                boolean isChangedTwice = before != null && before.getType() != event.getType();
+                if (isChangedTwice && revision == present) {
+                    // It came with the snapshot and need not be copied.
+                    partial.remove(revision);
+                    last = revision;
+                } else if (isChangedTwice) {
+                    throw new MoveException("revision " + revision + " both deletes and puts a key, which only a"
+                            + " snapshot can carry over" + MoveException.ANEW);
                 }
             }
         }

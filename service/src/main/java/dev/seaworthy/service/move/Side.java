@@ -14,6 +14,7 @@ import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -40,7 +41,8 @@ record Side(KvClient client, Consumer<String> waiting) {
 
     /** Tells why an attempt has failed, if another one can succeed. */
     void waitsAfter(KvClientException failure) {
-        if (failure.kind() == KvClientException.Kind.REFUSED) {
+        boolean isOutOfMemory = Status.fromThrowable(failure).getCause() instanceof OutOfMemoryError;
+        if (failure.kind() == KvClientException.Kind.REFUSED || isOutOfMemory) {
             throw failure;
         }
         waiting.accept(failure.getMessage());

@@ -11,22 +11,25 @@ import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
+import dev.seaworthy.service.KvClientException;
+import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
  * Makes a transaction of a revision. It changes something only where the revision before has been made, and this one
  * has not, so that transactions may arrive in another order, or twice.
  *
- * <p>A transaction has at most 128 operations in a list and about a thousand in all, but a removal in etcd may concern
- * any number of keys. These are removed as ranges, between which the keys that stay are.
+ * <p>By default, a transaction has at most 128 operations in a list and about a thousand in all, but a removal in etcd
+ * may concern any number of keys. These are removed as ranges, between which the keys that stay are.
  */
 final class Transactions {
     private static final int OPERATIONS_MAX = 128;
     private static final int PAGE_KEYS = 10_000;
-    /** What a member accepts, as etcd does by default. */
+    /** What a member accepts by default, as etcd does. */
     private static final int REQUEST_BYTES_MAX = 3 << 19;
 
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
@@ -151,6 +154,33 @@ final class Transactions {
             }
             from = after(keys.last());
         }
+    }
+
+    /** The option of a node, with the least value, that a failure of this request points to; empty if there is none. */
+    static Optional<String> exceededLimit(TxnRequest request, KvClientException failure) {
+        Status status = Status.fromThrowable(failure);
+        String reason = String.valueOf(status.getDescription());
+        // Far above the limit, gRPC itself refuses the message.
+        if (reason.startsWith("etcdserver: request is too large")
+                || status.getCode() == Status.Code.RESOURCE_EXHAUSTED && reason.contains("exceeds maximum size")) {
+            return Optional.of("--max-request-bytes " + request.getSerializedSize());
+        }
+        return reason.startsWith("etcdserver: too many operations")
+                ? Optional.of("--max-txn-ops " + request.getSuccessCount())
+                : Optional.empty();
+    }
+
+    /** Whether the operations are spread over nested transactions. */
+    static boolean isNested(TxnRequest request) {
+        return request.getSuccess(0).hasRequestTxn();
+    }
+
+    /** The same operations in one list, which needs a raised limit. */
+    static TxnRequest flattened(TxnRequest nested) {
+        TxnRequest.Builder flat = nested.toBuilder().clearSuccess();
+        nested.getSuccessList()
+                .forEach(inner -> flat.addAllSuccess(inner.getRequestTxn().getSuccessList()));
+        return flat.build();
     }
 
     /** Puts what is too long for one list into transactions of its own. */

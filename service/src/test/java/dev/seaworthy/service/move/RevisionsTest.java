@@ -46,13 +46,21 @@ class RevisionsTest {
         assertEquals(new Revision(5, List.of(events[0], events[1])), first(response(false, events)));
     }
 
+    @Test
+    void suchARevisionIsSkippedIfItCameWithTheSnapshot() throws Exception {
+        Event next = event(5, PUT, "c");
+        assertEquals(
+                new Revision(5, List.of(next)),
+                first(response(false, event(4, PUT, "a"), event(4, DELETE, "a"), event(4, DELETE, "b"), next)));
+    }
+
     private static void assertRefused(WatchResponse... responses) {
         String told = assertThrows(MoveException.class, () -> first(responses)).getMessage();
         assertTrue(told.startsWith("revision 5 both deletes and puts a key"), told);
         assertTrue(told.endsWith(MoveException.ANEW), told);
     }
 
-    /** What a follower that wants revision 5 makes of these responses. */
+    /** What a follower that has revision 4 makes of these responses. */
     private static Revision first(WatchResponse... responses) throws Exception {
         ServerServiceDefinition watches = ServerServiceDefinition.builder(WatchGrpc.SERVICE_NAME)
                 .addMethod(
@@ -65,7 +73,7 @@ class RevisionsTest {
                 .start();
         List<HostPort> addresses = List.of(new HostPort("127.0.0.1", etcd.getPort()));
         try (KvClient client = new KvClient(addresses, Optional.empty(), Duration.ofSeconds(20));
-                Revisions revisions = new Revisions(client, 5)) {
+                Revisions revisions = new Revisions(client, 4)) {
             return revisions.next(Long.MAX_VALUE);
         } finally {
             etcd.shutdownNow();
