@@ -2,11 +2,14 @@ package dev.seaworthy.storage;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The account and the group that own a file. What the administrator's commands create for a node has to belong to the
@@ -16,6 +19,8 @@ import java.nio.file.attribute.UserPrincipal;
  * @param group the group; null likewise
  */
 public record FileOwner(UserPrincipal user, GroupPrincipal group) {
+    private static final String LOST_AND_FOUND = "lost+found";
+
     /** The owner of a file or directory. */
     public static FileOwner of(Path file) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
@@ -27,19 +32,27 @@ public record FileOwner(UserPrincipal user, GroupPrincipal group) {
     }
 
     /**
-     * Gives a file, or a directory with everything in it, to this owner, unless it belongs to it already.
+     * Gives a file, or a directory with everything in it, to this owner, unless it belongs to it already. A
+     * {@code lost+found} in it belongs to the file system, and is neither entered nor changed.
      *
      * @throws IOException if the account is another one and this one is not root, which alone may give files away
      */
     public void give(Path root) throws IOException {
-        for (Path file : Directories.files(root, it -> true)) {
-            FileOwner now = of(file);
-            if (!now.equals(this)) {
-                PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
-                if (!now.user.equals(user)) {
-                    view.setOwner(user);
-                }
-                setGroup(view);
+        FileOwner now = of(root);
+        if (!now.equals(this)) {
+            PosixFileAttributeView view = Files.getFileAttributeView(root, PosixFileAttributeView.class);
+            if (!now.user.equals(user)) {
+                view.setOwner(user);
+            }
+            setGroup(view);
+        }
+        if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
+            List<Path> children;
+            try (Stream<Path> all = Files.list(root)) {
+                children = all.filter(it -> !it.endsWith(LOST_AND_FOUND)).toList();
+            }
+            for (Path child : children) {
+                give(child);
             }
         }
     }
