@@ -39,7 +39,7 @@ final class NativeLibrary {
         String given = System.getProperty(PROPERTY);
         if (given == null) {
             unpack(directory, true);
-            System.setProperty(PROPERTY, directory.toString());
+            System.setProperty(PROPERTY, directory.toAbsolutePath().toString());
         } else {
             unpack(Path.of(given), false);
         }
@@ -57,7 +57,7 @@ final class NativeLibrary {
             provide(directory);
             return;
         }
-        System.setProperty(PROPERTY, unpacked.toString());
+        System.setProperty(PROPERTY, unpacked.toAbsolutePath().toString());
         provided = true;
     }
 

@@ -269,7 +269,8 @@ class InspectorTest {
                                 List.of(
                                         "--enable-native-access=ALL-UNNAMED",
                                         "-Djava.io.tmpdir=" + temporary.directory()),
-                                data.toString())
+                                root.relativize(data).toString())
+                        .directory(root.toFile())
                         .redirectErrorStream(true)
                         .start();
                 String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
