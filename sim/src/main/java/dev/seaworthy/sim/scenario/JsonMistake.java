@@ -1,9 +1,13 @@
 package dev.seaworthy.sim.scenario;
 
 import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.InputCoercionException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.InvalidNullException;
@@ -16,6 +20,10 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Describes a JSON error in terms of the scenario rather than of the parser. */
@@ -23,6 +31,18 @@ final class JsonMistake {
     private static final String MISSING = "Missing required creator property '";
 
     private static final String TRAILING = "Trailing token";
+
+    /** The offending character or word, which the parser's messages quote first. */
+    private static final Pattern QUOTED = Pattern.compile("'(?:'|[^'\\s]+)'");
+
+    /** Words in the parser's messages, and what they mean for the author of a scenario. */
+    private static final List<Map.Entry<String, String>> HINTS = List.of(
+            Map.entry("comment", "JSON has no comments"),
+            Map.entry("comma", "expected a comma before it"),
+            Map.entry("colon", "expected a colon before it"),
+            Map.entry("double-quote", "expected the name of a field in double quotes"),
+            Map.entry("Leading zeroes", "a number has no leading zeros"),
+            Map.entry("CTRL-CHAR", "control characters must be escaped"));
 
     private JsonMistake() {}
 
@@ -101,13 +121,52 @@ final class JsonMistake {
         if (message.startsWith(TRAILING)) {
             return "nothing may follow the scenario";
         }
+        Optional<String> syntax = syntaxError(exception);
+        if (syntax.isPresent()) {
+            return syntax.get();
+        }
         if (exception instanceof InvalidFormatException format) {
             return "found '" + format.getValue() + "', expected " + expected(format.getTargetType());
         }
         if (exception instanceof MismatchedInputException mismatch && mismatch.getTargetType() != null) {
             return "expected " + expected(mismatch.getTargetType());
         }
-        return message.lines().findFirst().orElse("not JSON");
+        return "this is not a valid value here";
+    }
+
+    /**
+     * Describes text that is not JSON. The parser's own messages name its settings and classes, on which a user cannot
+     * act, so only known parts of them are used.
+     */
+    private static Optional<String> syntaxError(JsonProcessingException exception) {
+        Throwable root = exception.getCause() instanceof JsonProcessingException inner ? inner : exception;
+        if (root instanceof JsonEOFException) {
+            return Optional.of("the text ends too early");
+        }
+        if (root instanceof StreamConstraintsException) {
+            return Optional.of("a value is too long, or nested too deeply");
+        }
+        if (root instanceof InputCoercionException) {
+            return Optional.of("the number is too large");
+        }
+        if (!(root instanceof JsonParseException parse)) {
+            return Optional.empty();
+        }
+        String message = parse.getOriginalMessage();
+        if (message.startsWith("Duplicate field")) {
+            return message.lines().findFirst();
+        }
+        if (message.startsWith("Unexpected end-of-input")) {
+            return Optional.of("the text ends too early");
+        }
+        Matcher quoted = QUOTED.matcher(message);
+        String found = quoted.find() ? ": unexpected " + quoted.group() : "";
+        String hint = HINTS.stream()
+                .filter(known -> message.contains(known.getKey()))
+                .map(known -> "; " + known.getValue())
+                .findFirst()
+                .orElse("");
+        return Optional.of("this is not valid JSON" + found + hint);
     }
 
     private static String expected(Class<?> type) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -256,6 +257,39 @@ class ScenarioJsonTest {
                 () -> ScenarioJson.read(first.replace("\"CRASH\"", "\"CRUSH\""), "old.json"));
         assertTrue(
                 mistake.getMessage().startsWith("old.json:13:23: faults[0].kind: found 'CRUSH'"), mistake.getMessage());
+    }
+
+    @Test
+    void textThatIsNotJsonIsDescribedWithoutTheSettingsOfTheParser() {
+        String invalid = "this is not valid JSON";
+        for (String wrong : List.of(
+                "// a note\n\"nodes\": 1",
+                "/* a note */ \"nodes\": 1",
+                "# a note\n\"nodes\": 1",
+                "'nodes': 1",
+                "nodes: 1",
+                "\"nodes\" 1",
+                "\"nodes\": NaN",
+                "\"nodes\": +1",
+                "\"nodes\": 01",
+                "\"nodes\": one",
+                "\"nodes\": 1]",
+                "\"nodes\": 1,",
+                "\"no\tdes\": 1",
+                "\"no\\des\": 1")) {
+            String message = messageFor(TEXT.replace("\"nodes\": 1", wrong));
+            assertTrue(message.matches("my.json:5:\\d+: " + invalid + "(: unexpected '.+')?(; [\\w ]+)?"), message);
+        }
+        assertTrue(messageFor("// a note\n" + TEXT).endsWith("unexpected '/'; JSON has no comments"));
+        assertTrue(messageFor(TEXT.substring(0, TEXT.length() / 2)).endsWith("the text ends too early"));
+        assertTrue(messageFor("{\"a\": " + "[".repeat(2000)).endsWith("nested too deeply"));
+        assertTrue(messageFor(TEXT.replace("\"nodes\": 1", "\"nodes\": 9999999999"))
+                .endsWith("is too large"));
+    }
+
+    private static String messageFor(String json) {
+        return assertThrows(ScenarioFormatException.class, () -> ScenarioJson.read(json, "my.json"), json)
+                .getMessage();
     }
 
     private static void assertMistake(String correct, String wrong, int line, String what) {
