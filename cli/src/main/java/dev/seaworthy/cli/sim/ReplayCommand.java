@@ -9,6 +9,7 @@ import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.common.Surroundings;
 import dev.seaworthy.cli.disk.RunStorage;
 import dev.seaworthy.cli.disk.StorageOption;
+import dev.seaworthy.cli.zoo.BrokenRuns;
 import dev.seaworthy.cli.zoo.ZooOption;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
@@ -17,6 +18,7 @@ import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Crash;
 import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.Runs;
+import dev.seaworthy.sim.campaign.ScenarioVerdict;
 import dev.seaworthy.sim.event.RunEnded;
 import dev.seaworthy.sim.report.RunRecorder;
 import dev.seaworthy.sim.scenario.Departures;
@@ -27,7 +29,6 @@ import dev.seaworthy.sim.story.TracedRun;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
@@ -109,7 +110,9 @@ public final class ReplayCommand implements Callable<Integer> {
         CampaignResult result;
         try {
             RunSink sink = isRecorded ? recorder : timeline;
-            run = zoo.bug() == null ? disks.simulator().run(scenario, sink) : broken(runs, scenario, recorder);
+            run = runs instanceof BrokenRuns bug
+                    ? broken(bug, scenario, recorder)
+                    : disks.simulator().run(scenario, sink);
             result = CampaignResult.ofOne(run, surroundings.nanoTime().getAsLong() - start);
         } catch (RuntimeException | AssertionError | StackOverflowError crash) {
             result = CampaignResult.ofCrash(
@@ -127,9 +130,9 @@ public final class ReplayCommand implements Callable<Integer> {
         return result.isClean() ? ExitCode.CLEAN : ExitCode.FOUND;
     }
 
-    /** A run with a bug. What it injected is not known on this side of the class loader. */
-    private static RunResult broken(Runs runs, Scenario scenario, RunRecorder recorder) {
-        Optional<Violation> violation = runs.run(scenario, recorder);
+    /** A run with a bug, in another class loader. */
+    private static RunResult broken(BrokenRuns runs, Scenario scenario, RunRecorder recorder) {
+        ScenarioVerdict verdict = runs.verdict(scenario, recorder);
         RunEnded figures = recorder.recording().figures().orElse(new RunEnded("", 0, 0, 0, 0, 0, 0));
         return new RunResult(
                 scenario.seed(),
@@ -140,8 +143,8 @@ public final class ReplayCommand implements Callable<Integer> {
                 figures.commits(),
                 figures.operations(),
                 figures.unknown(),
-                new TreeMap<>(),
-                violation);
+                verdict.faults(),
+                BrokenRuns.violationOf(verdict));
     }
 
     private void print(RunStorage disks, Scenario scenario, String hash, Runs runs, CampaignResult result) {

@@ -20,7 +20,16 @@ public final class BrokenRuns implements Runs {
 
     @Override
     public Optional<Violation> run(Scenario scenario, RunSink listener) {
-        ScenarioVerdict verdict = broken.run(ScenarioJson.write(scenario), listener);
+        return violationOf(verdict(scenario, listener));
+    }
+
+    /** Like {@link #run}, but also tells the faults that struck. */
+    public ScenarioVerdict verdict(Scenario scenario, RunSink listener) {
+        return broken.run(ScenarioJson.write(scenario), listener);
+    }
+
+    /** The violation of a verdict, if it has one. */
+    public static Optional<Violation> violationOf(ScenarioVerdict verdict) {
         return verdict.isClean() ? Optional.empty() : Optional.of(new Violation(verdict.violated(), verdict.atNanos()));
     }
 }

@@ -162,6 +162,7 @@ class ReplayCommandTest {
                 .expect(1)
                 .json();
         assertEquals("STILL_FAILS", json.get("expected").asText());
+        assertTrue(json.get("faults").has("crash"), json::toString);
         assertTrue(json.get("hash").asText().matches("[0-9a-f]{32}"), json::toString);
         assertTrue(json.at("/violations/0/replay").asText().endsWith(" --zoo 1"));
         JsonNode again = Shell.run("replay", page.toString(), "--zoo", "vote-not-persisted", "--json")

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.campaign;
 
+import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.event.Sentence;
@@ -9,6 +10,7 @@ import dev.seaworthy.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Reports a run that ended with an exception or a failed assertion as a violation. */
 public final class Crash {
@@ -57,8 +59,13 @@ public final class Crash {
      * @throws LinkageError if the simulator and the code under test are incompatible
      */
     public static Optional<Violation> orViolation(Simulator simulator, Scenario scenario, RunSink listener) {
+        return orViolation(() -> simulator.run(scenario, listener));
+    }
+
+    /** The same for any way to run a scenario. */
+    static Optional<Violation> orViolation(Supplier<RunResult> run) {
         try {
-            return simulator.run(scenario, listener).violation();
+            return run.get().violation();
         } catch (Throwable failure) {
             if (failure instanceof LinkageError misfit && !(failure instanceof ExceptionInInitializerError)) {
                 throw misfit;

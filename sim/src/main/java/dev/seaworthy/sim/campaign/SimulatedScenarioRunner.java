@@ -1,7 +1,11 @@
 package dev.seaworthy.sim.campaign;
 
+import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
+import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Runs scenarios in a {@link RaftSimulator}. A {@link java.util.ServiceLoader} provider, so that it can be loaded in
@@ -12,8 +16,14 @@ public final class SimulatedScenarioRunner implements ScenarioRunner {
 
     @Override
     public ScenarioVerdict run(String json, RunSink listener) {
-        return Crash.orViolation(simulator, ScenarioJson.read(json, "scenario"), listener)
-                .map(violation -> new ScenarioVerdict(violation.violated(), violation.atNanos()))
-                .orElse(ScenarioVerdict.CLEAN);
+        Scenario scenario = ScenarioJson.read(json, "scenario");
+        SortedMap<String, Long> faults = new TreeMap<>();
+        return Crash.orViolation(() -> {
+                    RunResult result = simulator.run(scenario, listener);
+                    faults.putAll(result.faults());
+                    return result;
+                })
+                .map(violation -> new ScenarioVerdict(violation.violated(), violation.atNanos(), faults))
+                .orElseGet(() -> new ScenarioVerdict(null, 0, faults));
     }
 }
