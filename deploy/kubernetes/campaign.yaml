@@ -5,6 +5,8 @@ kind: PersistentVolumeClaim
 metadata:
   name: campaign
 spec:
+  # Most CSI drivers apply fsGroup only to ReadWriteOnce volumes. Choose a storage class whose volumes user or group
+  # 10001 can write to.
   accessModes: [ReadWriteMany]
   resources:
     requests: {storage: 1Gi}
@@ -26,9 +28,9 @@ spec:
       - action: Ignore
         onPodConditions:
           - {type: DisruptionTarget, status: "True"}
-      # The shard is done and has found a violation.
+      # The shard has found a violation (10). A JVM that crashes ends with 1, and is retried.
       - action: FailIndex
-        onExitCodes: {operator: In, values: [1]}
+        onExitCodes: {operator: In, values: [10]}
   template:
     spec:
       restartPolicy: Never
@@ -43,7 +45,9 @@ spec:
           command:
             - sh
             - -c
-            - exec /opt/seaworthy/seaworthy sim --seeds "$SEEDS" --shard "$((JOB_COMPLETION_INDEX + 1))/$SHARDS" --jobs 2 --out /campaign
+            - |
+              test -w /campaign || { echo "user $(id -u) cannot write to the volume: see docs/simulation.md" >&2; exit 2; }
+              exec /opt/seaworthy/seaworthy sim --seeds "$SEEDS" --shard "$((JOB_COMPLETION_INDEX + 1))/$SHARDS" --jobs 2 --out /campaign --violation-exit-code 10
           envFrom:
             - configMapRef: {name: campaign}
           resources:
@@ -68,9 +72,9 @@ spec:
       - action: Ignore
         onPodConditions:
           - {type: DisruptionTarget, status: "True"}
-      # A violation, files that do not belong together, or missing seeds: asking again changes nothing.
+      # A volume or files that cannot be used, missing seeds, or a violation: asking again changes nothing.
       - action: FailJob
-        onExitCodes: {operator: In, values: [1, 2, 3]}
+        onExitCodes: {operator: In, values: [2, 3, 10]}
   template:
     spec:
       restartPolicy: Never
@@ -85,7 +89,9 @@ spec:
           command:
             - sh
             - -c
-            - exec /opt/seaworthy/seaworthy sim merge /campaign --seeds "$SEEDS" --wait "$PATIENCE"
+            - |
+              test -w /campaign || { echo "user $(id -u) cannot write to the volume: see docs/simulation.md" >&2; exit 2; }
+              exec /opt/seaworthy/seaworthy sim merge /campaign --seeds "$SEEDS" --wait "$PATIENCE" --violation-exit-code 10
           envFrom:
             - configMapRef: {name: campaign}
           resources:

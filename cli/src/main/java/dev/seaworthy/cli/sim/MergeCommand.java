@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -63,6 +64,9 @@ public final class MergeCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object and nothing else.")
     private boolean json;
 
+    @Mixin
+    private ViolationCode violationCode;
+
     public MergeCommand(Surroundings surroundings) {
         this.surroundings = surroundings;
     }
@@ -91,7 +95,7 @@ public final class MergeCommand implements Callable<Integer> {
             print(out, merge, replay);
         }
         if (!merge.result().isClean()) {
-            return ExitCode.FOUND;
+            return violationCode.value();
         }
         return merge.missing().isEmpty() ? ExitCode.CLEAN : ExitCode.UNKNOWN;
     }

@@ -118,6 +118,9 @@ public final class SimCommand implements Callable<Integer> {
                     + "samples of the threads' stacks.")
     private boolean profileCost;
 
+    @Mixin
+    private ViolationCode violationCode;
+
     public SimCommand(Surroundings surroundings) {
         this.surroundings = surroundings;
     }
@@ -154,7 +157,7 @@ public final class SimCommand implements Callable<Integer> {
                 spec.commandLine().getOut().println();
                 cost.print(spec.commandLine().getOut());
             }
-            return result.isClean() ? ExitCode.CLEAN : ExitCode.FOUND;
+            return result.isClean() ? ExitCode.CLEAN : violationCode.value();
         }
     }
 
@@ -205,7 +208,7 @@ public final class SimCommand implements Callable<Integer> {
         CampaignResult result =
                 CampaignResult.sum(done.stream().map(ChunkResult::result).toList());
         print(part, done.size(), result);
-        return result.isClean() ? ExitCode.CLEAN : ExitCode.FOUND;
+        return result.isClean() ? ExitCode.CLEAN : violationCode.value();
     }
 
     private void print(ShardPlan part, int chunksDone, CampaignResult result) {

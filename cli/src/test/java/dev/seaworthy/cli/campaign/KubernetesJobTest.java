@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -76,14 +77,31 @@ class KubernetesJobTest {
         assertTrue(err.contains("not of seeds 11..1000"), err);
     }
 
+    @Test
+    void onlyAViolationEndsAJobForGoodAndNotTheExitCodeOfAJvmThatCrashes() throws Exception {
+        int shard = Shell.run(PLANTED, arguments("sim --seeds", 0, "1..4", "1")).code();
+        int result = Shell.run(PLANTED, arguments("sim merge", 0, "1..4", "1")).code();
+
+        List<List<String>> rules = Pattern.compile("onExitCodes: .*\\[(.*)]")
+                .matcher(Files.readString(MANIFESTS))
+                .results()
+                .map(rule -> List.of(rule.group(1).split(", ", -1)))
+                .toList();
+        assertTrue(rules.get(0).contains("" + shard) && rules.get(1).contains("" + result), rules::toString);
+        assertTrue(rules.stream().noneMatch(codes -> codes.contains("1")), rules::toString);
+    }
+
     private String[] arguments(String start, int index) throws IOException {
+        return arguments(start, index, "11..1000", "3");
+    }
+
+    private String[] arguments(String start, int index, String seeds, String shards) throws IOException {
         Matcher command = Pattern.compile("exec /opt/seaworthy/seaworthy (" + start + ".*)")
                 .matcher(Files.readString(MANIFESTS));
         assertTrue(command.find(), start);
         ProcessBuilder shell = new ProcessBuilder("sh", "-uc", "printf '%s\\n' " + command.group(1));
         shell.environment()
-                .putAll(Map.of(
-                        "SEEDS", "11..1000", "SHARDS", "3", "PATIENCE", "1h", "JOB_COMPLETION_INDEX", "" + index));
+                .putAll(Map.of("SEEDS", seeds, "SHARDS", shards, "PATIENCE", "1h", "JOB_COMPLETION_INDEX", "" + index));
         return shell.start()
                 .inputReader(StandardCharsets.UTF_8)
                 .lines()
