@@ -9,6 +9,8 @@
             <pattern>%d{"yyyy-MM-dd'T'HH:mm:ss.SSSXXX", UTC} %level %logger{0}: %text%n%trace</pattern>
         </encoder>
     </appender>
+    <!-- Netty warns if it finds no hardware address, which it only uses to name channels. -->
+    <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
     <root level="WARN">
         <appender-ref ref="stderr"/>
     </root>

@@ -21,6 +21,7 @@ import dev.seaworthy.cli.client.UserCommand;
 import dev.seaworthy.cli.client.WatchCommand;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Heap;
 import dev.seaworthy.cli.common.LeftOut;
 import dev.seaworthy.cli.common.Shown;
 import dev.seaworthy.cli.common.Surroundings;
@@ -108,12 +109,9 @@ public final class Main implements Runnable {
         int code = ExitCode.INTERNAL_ERROR;
         try {
             code = commandLine(surroundings).setOut(out).setErr(err).execute(arguments);
-        } catch (OutOfMemoryError full) {
-            err.println("seaworthy: out of memory (" + full.getMessage()
-                    + "): give it a larger heap, as with SEAWORTHY_JAVA_OPTS=-Xmx4g");
         } catch (Error failure) {
             // Not an Exception, so picocli lets it pass, and the JVM would end with the exit code of a violation.
-            reportBug("seaworthy", failure, err);
+            reportCrash("seaworthy", failure, err);
         } finally {
             out.flush();
             err.flush();
@@ -158,9 +156,8 @@ public final class Main implements Runnable {
         main.addSubcommand(new TxnCommand());
         main.addSubcommand(new WatchCommand());
         main.addSubcommand(new LeaseCommand());
-        // What follows the first argument may be a program with options of its own.
-        main.addSubcommand(new CommandLine(new LockCommand()).setStopAtPositional(true));
-        main.addSubcommand(new CommandLine(new ElectCommand()).setStopAtPositional(true));
+        main.addSubcommand(new LockCommand());
+        main.addSubcommand(new ElectCommand());
         main.addSubcommand(new AuthCommand());
         main.addSubcommand(new UserCommand());
         main.addSubcommand(new RoleCommand());
@@ -217,16 +214,24 @@ public final class Main implements Runnable {
 
     private static int onFailure(Exception failure, CommandLine command, ParseResult arguments) {
         PrintWriter err = command.getErr();
-        if (failure instanceof BadInputException) {
+        if (failure instanceof BadInputException
+                && Heap.exhaustionBehind(failure).isEmpty()) {
             err.println(name(command) + ": " + words(failure.getMessage()));
             err.flush();
             return ExitCode.BAD_INPUT;
         }
-        reportBug(name(command), failure, err);
+        reportCrash(name(command), failure, err);
         return ExitCode.INTERNAL_ERROR;
     }
 
-    private static void reportBug(String name, Throwable failure, PrintWriter err) {
+    private static void reportCrash(String name, Throwable failure, PrintWriter err) {
+        Optional<OutOfMemoryError> full = Heap.exhaustionBehind(failure);
+        if (full.isPresent()) {
+            err.println(name + ": out of memory (" + full.get().getMessage() + ") with a heap of " + Heap.maxMegabytes()
+                    + " MB: give it a larger one, as with SEAWORTHY_JAVA_OPTS=-Xmx" + largerHeapGigabytes() + "g");
+            err.flush();
+            return;
+        }
         boolean debug = System.getenv(DEBUG) != null;
         String hint = debug ? "" : " (" + DEBUG + "=1 prints the stack trace)";
         err.println(name + ": this is a bug in seaworthy: " + words(failure.toString()) + hint);
@@ -234,6 +239,10 @@ public final class Main implements Runnable {
             failure.printStackTrace(err);
         }
         err.flush();
+    }
+
+    private static long largerHeapGigabytes() {
+        return Math.max(4, 2 * Heap.maxMegabytes() / 1024 + 1);
     }
 
     /** A message as it may be printed: arguments may have got into it. */

@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
+import io.netty.util.internal.MacAddressUtil;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class MainTest {
     private static final List<String> COMMANDS = List.of("sim", "replay", "shrink", "scenario", "check", "zoo");
@@ -64,6 +68,33 @@ class MainTest {
                 "seaworthy scenario: this is a bug in seaworthy: java.lang.IllegalStateException: no scenario today"
                         + " (SEAWORTHY_DEBUG=1 prints the stack trace)" + System.lineSeparator(),
                 outcome.err());
+    }
+
+    @Test
+    void aFullHeapIsNoBugHoweverItIsWrapped() {
+        OutOfMemoryError full = new OutOfMemoryError("Java heap space");
+        for (RuntimeException wrapped : List.of(
+                new CompletionException(new IllegalStateException(full)), new BadInputException("unusable", full))) {
+            Simulator greedy = new Simulator() {
+                @Override
+                public Scenario scenario(long seed, Portfolio portfolio) {
+                    throw wrapped;
+                }
+
+                @Override
+                public RunResult run(Scenario scenario, RunSink trace) {
+                    throw wrapped;
+                }
+            };
+            String err = Shell.run(greedy, "scenario", "1").expect(70).err();
+            assertTrue(err.contains("out of memory") && err.contains("SEAWORTHY_JAVA_OPTS=-Xmx"), err);
+            assertFalse(err.contains("bug"), err);
+        }
+    }
+
+    @Test
+    void nettyDoesNotWarnOfAHostWithoutHardwareAddress() {
+        assertFalse(LoggerFactory.getLogger(MacAddressUtil.class).isWarnEnabled());
     }
 
     @Test

@@ -42,7 +42,11 @@ public final class ElectCommand implements Callable<Integer> {
     @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "What others are told of the leader.")
     private String value;
 
-    @Parameters(index = "2..*", paramLabel = "PROGRAM", description = "The program to run, and its arguments.")
+    @Parameters(
+            index = "2..*",
+            paramLabel = "PROGRAM",
+            parameterConsumer = ProgramArguments.class,
+            description = "The program to run, and its arguments.")
     private List<String> program = List.of();
 
     @Mixin
@@ -66,13 +70,17 @@ public final class ElectCommand implements Callable<Integer> {
     private int observe(KvClient client, ByteString election) {
         LeaderRequest request = LeaderRequest.newBuilder().setName(election).build();
         long[] told = {0};
+        long[] clusterId = {0};
         while (true) {
             boolean[] answered = {false};
             try {
                 client.read(ElectionGrpc.getObserveMethod(), request, leader -> {
                     answered[0] = true;
                     // Another member begins with what the last one has told already. A successor's may be older.
-                    if (leader.getKv().getModRevision() != told[0]) {
+                    // Revisions of another cluster, as after a restore, cannot be compared with it.
+                    if (leader.getKv().getModRevision() != told[0]
+                            || leader.getHeader().getClusterId() != clusterId[0]) {
+                        clusterId[0] = leader.getHeader().getClusterId();
                         told[0] = leader.getKv().getModRevision();
                         options.out().println(line(leader.getKv()));
                         options.out().flush();

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
             "Wait for a lock in a running cluster and hold it until Ctrl-C, or while a program runs.",
             "Without a program, the key that stands for the lock is printed once it is held. A program finds it in "
                     + "SEAWORTHY_KEY, and in SEAWORTHY_REVISION a number that grows with every holder. If the lock is "
-                    + "lost, the program and its descendants are killed. Options come before NAME."
+                    + "lost, the program and its descendants are killed. Options come before PROGRAM."
         },
         footerHeading = "%nExit codes: ",
         footer = "that of the program; 2 refused, 4 no member can be reached, or the lock was lost.")
@@ -26,7 +26,11 @@ public final class LockCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock, as UTF-8.")
     private String name;
 
-    @Parameters(index = "1..*", paramLabel = "PROGRAM", description = "The program to run, and its arguments.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "PROGRAM",
+            parameterConsumer = ProgramArguments.class,
+            description = "The program to run, and its arguments.")
     private List<String> program = List.of();
 
     @Mixin

@@ -114,6 +114,9 @@ public final class ClientOptions {
         try (KvClient client = new KvClient(where, tls.files(), timeout, Optional.ofNullable(user))) {
             return call.with(client);
         } catch (KvClientException e) {
+            if (Heap.exhaustionBehind(e).isPresent()) {
+                throw e;
+            }
             err().println(command.qualifiedName() + ": " + Shown.inMessages().text(e.getMessage()) + hint(e));
             return exitCode(e.kind());
         } catch (IOException e) {

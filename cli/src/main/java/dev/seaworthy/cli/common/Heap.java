@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
+import java.util.Optional;
 
 /** What memory this JVM has. Stateless. */
 public final class Heap {
@@ -11,6 +12,9 @@ public final class Heap {
 
     /** The share of the old objects' pool that is still in use after a collection when it is as good as full. */
     private static final double FULL = 0.95;
+
+    /** Chains of causes can be cyclic. */
+    private static final int CAUSES_MAX = 100;
 
     private Heap() {}
 
@@ -50,6 +54,18 @@ public final class Heap {
             }
         }
         return false;
+    }
+
+    /** The {@link OutOfMemoryError} that has caused a failure, however libraries have wrapped it. */
+    public static Optional<OutOfMemoryError> exhaustionBehind(Throwable failure) {
+        Throwable cause = failure;
+        for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
+            if (cause instanceof OutOfMemoryError full) {
+                return Optional.of(full);
+            }
+            cause = cause.getCause();
+        }
+        return Optional.empty();
     }
 
     public static long maxMegabytes() {

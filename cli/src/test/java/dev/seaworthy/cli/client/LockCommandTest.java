@@ -23,6 +23,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Locks held for a program, with one node that is a process of its own. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -75,6 +78,32 @@ class LockCommandTest {
                 observer.destroyForcibly();
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "lock --ttl 5s job sh -c --ttl --",
+                "lock job --ttl 5s sh -c --ttl --",
+                "lock job --ttl 5s -- sh -c --ttl --",
+                "lock --ttl 5s -- job sh -c --ttl --",
+                "elect job --ttl 5s me sh -c --ttl --",
+                "elect job me --ttl=5s -- sh -c --ttl --"
+            })
+    void optionsMayStandAnywhereBeforeTheProgram(String line) {
+        CommandSpec command = Shell.parse(line.split(" ", -1)).subcommand().commandSpec();
+        var positionals = command.positionalParameters();
+        assertEquals(Duration.ofSeconds(5), command.findOption("--ttl").getValue());
+        assertEquals("job", positionals.get(0).getValue());
+        assertEquals(
+                List.of("sh", "-c", "--ttl", "--"),
+                positionals.get(positionals.size() - 1).getValue());
+    }
+
+    @Test
+    void aMisspelledOptionIsNotTakenForTheProgram() {
+        String err = Shell.run("lock", "job", "--tll", "5s", "true").expect(2).err();
+        assertTrue(err.contains("Unknown option"), err);
     }
 
     @Test
