@@ -20,7 +20,13 @@ import java.util.Optional;
 record HistoryConflict(String sentence, List<Integer> operations) {
     /** The contradiction in a recording's history under this model, if there is one. */
     static Optional<HistoryConflict> in(Recording recording, Model<?> model) {
-        return recording.history().flatMap(history -> in(history, recording.deeds(), model));
+        try {
+            return recording.history().flatMap(history -> in(history, recording.deeds(), model));
+        } catch (RuntimeException modelFailed) {
+            // The search gives a user's model operations that the run never did, such as those without an answer.
+            // The conflict is only an addition to the report, which must show the violation in any case.
+            return Optional.empty();
+        }
     }
 
     private static <S> Optional<HistoryConflict> in(History history, int[] numbers, Model<S> model) {

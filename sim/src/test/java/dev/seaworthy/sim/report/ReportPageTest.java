@@ -94,6 +94,8 @@ class ReportPageTest {
         String page = ReportPage.of(recording, findings);
         assertTrue(page.contains("\"conflict\":[1,2]"), page.substring(page.indexOf("\"conflict\"")));
         assertTrue(page.contains("[1,\"get k1\",4,5,\"x\",0,-1,2]"), page.substring(page.indexOf("\"operations\"")));
+        // This model throws at operations that it does not know.
+        assertTrue(ReportPage.of(recording, findings, Models.counter()).contains("<b>VIOLATION</b>"));
     }
 
     @Test

@@ -8,9 +8,11 @@ import dev.seaworthy.checker.Budget;
 import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.Checker;
 import dev.seaworthy.checker.History;
+import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Outcome;
 import dev.seaworthy.checker.Verdict;
+import dev.seaworthy.checker.explain.Explainer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +57,17 @@ class StampedModelTest {
         String conflict = check(50, false, 150, false).conflict().orElseThrow().sentence();
         assertTrue(conflict.contains("isThere"), conflict);
         assertTrue(!conflict.contains("[50"), conflict);
+    }
+
+    @Test
+    void aConflictIsExplainedForTheReportWithoutThoseTimes() {
+        History history = StampedModel.stamped(
+                History.of(List.of(operation(0, "put", null), operation(1, "isThere", true))), index -> 150L * index);
+        Model<Long> model = StampedModel.ifTimed(new Fleeting());
+        CheckResult result = new Checker().check(history, model, Budget.SMALL);
+        String sentence =
+                new Explainer().explain(history, model, result, Budget.SMALL).sentence();
+        assertTrue(sentence.contains("isThere") && !sentence.contains("[150"), sentence);
     }
 
     @Test
