@@ -66,10 +66,7 @@ public final class Mirror {
         // Begins with the changes that are there already, to see that they are the same.
         try (Revisions revisions = new Revisions(source.client(), from == 0 ? requireStandby() : from)) {
             long reached = requireStandby();
-            if (reached > source.revision()) {
-                throw new MoveException("the new cluster is at revision " + reached + ", and the old one only at "
-                        + source.revision() + ": it began with another one, or was changed" + MoveException.ANEW);
-            }
+            requireNotAhead(reached, source.revision());
             LeaseMirror leases = new LeaseMirror(source, target);
             Copy copy = new Copy(target, leases, reached);
             PairComparison pairs = new PairComparison(source, target);
@@ -86,12 +83,13 @@ public final class Mirror {
                 }
                 if (next == null || System.nanoTime() - askedNanos > PAUSE_NANOS) {
                     long made = copy.complete();
+                    long newest = source.revision();
+                    requireNotAhead(made, newest);
                     if (System.nanoTime() - tidiedNanos >= TIDY_NANOS) {
                         leases.endOld();
                         target.compact(source.oldestUpTo(made));
                         tidiedNanos = System.nanoTime();
                     }
-                    long newest = source.revision();
                     askedNanos = System.nanoTime();
                     listener.reached(made, newest);
                     if (!goesOn && made >= newest && isEqual(pairs, leases, auth, made)) {
@@ -129,6 +127,13 @@ public final class Mirror {
             throw MoveException.divided(reached + 1);
         }
         return true;
+    }
+
+    private static void requireNotAhead(long reached, long newest) {
+        if (reached > newest) {
+            throw new MoveException("the new cluster is at revision " + reached + ", and the old one only at " + newest
+                    + ": it began with another one or was changed, or the old one was restored" + MoveException.ANEW);
+        }
     }
 
     /** The revision of the new cluster. */
