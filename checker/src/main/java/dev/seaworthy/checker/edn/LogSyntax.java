@@ -30,9 +30,10 @@ final class LogSyntax {
             Pattern.compile("\\S++\\s++:(?:fail|info)\\s[^\\t]*+\\t?[^\\t]*#error \\{$");
 
     /** The layouts of Jepsen's loggers, and what the JVM and SLF4J print without a logger. */
-    private static final Pattern MESSAGE = Pattern.compile(
-            " - |\\t\\[|\\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL)\\b"
-                    + "|^(?:SLF4J|Exception in thread |Reflection warning|\\s++at |[\\w.$]+(?:Exception|Error)(?:Info)?\\b)");
+    private static final Pattern MESSAGE =
+            Pattern.compile(" - |\\t\\[|\\b(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL)\\b"
+                    + "|^(?:SLF4J|Exception in thread |Reflection warning|\\s++at "
+                    + "|[\\w.$]+(?:Exception|Error)(?:Info)?\\b)");
 
     private LogSyntax() {}
 

@@ -49,9 +49,9 @@ import picocli.CommandLine.Option;
                     + "--until-caught-up has finished the import."
         },
         footerHeading = "%nExit codes: ",
-        footer =
-                "0 finished; 1 the new cluster cannot follow the etcd, or differs from it; 2 bad usage, or refused; 4 the etcd cannot be "
-                        + "reached.")
+        footer = "0 finished; 1 the new cluster cannot follow the etcd, or differs from it; 2 bad usage, or refused; "
+                + "4 the etcd cannot be "
+                + "reached.")
 public final class ImportCommand implements Callable<Integer> {
     private static final long PLAIN_LINE_NANOS = TimeUnit.SECONDS.toNanos(10);
 

@@ -33,7 +33,7 @@ import java.util.List;
 final class StateTransfer {
     /** What is said of a download whose checksum is wrong. */
     static final String WRONG_CHECKSUM =
-            "the snapshot that the member has sent does not match its checksum: try again, or name another member first";
+            "the snapshot that was sent does not match its checksum: try again, or name another member first";
 
     /** The default of {@code --max-request-bytes}, here and in etcd. */
     private static final int REQUEST_BYTES_DEFAULT = 3 << 19;
