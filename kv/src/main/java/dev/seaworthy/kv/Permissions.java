@@ -36,7 +36,7 @@ record Permissions(StoreView store, String user) {
         } else if (command instanceof KvOperation operation) {
             return permits(operation);
         }
-        // Everyone may compact the history.
+        // A compaction. Members propose it only for root, but existing logs have those of other users.
         return true;
     }
 
@@ -73,7 +73,7 @@ record Permissions(StoreView store, String user) {
     }
 
     /** Whether the user could delete all keys of a lease. Otherwise others' keys could be made to end with it. */
-    private boolean writesAllOf(long lease) {
+    boolean writesAllOf(long lease) {
         // A lease may have very many keys, so those who may write everything do not pay for each.
         return may(Access.WRITE, KeyRange.all())
                 || store.keysOf(lease).stream().allMatch(key -> may(Access.WRITE, KeyRange.single(key)));

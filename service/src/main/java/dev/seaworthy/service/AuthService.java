@@ -147,30 +147,48 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> client) {
         CallResults.give(client, () -> {
             require(request.getName());
-            boolean has = !request.getOptions().getNoPassword();
+            NewPassword password = NewPassword.of(request.getPassword(), request.getHashedPassword());
+            boolean none = request.getOptions().getNoPassword();
             return change(
-                    AuthGrpc.getUserAddMethod(),
-                    request,
-                    () -> (has ? passwords.hash(request.getPassword()) : CompletableFuture.completedFuture(""))
-                            .thenApply(hash -> new AuthCommand.AddUser(request.getName(), hash)),
-                    header -> AuthUserAddResponse.newBuilder().setHeader(header).build());
+                            AuthGrpc.getUserAddMethod(),
+                            request.toBuilder()
+                                    .setPassword(password.toForward())
+                                    .build(),
+                            () -> (none ? CompletableFuture.completedFuture("") : password.hash(passwords))
+                                    .thenApply(hash -> new AuthCommand.AddUser(request.getName(), hash)),
+                            header -> AuthUserAddResponse.newBuilder()
+                                    .setHeader(header)
+                                    .build())
+                    .exceptionallyCompose(password::explain);
         });
     }
 
     @Override
     public void userChangePassword(
             AuthUserChangePasswordRequest request, StreamObserver<AuthUserChangePasswordResponse> client) {
-        CallResults.give(
-                client,
-                () -> change(
-                        AuthGrpc.getUserChangePasswordMethod(),
-                        request,
-                        () -> passwords
-                                .hash(request.getPassword())
-                                .thenApply(hash -> new AuthCommand.ChangePassword(request.getName(), hash)),
-                        header -> AuthUserChangePasswordResponse.newBuilder()
-                                .setHeader(header)
-                                .build()));
+        CallResults.give(client, () -> {
+            NewPassword password = NewPassword.of(request.getPassword(), request.getHashedPassword())
+                    .unusableIfEmpty();
+            return change(
+                            AuthGrpc.getUserChangePasswordMethod(),
+                            request.toBuilder()
+                                    .setPassword(password.toForward())
+                                    .build(),
+                            () -> password.hash(passwords).thenCompose(hash -> changePassword(request.getName(), hash)),
+                            header -> AuthUserChangePasswordResponse.newBuilder()
+                                    .setHeader(header)
+                                    .build())
+                    .exceptionallyCompose(password::explain);
+        });
+    }
+
+    /** As in etcd, a user that was added without a password never gets one. */
+    private CompletableFuture<AuthCommand> changePassword(String name, String hash) {
+        return queries.state(false).thenApply(state -> {
+            User user = state.auth().user(name);
+            return new AuthCommand.ChangePassword(
+                    name, user != null && user.passwordHash().isEmpty() ? "" : hash);
+        });
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -29,6 +30,12 @@ final class CallResults {
         } catch (RuntimeException e) {
             client.onError(visible(e));
         }
+    }
+
+    /** Ends a call in an interceptor, before its service sees it. */
+    static <Q> ServerCall.Listener<Q> reject(ServerCall<Q, ?> call, StatusRuntimeException failure) {
+        call.close(failure.getStatus(), failure.getTrailers());
+        return new ServerCall.Listener<>() {};
     }
 
     /** Converts a failure to the status that the client receives. */

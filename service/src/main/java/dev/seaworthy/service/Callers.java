@@ -3,8 +3,6 @@ package dev.seaworthy.service;
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.client.Login;
 import dev.seaworthy.etcd.AuthGrpc;
-import dev.seaworthy.etcd.ClusterGrpc;
-import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KvCommand;
@@ -21,7 +19,6 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
 import java.security.Principal;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -43,11 +40,9 @@ final class Callers implements ServerInterceptor {
     private static final Context.Key<Identity> IDENTITY = Context.key("identity");
     private static final Context.Key<Boolean> INVALID_TOKEN = Context.keyWithDefault("invalid-token", false);
 
-    /** Calls that need no user: clients make them to get a token, or with one that has expired since. */
-    private static final Set<String> FOR_ALL = Set.of(
-            AuthGrpc.getAuthenticateMethod().getFullMethodName(),
-            ClusterGrpc.getMemberListMethod().getFullMethodName(),
-            LeaseGrpc.getLeaseKeepAliveMethod().getFullMethodName());
+    private static final String BEARER = "Bearer ";
+    /** Clients log in while they still send a token that has expired. */
+    private static final String AUTHENTICATE = AuthGrpc.getAuthenticateMethod().getFullMethodName();
 
     private final Supplier<StoreView> store;
     private final LongSupplier clusterNanos;
@@ -62,10 +57,10 @@ final class Callers implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         AuthState auth = store.get().auth();
-        if (!auth.enabled() || FOR_ALL.contains(call.getMethodDescriptor().getFullMethodName())) {
+        if (!auth.enabled() || AUTHENTICATE.equals(call.getMethodDescriptor().getFullMethodName())) {
             return next.startCall(call, headers);
         }
-        String token = headers.containsKey(Login.TOKEN) ? headers.get(Login.TOKEN) : headers.get(AUTHORIZATION);
+        String token = token(headers);
         Identity caller = token == null
                 ? byCertificate(call, headers, auth)
                 : Tokens.verify(token, auth, clusterNanos.getAsLong());
@@ -75,11 +70,20 @@ final class Callers implements ServerInterceptor {
                 // other header, only notices the latter.
                 return Contexts.interceptCall(Context.current().withValue(INVALID_TOKEN, true), call, headers, next);
             }
-            StatusRuntimeException refusal = Certainty.notExecuted(EtcdErrors.INVALID_TOKEN);
-            call.close(refusal.getStatus(), refusal.getTrailers());
-            return new ServerCall.Listener<>() {};
+            return CallResults.reject(call, Certainty.notExecuted(EtcdErrors.INVALID_TOKEN));
+        }
+        Reason objection = AccessRules.objection(call.getMethodDescriptor(), auth, caller);
+        if (objection != null) {
+            return CallResults.reject(call, EtcdErrors.of(objection));
         }
         return Contexts.interceptCall(Context.current().withValue(IDENTITY, caller), call, headers, next);
+    }
+
+    private static String token(Metadata headers) {
+        String token = headers.containsKey(Login.TOKEN) ? headers.get(Login.TOKEN) : headers.get(AUTHORIZATION);
+        return token != null && token.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? token.substring(BEARER.length())
+                : token;
     }
 
     private static Identity byCertificate(ServerCall<?, ?> call, Metadata headers, AuthState auth) {

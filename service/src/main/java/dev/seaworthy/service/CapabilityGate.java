@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
@@ -20,6 +21,12 @@ import java.util.function.Supplier;
  * release would ignore such commands, and its data would differ. Thread-safe.
  */
 final class CapabilityGate {
+    /**
+     * Announced by members that authenticate the renewals they forward; release 0.2.0 does not. Far above the bits of
+     * {@link Capabilities}, because the engine has no use for it.
+     */
+    static final int AUTHENTICATES_RENEWALS = 1 << 14;
+
     private static final byte[] ENABLE_LEASES = KvCodec.encode(new LeaseCommand.Enable());
     private static final long PAUSE_MILLIS = 50;
     private static final int ATTEMPTS = 20;
@@ -79,6 +86,32 @@ final class CapabilityGate {
                 });
     }
 
+    /**
+     * Completes normally if a forwarded renewal without a user may come from a member of release 0.2.0. Any client can
+     * mark a call as forwarded, so such renewals are accepted only while the cluster has such a member.
+     */
+    CompletableFuture<Void> admitAnonymousRenewal() {
+        return node.status().thenAccept(now -> {
+            Status replica = now.replica();
+            if (replica.role() != RoleName.LEADER) {
+                throw Certainty.notExecuted(EtcdErrors.NOT_LEADER);
+            }
+            if (replica.peers().stream().noneMatch(peer -> isKnownToLack(peer, AUTHENTICATES_RENEWALS))) {
+                // The sender's first message to a new leader may be under way. It retries on "no leader".
+                boolean unheard = replica.peers().stream().anyMatch(CapabilityGate::isUnheard);
+                throw Certainty.notExecuted(unheard ? EtcdErrors.NO_LEADER : EtcdErrors.USER_EMPTY);
+            }
+        });
+    }
+
+    private static boolean isUnheard(PeerStatus peer) {
+        return peer.capabilities() == Capabilities.NONE;
+    }
+
+    private static boolean isKnownToLack(PeerStatus peer, int capability) {
+        return !isUnheard(peer) && !Capabilities.have(peer.capabilities(), capability);
+    }
+
     private CompletableFuture<ProposalOutcome> ifAllKnow(
             int capability, int attempts, Supplier<CompletableFuture<ProposalOutcome>> then) {
         return node.status().thenCompose(now -> {
@@ -89,7 +122,7 @@ final class CapabilityGate {
             if (replica.peers().stream().allMatch(peer -> Capabilities.have(peer.capabilities(), capability))) {
                 return then.get();
             }
-            boolean unheard = replica.peers().stream().anyMatch(peer -> peer.capabilities() == Capabilities.NONE);
+            boolean unheard = replica.peers().stream().anyMatch(CapabilityGate::isUnheard);
             if (!unheard || attempts == 0) {
                 return refused(Reason.CAPABILITY_MISSING, replica);
             }

@@ -3,7 +3,6 @@ package dev.seaworthy.service;
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.ClusterGrpc;
-import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.kv.StoreView;
 import io.grpc.Context;
@@ -32,7 +31,6 @@ final class CaughtUp implements ServerInterceptor {
     /** Calls that tell nothing of any key, and by which one learns what the member lacks. */
     private static final Set<String> AT_ONCE = Set.of(
             AuthGrpc.getAuthenticateMethod().getFullMethodName(),
-            LeaseGrpc.getLeaseKeepAliveMethod().getFullMethodName(),
             ClusterGrpc.getMemberListMethod().getFullMethodName(),
             MaintenanceGrpc.getStatusMethod().getFullMethodName(),
             MaintenanceGrpc.getAlarmMethod().getFullMethodName(),

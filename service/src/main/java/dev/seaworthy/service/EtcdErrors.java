@@ -87,8 +87,12 @@ final class EtcdErrors {
     static final Status PERMISSION_DENIED = Status.PERMISSION_DENIED.withDescription(PREFIX + "permission denied");
     static final Status USER_NOT_FOUND = precondition("user name not found");
     static final Status ROLE_NOT_FOUND = precondition("role name not found");
-    /** Has no counterpart in etcd, which ignores the rest of the password. */
+    /** A new password; etcd refuses it, too, in the words of its bcrypt library. */
     static final Status PASSWORD_TOO_LONG = invalid("a password has at most 72 bytes");
+
+    static final Status BAD_HASHED_PASSWORD = invalid("hashedPassword must be a bcrypt hash, encoded in base64");
+    static final Status LEADER_LACKS_HASHED_PASSWORD =
+            precondition("the leader runs an older release without hashedPassword: upgrade it, or send the password");
 
     private EtcdErrors() {}
 

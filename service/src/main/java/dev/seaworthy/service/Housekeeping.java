@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A member's periodic tasks: it keeps its name and client URLs in its record up to date, and its peer URL if it has
  * moved. While it leads, it promotes learners that are to vote as soon as they have caught up. It takes a snapshot when
- * the store outgrows the first release. Every task may safely run twice.
+ * the store outgrows the first release, and when authentication is enabled or disabled. Every task may safely run
+ * twice.
  */
 final class Housekeeping {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
@@ -76,8 +77,11 @@ final class Housekeeping {
     }
 
     private void look() {
-        if (store.takeJustOutgrown()) {
-            // Release 0.1.0 refuses to start with such a snapshot, whereas it would skip the same commands in the log.
+        // Release 0.1.0 refuses to start with such a snapshot, whereas it would skip the same commands in the log.
+        boolean outgrown = store.takeJustOutgrown();
+        // After a restart, the snapshot alone says whether calls need a user, until the member has found a leader.
+        boolean authToggled = store.takeAuthJustToggled();
+        if (outgrown || authToggled) {
             CompletableFuture<OptionalLong> unused = node.takeSnapshot();
         }
         if (node.leaderId() == 0) {

@@ -5,6 +5,7 @@ import dev.seaworthy.etcd.LeaseKeepAliveResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 
 /**
  * One client's stream of requests to keep leases alive. A response with a time to live of 0 says that the lease is
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     private static final int UNANSWERED_MAX = 1024;
 
-    private final Renewals renewals;
+    private final LongFunction<CompletableFuture<Long>> renew;
     private final Queries queries;
     private final Headers headers;
     private final ServerCallStreamObserver<LeaseKeepAliveResponse> client;
@@ -25,9 +26,13 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     private boolean closing;
     private boolean closed;
 
+    /** @param renew renews a lease, and returns its time to live in seconds */
     KeepAliveStream(
-            Renewals renewals, Queries queries, Headers headers, StreamObserver<LeaseKeepAliveResponse> client) {
-        this.renewals = renewals;
+            LongFunction<CompletableFuture<Long>> renew,
+            Queries queries,
+            Headers headers,
+            StreamObserver<LeaseKeepAliveResponse> client) {
+        this.renew = renew;
         this.queries = queries;
         this.headers = headers;
         this.client = (ServerCallStreamObserver<LeaseKeepAliveResponse>) client;
@@ -49,7 +54,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
         synchronized (this) {
             unanswered++;
         }
-        CompletableFuture<Void> unused = renewals.renew(request.getID())
+        CompletableFuture<Void> unused = renew.apply(request.getID())
                 .thenApply(ttl -> LeaseKeepAliveResponse.newBuilder()
                         .setHeader(headers.at(queries.revision()))
                         .setID(request.getID())

@@ -220,7 +220,9 @@ public final class KvServer implements AutoCloseable {
                 .identity(identity.clusterId(), identity.member())
                 .directory(options.data())
                 .stateMachine(store)
-                .announcing(ofStore | (store.hasApplication() ? Capabilities.STATE_MACHINE : 0))
+                .announcing(ofStore
+                        | CapabilityGate.AUTHENTICATES_RENEWALS
+                        | (store.hasApplication() ? Capabilities.STATE_MACHINE : 0))
                 .requiring(() -> store.hasOutgrownFirstRelease() ? ofStore : Capabilities.NONE)
                 .observer(meters.replica())
                 .syncObserver(meters.log())

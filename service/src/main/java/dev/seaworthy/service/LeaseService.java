@@ -22,19 +22,24 @@ import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvLimits;
+import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.KvReply.LeaseReply;
 import dev.seaworthy.kv.Lease;
+import dev.seaworthy.kv.LeaseAccess;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.service.ops.MeteredStateMachine;
 import dev.seaworthy.service.ops.Meters;
+import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 
 /** etcd's Lease service. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
@@ -46,18 +51,17 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     private final CapabilityGate gate;
     private final StoreRoom room;
     private final Headers headers;
-    private final LongSupplier clusterNanos;
+    private final MeteredStateMachine store;
     private final Meters meters;
     private final Renewals renewals;
 
-    /** @param clusterNanos returns about the cluster time of now */
     LeaseService(
             Requests requests,
             Queries queries,
             CapabilityGate gate,
             StoreRoom room,
             Headers headers,
-            LongSupplier clusterNanos,
+            MeteredStateMachine store,
             ScheduledExecutorService timer,
             Meters meters) {
         this.requests = requests;
@@ -65,9 +69,9 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         this.gate = gate;
         this.room = room;
         this.headers = headers;
-        this.clusterNanos = clusterNanos;
+        this.store = store;
         this.meters = meters;
-        renewals = new Renewals(this::renew, timer, requests.timeoutNanos());
+        renewals = new Renewals(this::renewAsMember, timer, requests.timeoutNanos());
     }
 
     @Override
@@ -115,18 +119,35 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     /** Adds an entry that changes nothing, from which this member learns the cluster time. */
     void learnTime() {
-        CompletableFuture<SeaworthyRenewResponse> unused = renew(SeaworthyRenewRequest.getDefaultInstance());
+        CompletableFuture<SeaworthyRenewResponse> unused = renewAsMember(SeaworthyRenewRequest.getDefaultInstance());
     }
 
-    /** Renews leases for another member. */
+    /** Renews leases for another member, or for a client of ours. */
     @Override
     public void seaworthyRenew(SeaworthyRenewRequest request, StreamObserver<SeaworthyRenewResponse> client) {
         CallResults.give(client, () -> {
             if (request.getIDsCount() > KvLimits.RENEWALS_MAX) {
                 throw Certainty.notExecuted(EtcdErrors.TOO_LARGE);
             }
+            Identity caller = Callers.current();
+            if (caller == null && CallMarks.isForwarded() && store.view().auth().enabled()) {
+                Executor inCall = Context.current().fixedContextExecutor(Runnable::run);
+                return gate.admitAnonymousRenewal().thenComposeAsync(admitted -> renew(request), inCall);
+            }
+            require(LeaseAccess.objectionToRenewing(store.view(), caller, request.getIDsList()));
             return renew(request);
         });
+    }
+
+    private static void require(KvReply.Reason objection) {
+        if (objection != null) {
+            throw EtcdErrors.of(objection);
+        }
+    }
+
+    /** Renews the leases of many users, whose permissions this member has checked. */
+    private CompletableFuture<SeaworthyRenewResponse> renewAsMember(SeaworthyRenewRequest request) {
+        return Callers.as(Callers.root(store.view().auth()), () -> renew(request));
     }
 
     private CompletableFuture<SeaworthyRenewResponse> renew(SeaworthyRenewRequest request) {
@@ -162,7 +183,13 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(StreamObserver<LeaseKeepAliveResponse> client) {
-        return new KeepAliveStream(renewals, queries, headers, client);
+        Identity caller = Callers.current();
+        return new KeepAliveStream(lease -> keepAlive(caller, lease), queries, headers, client);
+    }
+
+    private CompletableFuture<Long> keepAlive(Identity caller, long lease) {
+        KvReply.Reason objection = LeaseAccess.objectionToRenewing(store.view(), caller, List.of(lease));
+        return objection == null ? renewals.renew(lease) : CompletableFuture.failedFuture(EtcdErrors.of(objection));
     }
 
     @Override
@@ -179,7 +206,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         if (lease == null) {
             return response.setTTL(-1).build();
         }
-        long leftSeconds = TimeUnit.NANOSECONDS.toSeconds(lease.leftNanos(clusterNanos.getAsLong()));
+        long leftSeconds = TimeUnit.NANOSECONDS.toSeconds(lease.leftNanos(store.clusterNanos()));
         response.setTTL(leftSeconds).setGrantedTTL(lease.ttlSeconds());
         if (request.getKeys()) {
             for (byte[] key : state.keysOf(lease.id())) {
@@ -194,9 +221,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     @Override
     public void leaseLeases(LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> client) {
+        Identity caller = Callers.current();
         CallResults.give(
                 client,
                 () -> queries.state(false).thenApply(state -> {
+                    require(LeaseAccess.objectionToListing(state, caller));
                     LeaseLeasesResponse.Builder response =
                             LeaseLeasesResponse.newBuilder().setHeader(headers.at(state.revision()));
                     state.leases()

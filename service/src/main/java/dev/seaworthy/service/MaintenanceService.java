@@ -29,6 +29,7 @@ import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.etcd.TakeSnapshotRequest;
 import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.kv.HashAt;
+import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.node.NodeStatus;
@@ -168,9 +169,13 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     /** The only alarm is that disk or store are full. It clears itself when there is space again. */
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> client) {
+        Identity caller = Callers.current();
         CallResults.give(
                 client,
                 () -> queries.state(true).thenCombine(node.status(), (state, now) -> {
+                    if (request.getAction() != AlarmRequest.AlarmAction.GET) {
+                        Callers.require(state.auth(), caller, user -> false);
+                    }
                     AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(headers.at(state.revision()));
                     if (now.replica().disk() == DiskCondition.FULL || MeteredStateMachine.isFull(state)) {
                         response.addAlarms(AlarmMember.newBuilder()

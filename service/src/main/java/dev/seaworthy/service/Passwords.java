@@ -2,6 +2,8 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.client.Certainty;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -9,6 +11,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
@@ -19,7 +22,9 @@ final class Passwords {
     /** As in etcd, which reads our hashes and we read its. */
     private static final int COST = 10;
     /** bcrypt ignores what comes after these. */
-    private static final int BYTES_MAX = 72;
+    static final int BYTES_MAX = 72;
+
+    private static final Pattern HASH = Pattern.compile("\\$2[aby]?\\$(0[4-9]|[12][0-9]|3[01])\\$[./A-Za-z0-9]{53}");
 
     private static final int WAITING_MAX = 64;
     private static final long IDLE_SECONDS = 10;
@@ -50,9 +55,29 @@ final class Passwords {
      * @param hash null or empty if there is no password, which takes as long as a wrong one
      */
     CompletableFuture<Boolean> matches(String password, String hash) {
-        byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
-        boolean possible = hash != null && !hash.isEmpty() && bytes.length <= BYTES_MAX;
-        return run(() -> BCrypt.checkpw(possible ? bytes : new byte[0], possible ? hash : NOBODYS) && possible);
+        byte[] all = password.getBytes(StandardCharsets.UTF_8);
+        // etcd 3.4 accepts longer passwords, and its users keep theirs when they are moved here.
+        byte[] bytes = Arrays.copyOf(all, Math.min(all.length, BYTES_MAX));
+        boolean possible = hash != null && HASH.matcher(hash).matches();
+        return run(() -> BCrypt.checkpw(bytes, possible ? hash : NOBODYS) && possible);
+    }
+
+    /**
+     * Decodes the {@code hashedPassword} of a request.
+     *
+     * @throws io.grpc.StatusRuntimeException unless it is a bcrypt hash in base64
+     */
+    static String decodeHash(String base64) {
+        String hash;
+        try {
+            hash = new String(Base64.getDecoder().decode(base64), StandardCharsets.US_ASCII);
+        } catch (IllegalArgumentException notBase64) {
+            throw Certainty.notExecuted(EtcdErrors.BAD_HASHED_PASSWORD);
+        }
+        if (!HASH.matcher(hash).matches()) {
+            throw Certainty.notExecuted(EtcdErrors.BAD_HASHED_PASSWORD);
+        }
+        return hash;
     }
 
     private <T> CompletableFuture<T> run(Supplier<T> work) {

@@ -122,7 +122,7 @@ final class Renewals {
 
     private CompletableFuture<SeaworthyRenewResponse> repeat(
             SeaworthyRenewRequest request, Throwable failure, long untilNanos) {
-        if (!EtcdErrors.isUnknown(failure) && !has(Status.Code.RESOURCE_EXHAUSTED, failure)) {
+        if (!isTransient(failure)) {
             return CompletableFuture.failedFuture(failure);
         }
         if (System.nanoTime() - untilNanos >= 0) {
@@ -134,6 +134,14 @@ final class Renewals {
                 .exceptionallyCompose(next -> has(Status.Code.UNAVAILABLE, next)
                         ? CompletableFuture.failedFuture(EtcdErrors.toRepeat(next))
                         : repeat(request, next, untilNanos));
+    }
+
+    /** The leader rejects this member's credentials until the member has applied the latest change of root. */
+    private static boolean isTransient(Throwable failure) {
+        return EtcdErrors.isUnknown(failure)
+                || has(Status.Code.RESOURCE_EXHAUSTED, failure)
+                || has(Status.Code.UNAUTHENTICATED, failure)
+                || EtcdErrors.says(Status.fromThrowable(failure), EtcdErrors.USER_EMPTY);
     }
 
     private static boolean has(Status.Code code, Throwable failure) {

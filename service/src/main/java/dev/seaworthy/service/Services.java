@@ -34,7 +34,7 @@ final class Services {
         StoreRoom room = new StoreRoom(store::view, MeteredStateMachine.FOOTPRINT_MAX);
         CapabilityGate gate = new CapabilityGate(node, requests, store::view);
         KvService kv = new KvService(requests, queries, gate, room, headers);
-        leases = new LeaseService(requests, queries, gate, room, headers, store::clusterNanos, threads.timer(), meters);
+        leases = new LeaseService(requests, queries, gate, room, headers, store, threads.timer(), meters);
         WaitingLine line = new WaitingLine(kv::transact, leases::grant, queries, watching);
         watches = new WatchService(watching, headers, () -> node.leaderId() != 0, meters, threads::near);
         expiry = new LeaseExpiry(node, requests, store, meters);

@@ -34,6 +34,8 @@ final class WatchStream {
     // As etcd's clients know them.
     private static final String INVALID_TOKEN =
             "rpc error: code = Unauthenticated desc = " + EtcdErrors.INVALID_TOKEN.getDescription();
+    private static final String USER_EMPTY =
+            "rpc error: code = InvalidArgument desc = " + EtcdErrors.USER_EMPTY.getDescription();
     private static final String DENIED =
             "rpc error: code = PermissionDenied desc = " + EtcdErrors.PERMISSION_DENIED.getDescription();
 
@@ -136,7 +138,7 @@ final class WatchStream {
         });
         if (watching.isDenied(served.watcher)) {
             watching.remove(served.watcher);
-            refuse(DENIED);
+            refuse(denial());
             return;
         }
         watches.put(served.id, served);
@@ -144,6 +146,11 @@ final class WatchStream {
             ready.add(served);
         }
         outbox.add(response(served.id).setCreated(true).build());
+    }
+
+    /** Lets a client tell whether logging in would help. */
+    private String denial() {
+        return caller == null ? USER_EMPTY : DENIED;
     }
 
     private void refuse(String reason) {
@@ -213,7 +220,7 @@ final class WatchStream {
             watching.remove(next.watcher);
             outbox.add(response(next.id)
                     .setCanceled(true)
-                    .setCancelReason(denied ? DENIED : "")
+                    .setCancelReason(denied ? denial() : "")
                     .setCompactRevision(compacted)
                     .build());
             return;

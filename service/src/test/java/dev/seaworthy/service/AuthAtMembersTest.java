@@ -111,7 +111,8 @@ class AuthAtMembersTest {
     }
 
     private void awaitVoterAtItsAddresses(long node) throws InterruptedException {
-        while (servers.cluster(leader).memberList(MemberListRequest.getDefaultInstance()).getMembersList().stream()
+        var cluster = ClusterGrpc.newBlockingStub(servers.as("root", leader));
+        while (cluster.memberList(MemberListRequest.getDefaultInstance()).getMembersList().stream()
                 .noneMatch(it -> it.getID() == node && isVoterAtItsAddresses(it))) {
             Servers.pause();
         }

@@ -9,11 +9,13 @@ import dev.seaworthy.etcd.AuthenticateRequest;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
+import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.http.HttpDoor;
 import dev.seaworthy.service.ops.OpsOptions;
+import dev.seaworthy.storage.DataDirectory;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -137,6 +139,22 @@ final class Servers implements AutoCloseable {
     void start(long node, ServiceTuning tuning, Supplier<StateMachine> machine) throws IOException {
         ServiceOptions options = options(node, tls, clients.get(node), false);
         running.put(node, machine == null ? KvServer.start(options, tuning) : KvServer.start(options, tuning, machine));
+    }
+
+    /**
+     * Runs a stopped node as a replica without a client port that announces other capabilities, as an older release.
+     */
+    RaftNode startAnnouncing(long node, int capabilities) throws IOException {
+        TreeMap<Long, HostPort> others = new TreeMap<>(peers);
+        others.remove(node);
+        return RaftNode.builder()
+                .identity(CLUSTER, DataDirectory.identityOf(data(node)).member())
+                .directory(data(node))
+                .stateMachine(new ServedStateMachine(directory -> {}, null))
+                .announcing(capabilities)
+                .listen(peers.get(node))
+                .addresses(others)
+                .start();
     }
 
     KvServer server(long node) {

@@ -10,9 +10,7 @@ import com.google.protobuf.ByteString;
 import dev.seaworthy.client.Credentials;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthUserChangePasswordRequest;
-import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.KVGrpc;
-import dev.seaworthy.etcd.MemberListRequest;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchGrpc;
@@ -122,12 +120,8 @@ class WatchesGoOnTest {
             endTokens(servers);
             assertTrue(responses.next().getCanceled());
             assertFalse(responses.hasNext());
-            // Patroni looks for the members before it learns that it has to log in again.
-            assertEquals(
-                    1,
-                    ClusterGrpc.newBlockingStub(root)
-                            .memberList(MemberListRequest.getDefaultInstance())
-                            .getMembersCount());
+            // As in etcd, listing the members takes a valid token, too.
+            assertEquals("etcdserver: invalid auth token", AnyMethod.outcome(root, "Cluster/MemberList", ""));
         }
     }
 

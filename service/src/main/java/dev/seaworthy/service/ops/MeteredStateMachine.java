@@ -29,6 +29,7 @@ public final class MeteredStateMachine implements StateMachine {
     private volatile boolean hasApplicationState;
     private volatile boolean hasOutgrownFirstRelease;
     private final AtomicBoolean justOutgrown = new AtomicBoolean();
+    private final AtomicBoolean authJustToggled = new AtomicBoolean();
     /** What has to be added to {@link System#nanoTime} to get about the cluster time of now. */
     private volatile long clockNanos;
 
@@ -92,6 +93,11 @@ public final class MeteredStateMachine implements StateMachine {
         return justOutgrown.getAndSet(false);
     }
 
+    /** Returns true once after a command, and not a snapshot, has enabled or disabled authentication. */
+    public boolean takeAuthJustToggled() {
+        return authJustToggled.getAndSet(false);
+    }
+
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
         long begun = System.nanoTime();
@@ -100,7 +106,11 @@ public final class MeteredStateMachine implements StateMachine {
         clockNanos = timeNanos - begun;
         appliedNanos = begun;
         boolean hadOutgrown = hasOutgrownFirstRelease;
+        boolean hadAuth = view.auth().enabled();
         look();
+        if (view.auth().enabled() != hadAuth) {
+            authJustToggled.set(true);
+        }
         if (hasOutgrownFirstRelease && !hadOutgrown) {
             justOutgrown.set(true);
         }
