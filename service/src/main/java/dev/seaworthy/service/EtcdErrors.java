@@ -159,8 +159,8 @@ final class EtcdErrors {
             case ROOT_PROTECTED -> invalid("invalid auth management");
             case MALFORMED -> invalid("the store does not understand the request");
             case REPLY_TOO_LARGE ->
-                Status.RESOURCE_EXHAUSTED.withDescription(
-                        PREFIX + "the answer is too large: ask for fewer keys, or set a limit");
+                Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "the answer is too large: a request that writes"
+                        + " returns at most 64 MiB; omit prev_kv, split the request, or read in a separate one");
         };
         return Certainty.notExecuted(status);
     }
