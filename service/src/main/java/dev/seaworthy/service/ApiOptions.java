@@ -25,8 +25,7 @@ public record ApiOptions(Duration watchProgressNotifyInterval, Duration authToke
 
     private static void requireInRange(String option, Duration value, Duration min) {
         if (value.compareTo(min) < 0) {
-            throw new IllegalArgumentException(
-                    option + " must be at least " + min.toMillis() + " ms, not " + value.toMillis() + " ms");
+            throw new IllegalArgumentException(option + " must be at least " + min.toMillis() + " ms");
         }
         if (value.compareTo(DURATION_MAX) > 0) {
             throw new IllegalArgumentException(option + " must be at most " + DURATION_MAX.toDays() + " days");

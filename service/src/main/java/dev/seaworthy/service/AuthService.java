@@ -48,12 +48,12 @@ import dev.seaworthy.kv.Permission;
 import dev.seaworthy.kv.Role;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.User;
+import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -68,47 +68,54 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     private final CapabilityGate gate;
     private final Headers headers;
     private final Passwords passwords;
-    private final LongSupplier clusterNanos;
+    private final TokenLeases tokens;
 
-    /** @param clusterNanos returns about the cluster time of now */
     AuthService(
             Requests requests,
             Queries queries,
             CapabilityGate gate,
             Headers headers,
             Passwords passwords,
-            LongSupplier clusterNanos) {
+            TokenLeases tokens) {
         this.requests = requests;
         this.queries = queries;
         this.gate = gate;
         this.headers = headers;
         this.passwords = passwords;
-        this.clusterNanos = clusterNanos;
+        this.tokens = tokens;
     }
 
     @Override
     public void authenticate(AuthenticateRequest request, StreamObserver<AuthenticateResponse> client) {
+        Context call = Context.current();
         CallResults.give(
                 client,
-                () -> queries.state(false).thenCompose(state -> {
-                    AuthState auth = state.auth();
-                    if (!auth.enabled()) {
-                        throw Certainty.notExecuted(EtcdErrors.AUTH_NOT_ENABLED);
+                () -> queries.state(false)
+                        .thenCompose(state -> login(request, state, call))
+                        .exceptionally(failure -> {
+                            throw EtcdErrors.overloadAsTimeout(CallResults.visible(failure));
+                        }));
+    }
+
+    private CompletableFuture<AuthenticateResponse> login(AuthenticateRequest request, StoreView state, Context call) {
+        AuthState auth = state.auth();
+        if (!auth.enabled()) {
+            throw Certainty.notExecuted(EtcdErrors.AUTH_NOT_ENABLED);
+        }
+        User user = auth.user(request.getName());
+        // A login may wait long, and must keep neither the request nor the state in memory.
+        ResponseHeader header = headers.at(state.revision());
+        return passwords
+                .matches(request.getPassword(), user == null ? null : user.passwordHash(), call)
+                .thenApply(matches -> {
+                    if (!matches) {
+                        throw Certainty.notExecuted(EtcdErrors.AUTH_FAILED);
                     }
-                    User user = auth.user(request.getName());
-                    return passwords
-                            .matches(request.getPassword(), user == null ? null : user.passwordHash())
-                            .thenApply(matches -> {
-                                if (!matches) {
-                                    throw Certainty.notExecuted(EtcdErrors.AUTH_FAILED);
-                                }
-                                Identity identity = new Identity(user.name(), user.since());
-                                return AuthenticateResponse.newBuilder()
-                                        .setHeader(headers.at(state.revision()))
-                                        .setToken(Tokens.make(identity, auth, clusterNanos.getAsLong()))
-                                        .build();
-                            });
-                }));
+                    return AuthenticateResponse.newBuilder()
+                            .setHeader(header)
+                            .setToken(tokens.issue(new Identity(user.name(), user.since()), auth))
+                            .build();
+                });
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.seaworthy.kv.User;
 import dev.seaworthy.kv.UserCommand;
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -19,7 +20,6 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
 import java.security.Principal;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.naming.InvalidNameException;
@@ -45,25 +45,23 @@ final class Callers implements ServerInterceptor {
     private static final String AUTHENTICATE = AuthGrpc.getAuthenticateMethod().getFullMethodName();
 
     private final Supplier<StoreView> store;
-    private final LongSupplier clusterNanos;
+    private final TokenLeases tokens;
 
-    /** @param clusterNanos returns about the cluster time of now */
-    Callers(Supplier<StoreView> store, LongSupplier clusterNanos) {
+    Callers(Supplier<StoreView> store, TokenLeases tokens) {
         this.store = store;
-        this.clusterNanos = clusterNanos;
+        this.tokens = tokens;
     }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        AuthState auth = store.get().auth();
+        StoreView state = store.get();
+        AuthState auth = state.auth();
         if (!auth.enabled() || AUTHENTICATE.equals(call.getMethodDescriptor().getFullMethodName())) {
             return next.startCall(call, headers);
         }
         String token = token(headers);
-        Identity caller = token == null
-                ? byCertificate(call, headers, auth)
-                : Tokens.verify(token, auth, clusterNanos.getAsLong());
+        Identity caller = token == null ? byCertificate(call, headers, auth) : tokens.verify(token, state);
         if (token != null && caller == null) {
             if (WatchService.isWatch(call) && headers.containsKey(Login.TOKEN)) {
                 // jetcd logs in again if a watch is refused, but gives up if its stream is. Patroni, which sends the
@@ -76,7 +74,19 @@ final class Callers implements ServerInterceptor {
         if (objection != null) {
             return CallResults.reject(call, EtcdErrors.of(objection));
         }
-        return Contexts.interceptCall(Context.current().withValue(IDENTITY, caller), call, headers, next);
+        ServerCall.Listener<Q> service =
+                Contexts.interceptCall(Context.current().withValue(IDENTITY, caller), call, headers, next);
+        if (token == null || headers.containsKey(Forwarding.FORWARDED)) {
+            // The token of a forwarded request is made for it alone.
+            return service;
+        }
+        return new SimpleForwardingServerCallListener<>(service) {
+            @Override
+            public void onMessage(Q request) {
+                tokens.recordUse(token);
+                super.onMessage(request);
+            }
+        };
     }
 
     private static String token(Metadata headers) {
@@ -183,15 +193,14 @@ final class Callers implements ServerInterceptor {
      *
      * @throws StatusRuntimeException if a certificate names somebody who is no user, for whom there are no tokens
      */
-    String token(Context call) {
+    static String forwardingToken(Context call, AuthState auth, long clusterNanos) {
         Identity caller = of(call);
-        AuthState auth = store.get().auth();
         if (caller == null || !auth.enabled()) {
             return null;
         }
         if (auth.user(caller.user()) == null) {
             throw Certainty.notExecuted(EtcdErrors.PERMISSION_DENIED);
         }
-        return Tokens.make(caller, auth, clusterNanos.getAsLong());
+        return Tokens.make(caller, auth, clusterNanos, Tokens.TTL_SECONDS);
     }
 }

@@ -83,7 +83,8 @@ final class CaughtUp implements ServerInterceptor {
                 StatusRuntimeException refusal = Certainty.notExecuted(
                         outlastsLeaders(call, headers)
                                 ? EtcdErrors.TIMED_OUT
-                                : CallResults.visible(failure).getStatus());
+                                : EtcdErrors.overloadAsTimeout(CallResults.visible(failure))
+                                        .getStatus());
                 call.close(refusal.getStatus(), refusal.getTrailers());
             }
         });

@@ -119,6 +119,16 @@ final class EtcdErrors {
         return TIMED_OUT.withCause(cause).asRuntimeException();
     }
 
+    /**
+     * For the calls with which Go's client reopens a stream. It ends its watches for good on RESOURCE_EXHAUSTED, and
+     * derives that code from the text "too many requests", too.
+     */
+    static StatusRuntimeException overloadAsTimeout(StatusRuntimeException failure) {
+        return failure.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
+                ? Certainty.notExecuted(TIMED_OUT)
+                : failure;
+    }
+
     /** The status for a request refused by the replica or by the runtime. */
     static Status of(Reason reason) {
         return switch (reason) {

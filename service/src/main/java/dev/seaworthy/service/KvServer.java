@@ -111,12 +111,11 @@ public final class KvServer implements AutoCloseable {
             store.follow(watching::moved);
             node = node(options, tuning, identity, addresses, store, meters);
             ends.push(node::stopNow);
-            Callers callers = new Callers(store::view, store::clusterNanos);
             Forwarding forwarding = new Forwarding(
                     identity.clusterId(),
                     addresses::client,
                     address -> Doors.connect(address, tls, threads.clients()),
-                    callers::token);
+                    call -> Callers.forwardingToken(call, store.view().auth(), store.clusterNanos()));
             ends.push(forwarding::close);
             RequestLimits limits = RequestLimits.of(options.requestTimeout());
             requests = new Requests(node, forwarding, applied, threads::near, limits, meters);
@@ -143,7 +142,7 @@ public final class KvServer implements AutoCloseable {
             List<ServerInterceptor> interceptors = List.of(
                     unread,
                     new CallMarks(identity.clusterId()),
-                    callers,
+                    new Callers(store::view, services.tokens()),
                     caughtUp,
                     meters.calls(services.all().stream()
                             .map(service -> service.bindService().getServiceDescriptor())

@@ -117,6 +117,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                                 .build()));
     }
 
+    /** Renews a lease for this member itself. Returns its time to live in seconds, or 0 if it does not exist. */
+    CompletableFuture<Long> renew(long lease) {
+        return renewals.renew(lease);
+    }
+
     /** Adds an entry that changes nothing, from which this member learns the cluster time. */
     void learnTime() {
         CompletableFuture<SeaworthyRenewResponse> unused = renewAsMember(SeaworthyRenewRequest.getDefaultInstance());
@@ -228,7 +233,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
                     require(LeaseAccess.objectionToListing(state, caller));
                     LeaseLeasesResponse.Builder response =
                             LeaseLeasesResponse.newBuilder().setHeader(headers.at(state.revision()));
-                    state.leases()
+                    state.leases().stream()
+                            .filter(lease -> !TokenLeases.isOfToken(lease))
                             .forEach(lease ->
                                     response.addLeases(LeaseStatus.newBuilder().setID(lease.id())));
                     return response.build();

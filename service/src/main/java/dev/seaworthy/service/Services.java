@@ -15,6 +15,7 @@ final class Services {
     private final WatchService watches;
     private final LeaseExpiry expiry;
     private final LeaseService leases;
+    private final TokenLeases tokens;
 
     Services(
             ServiceOptions options,
@@ -35,6 +36,7 @@ final class Services {
         CapabilityGate gate = new CapabilityGate(node, requests, store::view);
         KvService kv = new KvService(requests, queries, gate, room, headers);
         leases = new LeaseService(requests, queries, gate, room, headers, store, threads.timer(), meters);
+        tokens = new TokenLeases(store, leases, api.authTokenTtl());
         WaitingLine line = new WaitingLine(kv::transact, leases::grant, queries, watching);
         watches = new WatchService(watching, headers, () -> node.leaderId() != 0, meters, threads::near);
         expiry = new LeaseExpiry(node, requests, store, meters);
@@ -43,7 +45,7 @@ final class Services {
                 watches,
                 leases,
                 new LockService(line, kv::transact, headers),
-                new AuthService(requests, queries, gate, headers, threads.passwords(), store::clusterNanos),
+                new AuthService(requests, queries, gate, headers, threads.passwords(), tokens),
                 new ElectionService(line, queries, watching, headers),
                 new MaintenanceService(node, queries, headers, options.data(), options.version(), threads.files()),
                 new StateMachineService(requests, gate, store, headers),
@@ -53,6 +55,10 @@ final class Services {
 
     List<BindableService> all() {
         return all;
+    }
+
+    TokenLeases tokens() {
+        return tokens;
     }
 
     /** Starts the periodic tasks, which end with the timer. */

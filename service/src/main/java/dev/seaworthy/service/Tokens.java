@@ -3,6 +3,7 @@ package dev.seaworthy.service;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.User;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -15,10 +16,11 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * The tokens by which users prove who they are after they have given their password. Members sign them with a key that
  * is part of the store, so every member knows the tokens of all others, and none has to remember any. A token consists
- * of the user's name, {@link User#since}, the second of cluster time in which it expires, and the signature.
+ * of the user's name, {@link User#since}, the second of cluster time in which it expires unless {@link TokenLeases}
+ * extends it, and the signature. A new password or the deletion of the user invalidates it.
  */
 final class Tokens {
-    /** How long a token is valid. A new password or the end of the user end it earlier. */
+    /** How long the token is valid with which a member forwards a request. */
     static final long TTL_SECONDS = 3600;
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -35,14 +37,14 @@ final class Tokens {
     }
 
     /** Returns a token for a user. Permissions must matter in this state. */
-    static String make(Identity user, AuthState auth, long clusterNanos) {
-        long end = TimeUnit.NANOSECONDS.toSeconds(clusterNanos) + TTL_SECONDS;
+    static String make(Identity user, AuthState auth, long clusterNanos, long ttlSeconds) {
+        long end = TimeUnit.NANOSECONDS.toSeconds(clusterNanos) + ttlSeconds;
         String claim = text(user.user().getBytes(StandardCharsets.UTF_8)) + "." + user.since() + "." + end;
         return claim + "." + text(signature(claim, auth));
     }
 
-    /** Returns the user whom a token names, or null if it is not valid in this state or at this time. */
-    static Identity verify(String token, AuthState auth, long clusterNanos) {
+    /** Returns the user whom a token names, or null if it is not valid in this state at any time. */
+    static Identity verifyIgnoringExpiry(String token, AuthState auth) {
         int cut = token.lastIndexOf('.');
         String[] parts = token.split("\\.", -1);
         if (parts.length != PARTS) {
@@ -55,8 +57,19 @@ final class Tokens {
         String name = new String(Base64.getUrlDecoder().decode(parts[0]), StandardCharsets.UTF_8);
         Identity identity = new Identity(name, Long.parseLong(parts[1]));
         User user = auth.user(name);
-        boolean expired = TimeUnit.NANOSECONDS.toSeconds(clusterNanos) > Long.parseLong(parts[2]);
-        return expired || user == null || user.since() != identity.since() ? null : identity;
+        return user == null || user.since() != identity.since() ? null : identity;
+    }
+
+    /** The time until the expiry that is signed in a verified token; 0 or less if it has passed. */
+    static long leftNanos(String token, long clusterNanos) {
+        int end = token.lastIndexOf('.');
+        long lastSecond = Long.parseLong(token, token.lastIndexOf('.', end - 1) + 1, end, 10);
+        return TimeUnit.SECONDS.toNanos(lastSecond + 1) - clusterNanos;
+    }
+
+    /** A number that identifies a token, and that only members can compute. */
+    static long fingerprint(String token, AuthState auth) {
+        return ByteBuffer.wrap(signature(token, auth)).getLong();
     }
 
     private static String text(byte[] bytes) {

@@ -300,16 +300,18 @@ class AuthTest {
     void aTokenIsValidOnlyForItsUserItsTimeAndItsSecret() {
         AuthState auth = auth("one");
         long now = TimeUnit.DAYS.toNanos(1);
-        String token = Tokens.make(new Identity("root", 2), auth, now);
-        long end = now + TimeUnit.SECONDS.toNanos(Tokens.TTL_SECONDS);
-        assertEquals(new Identity("root", 2), Tokens.verify(token, auth, end));
-        assertEquals(null, Tokens.verify(token, auth, end + TimeUnit.SECONDS.toNanos(1)));
-        assertEquals(null, Tokens.verify(token, auth("other"), now));
-        assertEquals(null, Tokens.verify(token.replace(".2.", ".3."), auth, now));
-        assertEquals(null, Tokens.verify("nonsense", auth, now));
-        assertEquals(null, Tokens.verify("", auth, now));
-        assertNotEquals(token, Tokens.make(new Identity("root", 3), auth, now));
-        assertEquals(null, Tokens.verify(Tokens.make(new Identity("root", 3), auth, now), auth, now));
+        String token = Tokens.make(new Identity("root", 2), auth, now, 60);
+        long end = now + TimeUnit.SECONDS.toNanos(60);
+        assertEquals(new Identity("root", 2), Tokens.verifyIgnoringExpiry(token, auth));
+        assertTrue(Tokens.leftNanos(token, end) > 0);
+        assertEquals(0, Tokens.leftNanos(token, end + TimeUnit.SECONDS.toNanos(1)));
+        assertEquals(null, Tokens.verifyIgnoringExpiry(token, auth("other")));
+        assertEquals(null, Tokens.verifyIgnoringExpiry(token.replace(".2.", ".3."), auth));
+        assertEquals(null, Tokens.verifyIgnoringExpiry("nonsense", auth));
+        assertEquals(null, Tokens.verifyIgnoringExpiry("", auth));
+        String outdated = Tokens.make(new Identity("root", 3), auth, now, 60);
+        assertNotEquals(token, outdated);
+        assertEquals(null, Tokens.verifyIgnoringExpiry(outdated, auth));
     }
 
     private static AuthState auth(String secret) {

@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.Channel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /** Setting and checking passwords, through a follower. */
 @Timeout(60)
@@ -46,6 +50,20 @@ class PasswordTest {
 
     private static String change(String name, String fields) throws Exception {
         return outcome(root, "Auth/UserChangePassword", "name: '" + name + "' " + fields);
+    }
+
+    @Test
+    void manyLoginsAtOnceAllSucceed() throws Exception {
+        String slower = Base64.getEncoder()
+                .encodeToString(BCrypt.hashpw("pw", BCrypt.gensalt(6)).getBytes(StandardCharsets.US_ASCII));
+        assertEquals(OK, outcome(root, "Auth/UserAdd", "name: 'many' hashedPassword: '" + slower + "'"));
+        List<AnyMethod.Call> logins = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            logins.add(AnyMethod.start(member, "Auth/Authenticate", "name: 'many' password: 'pw'"));
+        }
+        for (AnyMethod.Call login : logins) {
+            assertEquals(OK, login.next());
+        }
     }
 
     @Test

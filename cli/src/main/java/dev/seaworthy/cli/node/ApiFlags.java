@@ -14,8 +14,17 @@ final class ApiFlags {
                     + "Use 5s for Kubernetes; default: 10m.")
     private Duration watchProgressNotifyInterval = ApiOptions.DEFAULT.watchProgressNotifyInterval();
 
+    @Option(
+            names = "--auth-token-ttl",
+            paramLabel = "SECONDS",
+            description = "How long a token stays valid after its last use at any member. Should be the same on all "
+                    + "members; default: 3600.")
+    private long authTokenTtlSeconds = ApiOptions.DEFAULT.authTokenTtl().toSeconds();
+
     /** @throws IllegalArgumentException if a value is out of range */
     ApiOptions toOptions() {
-        return ApiOptions.DEFAULT.withWatchProgressNotifyInterval(watchProgressNotifyInterval);
+        return ApiOptions.DEFAULT
+                .withWatchProgressNotifyInterval(watchProgressNotifyInterval)
+                .withAuthTokenTtl(Duration.ofSeconds(authTokenTtlSeconds));
     }
 }

@@ -24,6 +24,12 @@ class ApiFlagsTest {
         assertEquals(ApiOptions.DEFAULT, parse());
     }
 
+    @Test
+    void tokenLifetimeIsInSeconds() {
+        assertEquals(Duration.ofMinutes(5), parse("--auth-token-ttl=300").authTokenTtl());
+        assertThrows(IllegalArgumentException.class, () -> parse("--auth-token-ttl=0"));
+    }
+
     @ParameterizedTest
     @CsvSource({"5s,PT5S", "10m0s,PT10M", "1h2m3s,PT1H2M3S", "1.5m,PT90S", ".5s,PT0.5S", "100ms,PT0.1S"})
     void durationsHaveTheSyntaxOfGo(String text, Duration expected) {

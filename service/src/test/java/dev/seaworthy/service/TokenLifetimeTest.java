@@ -1,0 +1,71 @@
+package dev.seaworthy.service;
+
+import static dev.seaworthy.service.AnyMethod.OK;
+import static dev.seaworthy.service.AnyMethod.outcome;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.seaworthy.etcd.LeaseGrpc;
+import dev.seaworthy.etcd.LeaseLeasesRequest;
+import io.grpc.Channel;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tokens expire only when they are not used. */
+@Timeout(60)
+class TokenLifetimeTest {
+    private static final ServiceTuning SHORT_LIVED =
+            ServiceTuning.DEFAULT.withApi(ApiOptions.DEFAULT.withAuthTokenTtl(Duration.ofSeconds(3)));
+
+    @TempDir
+    Path home;
+
+    @Test
+    void tokenInUseStaysValidAtEveryMemberAndAnUnusedOneExpires() throws Exception {
+        try (Servers servers = new Servers(home, 3, Duration.ofSeconds(20))) {
+            for (long node = 1; node <= 3; node++) {
+                servers.stop(node);
+                servers.start(node, SHORT_LIVED, null);
+            }
+            long follower = servers.awaitFollower();
+            long leader = servers.awaitLeader();
+            Channel member = servers.channel(follower);
+            Users.add(member, "streaming");
+            Users.add(member, "idle");
+            Users.enable(member);
+            String unary = Users.login(member, "root", "pw");
+            String streaming = Users.login(member, "streaming", "pw");
+            String idle = Users.login(member, "idle", "pw");
+            var stream = AnyMethod.start(Users.withToken(member, streaming), "Lease/LeaseKeepAlive", "ID: 1");
+
+            // A forwarded call does not count as a use. The idle token is the youngest, so the others are due, too.
+            Channel probe = Users.withHeader(Users.withToken(member, idle), Forwarding.FORWARDED, "true");
+            while (status(probe).equals(OK)) {
+                assertEquals(OK, status(Users.withToken(member, unary)));
+                assertEquals(OK, stream.next());
+                stream.send("ID: 1");
+            }
+            assertEquals("etcdserver: invalid auth token", status(Users.withToken(member, idle)));
+
+            Channel root = Users.withToken(servers.channel(leader), unary);
+            assertEquals(OK, status(root));
+            assertEquals(OK, status(Users.withToken(servers.channel(leader), streaming)));
+            var leases = LeaseGrpc.newBlockingStub(root).leaseLeases(LeaseLeasesRequest.getDefaultInstance());
+            assertEquals(0, leases.getLeasesCount());
+
+            // By now the first extension of root's token has ended, too, unless it was renewed.
+            probe = Users.withHeader(Users.withToken(member, streaming), Forwarding.FORWARDED, "true");
+            while (status(probe).equals(OK)) {
+                assertEquals(OK, status(root));
+                Servers.pause();
+            }
+            assertEquals(OK, status(Users.withToken(member, unary)));
+        }
+    }
+
+    private static String status(Channel member) throws Exception {
+        return outcome(member, "Maintenance/Status", "");
+    }
+}
