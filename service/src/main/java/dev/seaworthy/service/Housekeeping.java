@@ -13,10 +13,10 @@ import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.ops.MeteredStateMachine;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Housekeeping {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
-    private static final long EVERY_MILLIS = 200;
+    private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final RaftNode node;
@@ -60,20 +60,7 @@ final class Housekeeping {
 
     /** Starts the tasks, which end with the timer. */
     void start(ScheduledExecutorService timer) {
-        ScheduledFuture<?> unused =
-                timer.scheduleWithFixedDelay(this::lookSafely, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    /** An exception would end the periodic checks. */
-    private void lookSafely() {
-        try {
-            look();
-        } catch (RuntimeException | Error e) {
-            LOG.warn(
-                    "node {} looks after its members again later: {}",
-                    node.self().nodeId(),
-                    e.toString());
-        }
+        PeriodicTask.schedule(timer, "housekeeping", INTERVAL, this::look);
     }
 
     private void look() {

@@ -8,9 +8,9 @@ import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.ops.MeteredStateMachine;
 import dev.seaworthy.service.ops.Meters;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * of the log, so that asking too early or twice does nothing.
  */
 final class LeaseExpiry {
-    private static final long EVERY_MILLIS = 200;
+    private static final Duration INTERVAL = Duration.ofMillis(200);
     /**
      * While there are leases, the log gets an entry at least this often. The next leader's time goes on from the last
      * entry, so whatever has passed since would be added to every lease.
@@ -42,8 +42,7 @@ final class LeaseExpiry {
     }
 
     void start(ScheduledExecutorService timer) {
-        ScheduledFuture<?> unused =
-                timer.scheduleWithFixedDelay(this::look, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        PeriodicTask.schedule(timer, "lease expiry", INTERVAL, this::look);
     }
 
     private void look() {
@@ -54,7 +53,9 @@ final class LeaseExpiry {
         if (!wanted || node.leaderId() != node.self().nodeId() || busy.getAndSet(true)) {
             return;
         }
-        CompletableFuture<ProposalOutcome> unused = requests.propose(KvCodec.encode(EXPIRE))
+        // As a stage, so that the flag is cleared even if proposing throws.
+        CompletableFuture<ProposalOutcome> unused = CompletableFuture.completedFuture(EXPIRE)
+                .thenCompose(command -> requests.propose(KvCodec.encode(command)))
                 .whenComplete((outcome, failure) -> {
                     busy.set(false);
                     if (outcome instanceof ProposalOutcome.Committed committed
