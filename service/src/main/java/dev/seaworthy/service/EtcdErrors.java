@@ -96,7 +96,10 @@ final class EtcdErrors {
 
     private EtcdErrors() {}
 
-    /** For a request that could not be forwarded to the leader, for a reason that somebody has to mend. */
+    /**
+     * Tells a member why the request that it has forwarded is rejected, for its log. Not for clients, which compare the
+     * whole text.
+     */
     static Status noLeader(String why) {
         return NO_LEADER.withDescription(NO_LEADER.getDescription() + ": " + why);
     }

@@ -110,8 +110,8 @@ final class Forwarding implements AutoCloseable {
      *
      * @param call the client's call, which may have ended
      * @return the response, or a {@link StatusRuntimeException}: the original status with the trailer
-     *     {@link Certainty#NOT_EXECUTED} if the request was certainly not executed (one that names the reason if
-     *     certificates prevent a connection), otherwise {@link EtcdErrors#OUTCOME_UNKNOWN}
+     *     {@link Certainty#NOT_EXECUTED} if the request was certainly not executed ("no leader" if certificates prevent
+     *     a connection), otherwise {@link EtcdErrors#OUTCOME_UNKNOWN}
      */
     <Q, R> CompletableFuture<R> send(
             long leaderId, MethodDescriptor<Q, R> method, Q request, Context call, long timeoutNanos) {
@@ -187,6 +187,11 @@ final class Forwarding implements AutoCloseable {
         if (!(failure instanceof StatusRuntimeException status) || !certainty.isNotExecuted(status)) {
             return EtcdErrors.OUTCOME_UNKNOWN.withCause(failure).asRuntimeException();
         }
+        String text = String.valueOf(status.getStatus().getDescription());
+        String explained = EtcdErrors.noLeader("").getDescription();
+        if (text.startsWith(explained)) {
+            complain(text.substring(explained.length()));
+        }
         Throwable innermost = failure;
         while (innermost.getCause() != null) {
             innermost = innermost.getCause();
@@ -195,9 +200,12 @@ final class Forwarding implements AutoCloseable {
         if (certificate.isEmpty()) {
             return Certainty.notExecuted(status.getStatus());
         }
-        String why = "node " + leaderId + " leads, and cannot be reached at " + address + ": " + certificate.get();
+        complain("node " + leaderId + " leads, and cannot be reached at " + address + ": " + certificate.get());
+        return Certainty.notExecuted(EtcdErrors.NO_LEADER);
+    }
+
+    private void complain(String why) {
         complaints.say(why, "requests cannot be forwarded: " + why);
-        return Certainty.notExecuted(EtcdErrors.noLeader(why));
     }
 
     @Override

@@ -37,12 +37,19 @@ record Mutation<Q extends Message, R extends Message>(
 
     /** The revision that a member must have applied before it passes on this answer of the leader. */
     long seenAt(R answer) {
-        return OF_STORE.contains(method.getServiceName()) ? Headers.revision(answer) : 0;
+        // A renewal changes nothing that a member reads locally, and must succeed even if that member applies nothing.
+        return OF_STORE.contains(method.getServiceName()) && !is(LeaseGrpc.getSeaworthyRenewMethod())
+                ? Headers.revision(answer)
+                : 0;
     }
 
-    /** Whether this changes users or roles, of which no revision tells. */
-    boolean isAboutUsers() {
-        return AuthGrpc.SERVICE_NAME.equals(method.getServiceName());
+    /** Whether this changes what a member reads locally without raising the revision: users, roles or the history. */
+    boolean changesStateWithoutRevision() {
+        return AuthGrpc.SERVICE_NAME.equals(method.getServiceName()) || is(KVGrpc.getCompactMethod());
+    }
+
+    private boolean is(MethodDescriptor<?, ?> other) {
+        return method.getFullMethodName().equals(other.getFullMethodName());
     }
 
     /** A mutation with a small answer. */

@@ -42,8 +42,9 @@ final class Requests {
     /** Refusals due to another membership change, which pass when that change is complete. */
     private static final Set<Reason> CHANGING = EnumSet.of(Reason.CHANGE_PENDING, Reason.CONFIGURATION_CHANGED);
 
-    private static final Set<Reason> PASSING =
-            EnumSet.of(Reason.NOT_LEADER, Reason.NO_LEADER, Reason.READ_TIMED_OUT, Reason.TERM_NOT_COMMITTED);
+    /** Reads that fail for any other reason have met a change of leader or role, and are retried. */
+    private static final Set<Reason> FINAL_FOR_READS =
+            EnumSet.of(Reason.OVERLOADED, Reason.PAYLOAD_TOO_LARGE, Reason.QUERY_FAILED, Reason.STOPPED, Reason.HALTED);
 
     private final RaftNode node;
     private final Forwarding forwarding;
@@ -116,7 +117,7 @@ final class Requests {
         attempt.follow(() -> serializable ? node.readLocal(query) : node.read(query), it -> {
             if (it instanceof ReadOutcome.Answered answered) {
                 next.accept(attempt, answered.result());
-            } else if (it instanceof ReadOutcome.Failed failed && PASSING.contains(failed.reason())) {
+            } else if (it instanceof ReadOutcome.Failed failed && !FINAL_FOR_READS.contains(failed.reason())) {
                 attempt.again(() -> tryRead(query, serializable, next, attempt));
             } else if (it instanceof ReadOutcome.Failed failed) {
                 attempt.fail(EtcdErrors.of(failed.reason()).asRuntimeException());
@@ -215,7 +216,7 @@ final class Requests {
                     if (failure == null) {
                         passOn(mutation, attempt, Headers.answeredBy(node.self().nodeId(), response));
                     } else if (isWorthAnotherAttempt(failure)) {
-                        attempt.again(ifLate(failure), () -> tryMutation(mutation, attempt));
+                        attempt.again(() -> tryMutation(mutation, attempt));
                     } else {
                         attempt.fail(failure);
                     }
@@ -224,7 +225,7 @@ final class Requests {
 
     /** Gives the client the leader's answer when this member has applied the mutation, too. */
     private <R extends Message> void passOn(Mutation<?, R> mutation, Attempt<R> attempt, R answer) {
-        if (!mutation.isAboutUsers()) {
+        if (!mutation.changesStateWithoutRevision()) {
             applied.whenReached(mutation.seenAt(answer), attempt.answer, () -> attempt.succeed(answer));
             return;
         }
@@ -236,13 +237,6 @@ final class Requests {
                 attempt.fail(EtcdErrors.OUTCOME_UNKNOWN.asRuntimeException());
             }
         });
-    }
-
-    /** What the client is told of this failure if there is no time for another attempt. */
-    private static Status ifLate(Throwable failure) {
-        Status status = Status.fromThrowable(failure);
-        boolean explains = String.valueOf(status.getDescription()).startsWith(EtcdErrors.NO_LEADER.getDescription());
-        return explains ? status : EtcdErrors.NO_LEADER;
     }
 
     /**
@@ -377,16 +371,11 @@ final class Requests {
 
         /** Tries again after a pause, if there is enough time. Only for requests that were certainly not executed. */
         void again(Runnable next) {
-            again(EtcdErrors.NO_LEADER, next);
-        }
-
-        /** @param ifLate the failure if there is not enough time */
-        private void again(Status ifLate, Runnable next) {
             if (answer.isDone()) {
                 return;
             }
             if (isLate()) {
-                fail(Certainty.notExecuted(ifLate));
+                fail(Certainty.notExecuted(EtcdErrors.NO_LEADER));
                 return;
             }
             try {

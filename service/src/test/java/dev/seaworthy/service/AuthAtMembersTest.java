@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.Message;
 import dev.seaworthy.etcd.AuthEnableRequest;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthRoleAddRequest;
@@ -16,6 +17,9 @@ import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.Member;
 import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberListRequest;
+import dev.seaworthy.etcd.ResponseHeader;
+import dev.seaworthy.etcd.SeaworthyRenewRequest;
+import dev.seaworthy.etcd.SeaworthyRenewResponse;
 import dev.seaworthy.etcd.machine.ExecuteRequest;
 import dev.seaworthy.etcd.machine.OpenRequest;
 import dev.seaworthy.etcd.machine.QueryRequest;
@@ -36,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +48,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Authentication at members that join, move, lag or are away. The user ann may use the state machine. */
 @Timeout(40)
@@ -157,11 +164,13 @@ class AuthAtMembersTest {
                 Status.Code.PERMISSION_DENIED, Status.fromThrowable(refusal).getCode());
     }
 
-    @Test
-    void aFollowerAnswersAChangeOfPermissionsOnlyWhenItHasAppliedIt() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"Auth/AuthEnable,''", "KV/Compact,revision: 1"})
+    void aFollowerAnswersAChangeWithoutANewRevisionOnlyWhenItHasAppliedIt(String method, String text) throws Exception {
+        Message change = AnyMethod.request(method, text);
         CompletableFuture<Void> committed = new CompletableFuture<>();
         try (Relay toLeader = new Relay(servers.address(leader), (request, member) -> {
-            if (!(request instanceof AuthEnableRequest)) {
+            if (!request.equals(change)) {
                 return member.get();
             }
             makeFollowerLag(servers.channel(leader));
@@ -170,11 +179,26 @@ class AuthAtMembersTest {
             return answer;
         })) {
             restartFollowerToGetStuck(Map.of(leader, toLeader.address()));
-            var answer = AuthGrpc.newFutureStub(servers.channel(follower)).authEnable(ENABLE);
+            var answer = new FutureTask<>(() -> AnyMethod.outcome(servers.channel(follower), method, text));
+            new Thread(answer).start();
             committed.get();
             assertThrows(TimeoutException.class, () -> answer.get(300, TimeUnit.MILLISECONDS));
             freed.complete(null);
-            answer.get();
+            assertEquals(AnyMethod.OK, answer.get());
+        }
+    }
+
+    @Test
+    void aFollowerAnswersARenewalWithoutHavingReachedTheLeadersRevision() throws Exception {
+        SeaworthyRenewResponse farAhead = SeaworthyRenewResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder().setRevision(1_000))
+                .addTTLs(60)
+                .build();
+        try (Relay toLeader = new Relay(
+                servers.address(leader),
+                (request, member) -> request instanceof SeaworthyRenewRequest ? farAhead : member.get())) {
+            restartFollowerToGetStuck(Map.of(leader, toLeader.address()));
+            assertEquals(AnyMethod.OK, AnyMethod.outcome(servers.channel(follower), "Lease/LeaseKeepAlive", "ID: 1"));
         }
     }
 

@@ -183,7 +183,7 @@ class DoorsTest {
                 String why = "node " + leader + " leads, and cannot be reached at " + elsewhere
                         + ": its certificate is not valid for the host name or address used here";
                 assertEquals(Status.Code.UNAVAILABLE, status.getCode());
-                assertTrue(status.getDescription().startsWith("etcdserver: no leader: " + why), status::toString);
+                assertEquals("etcdserver: no leader", status.getDescription());
                 said.await("requests cannot be forwarded: " + why);
             }
         }
