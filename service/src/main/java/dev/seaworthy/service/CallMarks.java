@@ -9,7 +9,6 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 
 /** Passes the marks in the headers of a call on to the {@link Services}, as values of its context. */
@@ -36,6 +35,11 @@ final class CallMarks implements ServerInterceptor {
         return REQUIRES_LEADER.get(call);
     }
 
+    /** Whether the headers of a call say so. */
+    static boolean requiresLeader(Metadata headers) {
+        return "true".equals(headers.get(HAS_LEADER));
+    }
+
     /** For clients: a channel whose calls end when their member has no leader, and may thus be cut off. */
     static Channel requiringLeader(Channel channel) {
         Metadata mark = new Metadata();
@@ -49,12 +53,10 @@ final class CallMarks implements ServerInterceptor {
         String origin = headers.get(Forwarding.FORWARDED);
         boolean forwarded = origin != null;
         if (forwarded && !origin.equals(clusterId) && !origin.equals("true")) {
-            StatusRuntimeException refusal = Certainty.notExecuted(EtcdErrors.noLeader(
-                    "the leader's client address belongs to cluster " + clusterId + ", not to " + origin));
-            call.close(refusal.getStatus(), refusal.getTrailers());
-            return new ServerCall.Listener<>() {};
+            String why = "the leader's client address belongs to cluster " + clusterId + ", not to " + origin;
+            return CallResults.reject(call, Certainty.notExecuted(EtcdErrors.noLeader(why)));
         }
-        boolean requiresLeader = headers.containsKey(HAS_LEADER);
+        boolean requiresLeader = requiresLeader(headers);
         if (!forwarded && !requiresLeader) {
             // Most calls have no mark and need no context of their own.
             return next.startCall(call, headers);

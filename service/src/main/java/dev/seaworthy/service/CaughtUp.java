@@ -3,7 +3,11 @@ package dev.seaworthy.service;
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.ClusterGrpc;
+import dev.seaworthy.etcd.KVGrpc;
+import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
+import dev.seaworthy.etcd.election.ElectionGrpc;
+import dev.seaworthy.etcd.lock.LockGrpc;
 import dev.seaworthy.kv.StoreView;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -20,12 +24,16 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * Lets calls wait until this member has caught up with the cluster for the first time since its start. Before, its
  * state is that of its last snapshot, or empty: older than what clients have seen of it, and maybe from a time when
- * everyone was permitted to read everything. Thread-safe.
+ * everyone was permitted to read everything.
+ *
+ * <p>While its store is full, calls that add data wait until it has caught up again: a compaction through another
+ * member may have made space. Thread-safe.
  */
 final class CaughtUp implements ServerInterceptor {
     /** Calls that tell nothing of any key, and by which one learns what the member lacks. */
@@ -37,13 +45,28 @@ final class CaughtUp implements ServerInterceptor {
             HealthGrpc.getCheckMethod().getFullMethodName(),
             HealthGrpc.getWatchMethod().getFullMethodName());
 
+    private static final Set<String> ADDING_DATA = Set.of(
+            KVGrpc.getPutMethod().getFullMethodName(),
+            KVGrpc.getTxnMethod().getFullMethodName(),
+            LeaseGrpc.getLeaseGrantMethod().getFullMethodName(),
+            LockGrpc.getLockMethod().getFullMethodName(),
+            ElectionGrpc.getCampaignMethod().getFullMethodName(),
+            ElectionGrpc.getProclaimMethod().getFullMethodName());
+
     private static final long PAUSE_MILLIS = 100;
 
     private final Queries queries;
+    private final BooleanSupplier storeIsFull;
     private volatile boolean reached;
 
-    CaughtUp(Queries queries) {
+    CaughtUp(Queries queries, BooleanSupplier storeIsFull) {
+        this.storeIsFull = storeIsFull;
         this.queries = queries;
+    }
+
+    /** Whether this member has caught up since its start. */
+    boolean isReached() {
+        return reached;
     }
 
     /**
@@ -70,7 +93,10 @@ final class CaughtUp implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        if (reached || AT_ONCE.contains(call.getMethodDescriptor().getFullMethodName())) {
+        String method = call.getMethodDescriptor().getFullMethodName();
+        boolean waits =
+                reached ? storeIsFull.getAsBoolean() && ADDING_DATA.contains(method) : !AT_ONCE.contains(method);
+        if (!waits) {
             return next.startCall(call, headers);
         }
         Waiting<Q> waiting = new Waiting<>();
@@ -93,7 +119,7 @@ final class CaughtUp implements ServerInterceptor {
 
     /** Whether this is a watch that requires no leader. Told "no leader", etcd's clients would end it for good. */
     private static boolean outlastsLeaders(ServerCall<?, ?> call, Metadata headers) {
-        return WatchService.isWatch(call) && !headers.containsKey(CallMarks.HAS_LEADER);
+        return WatchService.isWatch(call) && !CallMarks.requiresLeader(headers);
     }
 
     /** Keeps what happens to a call until the service hears it. Without a service, no message is read. */

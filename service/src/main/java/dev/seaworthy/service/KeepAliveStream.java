@@ -73,13 +73,20 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
             return;
         }
         if (failure != null) {
-            closed = true;
-            client.onError(CallResults.visible(failure));
+            fail(failure);
             return;
         }
         client.onNext(response);
         listen();
         endIfAnswered();
+    }
+
+    /** Ends the stream with a failure, unless it has ended. */
+    synchronized void fail(Throwable failure) {
+        if (!closed) {
+            closed = true;
+            client.onError(CallResults.visible(failure));
+        }
     }
 
     @Override

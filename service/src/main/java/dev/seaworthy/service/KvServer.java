@@ -138,12 +138,16 @@ public final class KvServer implements AutoCloseable {
                     leadership,
                     threads,
                     meters);
-            CaughtUp caughtUp = new CaughtUp(queries);
+            CaughtUp caughtUp = new CaughtUp(queries, () -> MeteredStateMachine.isFull(store.view()));
+            LeaderRequirement hasLeader =
+                    new LeaderRequirement(leadership, caughtUp::isReached, tuning.electionTimeout());
+            // A call passes them from the last to the first.
             List<ServerInterceptor> interceptors = List.of(
                     unread,
                     new CallMarks(identity.clusterId()),
                     new Callers(store::view, services.tokens()),
                     caughtUp,
+                    hasLeader,
                     meters.calls(services.all().stream()
                             .map(service -> service.bindService().getServiceDescriptor())
                             .toList()));
@@ -173,6 +177,7 @@ public final class KvServer implements AutoCloseable {
             new Housekeeping(node, requests, changes, addresses, store).start(threads.timer());
             services.start(threads.timer());
             caughtUp.start(threads.timer(), services::caughtUp);
+            hasLeader.start(threads.timer(), services::endStreamsThatRequireLeader);
             addresses.keepSaved(threads.files());
         } catch (IOException | RuntimeException | Error e) {
             end();

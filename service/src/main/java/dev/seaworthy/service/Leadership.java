@@ -28,7 +28,8 @@ final class Leadership implements NodeListener {
     private final Consumer<Configuration> configurations;
 
     private volatile long term;
-    private long leader;
+    private volatile long leader;
+    private long leaderLostNanos = System.nanoTime();
     private DiskCondition disk = DiskCondition.OK;
     private volatile NodeHalt halt;
 
@@ -52,6 +53,15 @@ final class Leadership implements NodeListener {
         return term;
     }
 
+    boolean hasLeader() {
+        return leader != 0;
+    }
+
+    /** For how long this member has known no leader; 0 if it knows one. */
+    synchronized long leaderlessNanos() {
+        return hasLeader() ? 0 : System.nanoTime() - leaderLostNanos;
+    }
+
     @Override
     public void onRole(RoleName role, long newTerm, Reason reason) {
         term = newTerm;
@@ -60,6 +70,9 @@ final class Leadership implements NodeListener {
     @Override
     public synchronized void onLeader(long id, long newTerm) {
         term = newTerm;
+        if (id == 0 && hasLeader()) {
+            leaderLostNanos = System.nanoTime();
+        }
         leader = id;
         tell();
     }

@@ -34,7 +34,9 @@ import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
@@ -54,6 +56,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     private final MeteredStateMachine store;
     private final Meters meters;
     private final Renewals renewals;
+    private final Set<KeepAliveStream> requiringLeader = ConcurrentHashMap.newKeySet();
 
     LeaseService(
             Requests requests,
@@ -189,7 +192,19 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     @Override
     public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(StreamObserver<LeaseKeepAliveResponse> client) {
         Identity caller = Callers.current();
-        return new KeepAliveStream(lease -> keepAlive(caller, lease), queries, headers, client);
+        KeepAliveStream stream = new KeepAliveStream(lease -> keepAlive(caller, lease), queries, headers, client);
+        Context call = Context.current();
+        if (CallMarks.requiresLeader(call)) {
+            requiringLeader.add(stream);
+            // The context is cancelled however the call ends.
+            call.addListener(ended -> requiringLeader.remove(stream), Runnable::run);
+        }
+        return stream;
+    }
+
+    /** Ends the keep-alive streams that require a leader, so that their clients renew at another member in time. */
+    void endStreamsThatRequireLeader() {
+        requiringLeader.forEach(stream -> stream.fail(EtcdErrors.NO_LEADER.asRuntimeException()));
     }
 
     private CompletableFuture<Long> keepAlive(Identity caller, long lease) {

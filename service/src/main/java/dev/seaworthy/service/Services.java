@@ -38,7 +38,7 @@ final class Services {
         leases = new LeaseService(requests, queries, gate, room, headers, store, threads.timer(), meters);
         tokens = new TokenLeases(store, leases, api.authTokenTtl());
         WaitingLine line = new WaitingLine(kv::transact, leases::grant, queries, watching);
-        watches = new WatchService(watching, headers, () -> node.leaderId() != 0, meters, threads::near);
+        watches = new WatchService(watching, headers, meters, threads::near);
         expiry = new LeaseExpiry(node, requests, store, meters);
         all = List.of(
                 kv,
@@ -72,6 +72,12 @@ final class Services {
         if (state.auth().enabled()) {
             leases.learnTime();
         }
+    }
+
+    /** Ends the watches, keep-alive streams and lock waits whose clients require a leader. */
+    void endStreamsThatRequireLeader() {
+        watches.endStreamsThatRequireLeader();
+        leases.endStreamsThatRequireLeader();
     }
 
     /** Ends the calls that would otherwise last. */

@@ -15,37 +15,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** etcd's Watch service. Every member serves it from its own state, whether or not there is a leader. */
 final class WatchService extends WatchGrpc.WatchImplBase {
-    private static final long LOOK_MILLIS = 500;
-    /** How many looks without a leader end the streams that require one. */
-    private static final int LEADERLESS_MAX = 3;
+    private static final Duration CLEANUP_INTERVAL = Duration.ofMillis(500);
 
     private final Watching watching;
     private final Headers headers;
-    private final BooleanSupplier hasLeader;
     private final Meters meters;
     private final Supplier<Executor> connection;
     /** The open streams, and whether each requires a leader. Used on the watchers' thread only. */
     private final Map<WatchStream, Boolean> streams = new LinkedHashMap<>();
 
-    private int leaderless;
-
     /** @param connection provides the thread of the current call's connection */
-    WatchService(
-            Watching watching,
-            Headers headers,
-            BooleanSupplier hasLeader,
-            Meters meters,
-            Supplier<Executor> connection) {
+    WatchService(Watching watching, Headers headers, Meters meters, Supplier<Executor> connection) {
         this.watching = watching;
         this.headers = headers;
-        this.hasLeader = hasLeader;
         this.meters = meters;
         this.connection = connection;
     }
@@ -57,27 +43,32 @@ final class WatchService extends WatchGrpc.WatchImplBase {
 
     /** Starts the periodic tasks, which end with the timer. */
     void start(ScheduledExecutorService timer, Duration progressInterval) {
-        ScheduledFuture<?> unused = timer.scheduleWithFixedDelay(
-                () -> watching.execute(this::look), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        long nanos = progressInterval.toNanos();
-        ScheduledFuture<?> unusedProgress = timer.scheduleWithFixedDelay(
-                () -> watching.execute(this::notifyOfProgress), nanos, nanos, TimeUnit.NANOSECONDS);
+        PeriodicTask.schedule(
+                timer, "the cleanup of watch streams", CLEANUP_INTERVAL, () -> watching.execute(this::endEmptyStreams));
+        PeriodicTask.schedule(
+                timer,
+                "the notification of progress",
+                progressInterval,
+                () -> watching.execute(this::notifyOfProgress));
     }
 
     private void notifyOfProgress() {
         streams.keySet().forEach(WatchStream::notifyOfProgress);
     }
 
-    private void look() {
-        leaderless = hasLeader.getAsBoolean() ? 0 : leaderless + 1;
-        if (leaderless >= LEADERLESS_MAX) {
-            List.copyOf(streams.entrySet()).stream()
-                    .filter(Map.Entry::getValue)
-                    .forEach(stream -> end(stream.getKey(), EtcdErrors.NO_LEADER));
-            watching.lostLeader();
-        }
-        // Patroni overlooks a cancelled watch, and opens another as soon as the stream ends: hence not at once.
+    /** Patroni overlooks a cancelled watch, and opens another as soon as the stream ends: hence not at once. */
+    private void endEmptyStreams() {
         streams.keySet().stream().filter(WatchStream::isOver).toList().forEach(stream -> end(stream, Status.OK));
+    }
+
+    /** Ends the streams that require a leader, and such calls that wait for a lock or observe an election. */
+    void endStreamsThatRequireLeader() {
+        watching.execute(() -> {
+            List.copyOf(streams.keySet()).stream()
+                    .filter(streams::get)
+                    .forEach(stream -> end(stream, EtcdErrors.NO_LEADER));
+            watching.lostLeader();
+        });
     }
 
     @Override

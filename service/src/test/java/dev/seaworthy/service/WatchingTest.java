@@ -228,7 +228,7 @@ class WatchingTest {
     @Test
     void whoeverWaitsOrComesWhileTheMemberStopsIsToldToAskAnother() {
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
-        WatchService service = new WatchService(watching, headers, () -> true, new Meters(), () -> Runnable::run);
+        WatchService service = new WatchService(watching, headers, new Meters(), () -> Runnable::run);
         Watch next = Watch.of(KeyRange.single(KEY), 0);
         Slow early = new Slow();
         Slow late = new Slow();

@@ -1,0 +1,119 @@
+package dev.seaworthy.service;
+
+import static dev.seaworthy.service.AnyMethod.OK;
+import static dev.seaworthy.service.AnyMethod.outcome;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.grpc.Channel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Calls at a member that loses its leader. Requests may wait for longer than a test may take. */
+@Timeout(60)
+class LeaderRequirementTest {
+    private static final String NO_LEADER = "etcdserver: no leader";
+    private static final String WATCH = "create_request { key: 'k' }";
+
+    @TempDir
+    Path home;
+
+    private Servers servers;
+    private long leader;
+    private long follower;
+
+    @BeforeEach
+    void start() throws Exception {
+        servers = new Servers(home, 2, Duration.ofMinutes(5));
+        follower = servers.awaitFollower();
+        leader = servers.awaitLeader();
+    }
+
+    @AfterEach
+    void stop() {
+        servers.close();
+    }
+
+    private Channel requiring(long node) {
+        return CallMarks.requiringLeader(servers.channel(node));
+    }
+
+    private static AnyMethod.Call open(Channel member, String method, String request) throws Exception {
+        AnyMethod.Call stream = AnyMethod.start(member, method, request);
+        assertEquals(OK, stream.next());
+        return stream;
+    }
+
+    @Test
+    void withoutALeaderNewCallsAreRejectedAndOpenStreamsEndIfTheyRequireOne() throws Exception {
+        Channel member = requiring(leader);
+        assertEquals(OK, outcome(member, "Election/Campaign", "name: 'e'"));
+        List<AnyMethod.Call> streams = List.of(
+                open(member, "Watch/Watch", WATCH),
+                open(member, "Lease/LeaseKeepAlive", "ID: 1"),
+                open(member, "Election/Observe", "name: 'e'"));
+        AnyMethod.Call notRequiring = open(servers.channel(leader), "Watch/Watch", WATCH);
+
+        servers.stop(follower);
+        servers.awaitNoLeader(leader);
+        for (String method : AnyMethod.ALL.keySet()) {
+            assertEquals(NO_LEADER, outcome(member, method, ""), method);
+        }
+        for (AnyMethod.Call stream : streams) {
+            assertEquals(NO_LEADER, stream.next());
+        }
+        notRequiring.send(WATCH);
+        assertEquals(OK, notRequiring.next());
+    }
+
+    @Test
+    void streamsOutlastThreeOfTheConfiguredElectionTimeouts() throws Exception {
+        Leadership leaderless = new Leadership(configuration -> {});
+        var timer = Executors.newSingleThreadScheduledExecutor();
+        try {
+            CompletableFuture<Void> slow = new CompletableFuture<>();
+            CompletableFuture<Long> quick = new CompletableFuture<>();
+            new LeaderRequirement(leaderless, () -> true, Duration.ofHours(1)).start(timer, () -> slow.complete(null));
+            new LeaderRequirement(leaderless, () -> true, Duration.ofMillis(1_100))
+                    .start(timer, () -> quick.complete(leaderless.leaderlessNanos()));
+            assertTrue(quick.get() >= Duration.ofMillis(3_300).toNanos());
+            assertFalse(slow.isDone());
+        } finally {
+            timer.shutdownNow();
+        }
+    }
+
+    @Test
+    void watchAtAMemberThatHasJustStartedWaitsForItsFirstLeader() throws Exception {
+        servers.stop(follower);
+        servers.stop(leader);
+        servers.start(follower);
+        AnyMethod.Call watch = AnyMethod.start(requiring(follower), "Watch/Watch", WATCH);
+        AnyMethod.Call login = AnyMethod.start(requiring(follower), "Auth/Authenticate", "");
+        assertEquals(NO_LEADER, outcome(requiring(follower), "Lease/LeaseKeepAlive", "ID: 1"));
+
+        servers.start(leader);
+        assertEquals(OK, watch.next());
+        assertEquals("etcdserver: authentication is not enabled", login.next());
+    }
+
+    @Test
+    void readThatMeetsAnElectionIsAnsweredAfterIt() throws Exception {
+        assertEquals(OK, outcome(servers.channel(leader), "KV/Range", "key: 'k'"));
+        servers.stop(follower);
+        AnyMethod.Call read = AnyMethod.start(servers.channel(leader), "KV/Range", "key: 'k'");
+        servers.awaitNoLeader(leader);
+
+        servers.start(follower);
+        assertEquals(OK, read.next());
+    }
+}
