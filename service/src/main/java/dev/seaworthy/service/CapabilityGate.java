@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
@@ -10,15 +11,22 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.node.RaftNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Proposes commands that not every release knows. The leader first makes sure that every member does: one of an earlier
- * release would ignore such commands, and its data would differ. Thread-safe.
+ * Proposes commands that not every release knows. The leader first makes sure that every member does: release 0.1.0
+ * would ignore such commands, and its data would differ. Thread-safe.
+ *
+ * <p>A member that the leader has not heard from is no obstacle if it cannot be running that release on the cluster's
+ * data: because the state has outgrown it, as that of a {@linkplain InitialState new cluster} has, or because the
+ * member has never been started. Members refuse its connections if it is started with that release later.
  */
 final class CapabilityGate {
     /**
@@ -50,7 +58,7 @@ final class CapabilityGate {
             return requests.propose(command);
         }
         return ifAllKnow(
-                unlessThereWereUsers(Capabilities.STORE_LEASES),
+                unlessOutgrown(Capabilities.STORE_LEASES),
                 ATTEMPTS,
                 () -> requests.propose(ENABLE_LEASES)
                         .thenCompose(outcome -> outcome instanceof ProposalOutcome.Committed
@@ -65,25 +73,26 @@ final class CapabilityGate {
      * @param command makes the command; called only if this member leads
      */
     CompletableFuture<ProposalOutcome> proposeAboutUsers(Supplier<CompletableFuture<byte[]>> command) {
-        int needed = unlessThereWereUsers(Capabilities.STORE_USERS);
+        int needed = unlessOutgrown(Capabilities.STORE_USERS);
         return ifAllKnow(needed, ATTEMPTS, () -> command.get().thenCompose(requests::propose));
     }
 
-    /** All members had to know users before the first one was added, and whoever knows users knows leases. */
-    private int unlessThereWereUsers(int capability) {
-        return store.get().auth().hasEverChanged() ? Capabilities.NONE : capability;
+    /** Leases and users came with the same release, which every member must run once there were either. */
+    private boolean hasOutgrownFirstRelease() {
+        StoreView state = store.get();
+        return state.hasLeases() || state.auth().hasEverChanged();
     }
 
-    /** Proposes the first command for the application on this member, as {@link Requests#propose} does. */
+    private int unlessOutgrown(int capability) {
+        return hasOutgrownFirstRelease() ? Capabilities.NONE : capability;
+    }
+
+    /**
+     * Proposes the first command for the application on this member, as {@link Requests#propose} does. A member that is
+     * down now and comes back without the application halts at this command.
+     */
     CompletableFuture<ProposalOutcome> proposeFirstForApplication(byte[] command) {
-        return ifAllKnow(Capabilities.STATE_MACHINE, ATTEMPTS, () -> requests.propose(command))
-                .thenApply(outcome -> {
-                    if (outcome instanceof ProposalOutcome.Refused refused
-                            && refused.reason() == Reason.CAPABILITY_MISSING) {
-                        throw Certainty.notExecuted(EtcdErrors.STATE_MACHINE_NOT_EVERYWHERE);
-                    }
-                    return outcome;
-                });
+        return ifAllKnow(Capabilities.STATE_MACHINE, ATTEMPTS, () -> requests.propose(command));
     }
 
     /**
@@ -117,14 +126,27 @@ final class CapabilityGate {
         return node.status().thenCompose(now -> {
             Status replica = now.replica();
             if (replica.role() != RoleName.LEADER) {
-                return refused(Reason.NOT_LEADER, replica);
+                return CompletableFuture.completedFuture(
+                        new ProposalOutcome.Refused(Reason.NOT_LEADER, replica.leaderId()));
             }
-            if (replica.peers().stream().allMatch(peer -> Capabilities.have(peer.capabilities(), capability))) {
+            List<Member> unheard = new ArrayList<>();
+            for (PeerStatus peer : replica.peers()) {
+                if (isKnownToLack(peer, capability)) {
+                    long id = peer.member().nodeId();
+                    throw Certainty.notExecuted(
+                            capability == Capabilities.STATE_MACHINE
+                                    ? EtcdErrors.memberLacksStateMachine(id)
+                                    : EtcdErrors.memberRunsOlderRelease(id));
+                }
+                if (!Capabilities.have(peer.capabilities(), capability)) {
+                    unheard.add(peer.member());
+                }
+            }
+            if (unheard.isEmpty()) {
                 return then.get();
             }
-            boolean unheard = replica.peers().stream().anyMatch(CapabilityGate::isUnheard);
-            if (!unheard || attempts == 0) {
-                return refused(Reason.CAPABILITY_MISSING, replica);
+            if (attempts == 0) {
+                return requireNoneOfFirstRelease(unheard).thenCompose(none -> then.get());
             }
             // A new leader hears from its followers within a moment.
             Executor later = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
@@ -133,7 +155,18 @@ final class CapabilityGate {
         });
     }
 
-    private static CompletableFuture<ProposalOutcome> refused(Reason reason, Status replica) {
-        return CompletableFuture.completedFuture(new ProposalOutcome.Refused(reason, replica.leaderId()));
+    private CompletableFuture<Void> requireNoneOfFirstRelease(List<Member> unheard) {
+        if (hasOutgrownFirstRelease()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return requests.readMembers(false).thenAccept(records -> {
+            for (Member member : unheard) {
+                // Every release records a member's name when the member first finds the leader.
+                MemberRecord record = records.of(member.nodeId());
+                if (record != null && !record.name().isEmpty()) {
+                    throw Certainty.notExecuted(EtcdErrors.memberUnheard(member.nodeId()));
+                }
+            }
+        });
     }
 }

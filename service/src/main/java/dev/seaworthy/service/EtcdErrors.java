@@ -11,6 +11,7 @@ import java.util.Objects;
 /** Failures with etcd's codes and texts, which clients compare. */
 final class EtcdErrors {
     private static final String PREFIX = "etcdserver: ";
+    private static final String UNHEARD = PREFIX + "the leader has not heard from member ";
 
     static final Status KEY_NOT_PROVIDED = invalid("key is not provided");
     static final Status VALUE_PROVIDED = invalid("value is provided");
@@ -72,9 +73,6 @@ final class EtcdErrors {
     static final Status NO_STATE_MACHINE = Status.FAILED_PRECONDITION.withDescription(
             "this member runs no state machine beside its store: start it with --state-machine");
 
-    static final Status STATE_MACHINE_NOT_EVERYWHERE = Status.FAILED_PRECONDITION.withDescription(
-            "for the first command, every member must be running, with the state machine");
-
     static final Status NO_DOWNGRADE = Status.UNIMPLEMENTED.withDescription("seaworthy: there is no downgrade to "
             + "another version of etcd; to move the data to etcd, use 'seaworthy snapshot convert'");
 
@@ -102,6 +100,24 @@ final class EtcdErrors {
      */
     static Status noLeader(String why) {
         return NO_LEADER.withDescription(NO_LEADER.getDescription() + ": " + why);
+    }
+
+    static Status memberRunsOlderRelease(long nodeId) {
+        return precondition("member " + nodeId + " runs an older release that does not support this: upgrade it");
+    }
+
+    static Status memberLacksStateMachine(long nodeId) {
+        return precondition("member " + nodeId + " runs without the state machine: start it with --state-machine");
+    }
+
+    static Status memberUnheard(long nodeId) {
+        return Status.UNAVAILABLE.withDescription(UNHEARD + nodeId + ", and must know its release before the first "
+                + "lease, user or command for a state machine: start that member, or remove it");
+    }
+
+    /** Whether this is a {@link #memberUnheard}. */
+    static boolean isMemberUnheard(Status status) {
+        return String.valueOf(status.getDescription()).startsWith(UNHEARD);
     }
 
     /** Whether this failure is {@link #OUTCOME_UNKNOWN}, and not a bug, which has the same code. */

@@ -250,7 +250,8 @@ final class Requests {
             return false;
         }
         Status status = refusal.getStatus();
-        return status.getCode() == Status.Code.UNAVAILABLE && !EtcdErrors.says(status, EtcdErrors.UNHEALTHY)
+        boolean aboutOtherMembers = EtcdErrors.says(status, EtcdErrors.UNHEALTHY) || EtcdErrors.isMemberUnheard(status);
+        return status.getCode() == Status.Code.UNAVAILABLE && !aboutOtherMembers
                 || status.getCode() == Status.Code.DEADLINE_EXCEEDED
                 || EtcdErrors.says(status, EtcdErrors.NOT_LEADER);
     }

@@ -85,6 +85,19 @@ final class Servers implements AutoCloseable {
             boolean clientsWithoutCertificate,
             Supplier<StateMachine> application)
             throws IOException {
+        this(home, nodes, requestTimeout, tls, clientsWithoutCertificate, application, nodes);
+    }
+
+    /** @param started how many of the nodes are started, from the first on */
+    Servers(
+            Path home,
+            int nodes,
+            Duration requestTimeout,
+            Optional<TlsFiles> tls,
+            boolean clientsWithoutCertificate,
+            Supplier<StateMachine> application,
+            int started)
+            throws IOException {
         this.application = application;
         this.clientsWithoutCertificate = clientsWithoutCertificate;
         this.tls = tls;
@@ -103,7 +116,7 @@ final class Servers implements AutoCloseable {
         for (ServerSocket socket : held) {
             socket.close();
         }
-        for (Member member : members) {
+        for (Member member : members.subList(0, started)) {
             start(member.nodeId());
         }
     }
