@@ -13,7 +13,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} knows of no leader"
-          description: It serves no linearizable read and no write. Where all members say so, no majority of them reaches each other, or their disks are too slow for the election timeout.
+          description: It serves no linearizable read and no write. Where all members say so, no majority of them reaches each other, or their disks hang. Their logs say why elections fail.
 
       - alert: SeaworthyMajorityDown
         expr: sum by (cluster) (up{job="seaworthy"}) <= 0.5 * count by (cluster) (up{job="seaworthy"})

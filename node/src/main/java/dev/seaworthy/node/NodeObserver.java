@@ -28,6 +28,7 @@ final class NodeObserver implements ReplicaObserver {
     private final Callbacks callbacks;
     private final Links links;
     private final Counters counters = new Counters();
+    private final ElectionDiagnostics elections;
     private RoleName role;
     private long term;
     private boolean wasMember;
@@ -50,6 +51,7 @@ final class NodeObserver implements ReplicaObserver {
         this.next = next;
         this.listener = listener;
         this.callbacks = callbacks;
+        elections = new ElectionDiagnostics(System::nanoTime, text -> LOG.info("node {}: {}", nodeId, text));
     }
 
     /** Why the replica halted, or null if it has not. May be called from any thread. */
@@ -126,6 +128,7 @@ final class NodeObserver implements ReplicaObserver {
 
     private void changed(Effect.ChangeRole change) {
         links.changed(change);
+        elections.onRoleChange(change);
         if (change.role() != role || change.term() != term) {
             role = change.role();
             term = change.term();
@@ -151,6 +154,7 @@ final class NodeObserver implements ReplicaObserver {
 
     @Override
     public void onSent(Message message) {
+        elections.onSent(message);
         counters.onSent(message);
         next.onSent(message);
     }
@@ -176,6 +180,7 @@ final class NodeObserver implements ReplicaObserver {
 
     @Override
     public void onReceived(Message message) {
+        elections.onReceived(message);
         counters.onReceived(message);
         next.onReceived(message);
     }

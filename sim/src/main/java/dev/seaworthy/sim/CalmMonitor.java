@@ -23,7 +23,15 @@ final class CalmMonitor {
         oracle.disturbed();
     }
 
+    /** A leader that was elected at this time steps down because of its disk. */
+    void steppedDownForItsDisk(int node, long electedNanos) {
+        if (activeFaults == 0 && electedNanos > aftermathNanos && world.judgesCauses()) {
+            oracle.steppedDownForItsDisk(node);
+        }
+    }
+
     void faultEnds() {
+        busyUntil(world.now());
         activeFaults--;
     }
 

@@ -22,11 +22,13 @@ final class NodeLog implements LogStore {
     /** How often a full disk is checked for space. */
     private static final long LOOK_NANOS = 5_000_000;
 
+    private record Submitted(StorageBatch batch, long localNanos) {}
+
     private final SimNode node;
     private final World world;
     private final NodeStorage storage;
     private final DurableLogStore store;
-    private final ArrayDeque<StorageBatch> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Submitted> waiting = new ArrayDeque<>();
     private final DiskWatch watch = new DiskWatch(StorageLimits.DEFAULT);
     private DiskCondition condition = DiskCondition.OK;
     private boolean refused;
@@ -50,7 +52,7 @@ final class NodeLog implements LogStore {
         if (world.isTraced()) {
             world.tell(StoredEntries.submitted(node.id(), batch, world.history()::words));
         }
-        waiting.add(batch);
+        waiting.add(new Submitted(batch, node.localNow()));
         boolean taken = false;
         try {
             writeWaiting();
@@ -100,7 +102,7 @@ final class NodeLog implements LogStore {
     /** Writes the waiting batches in order, up to the first for which there is no space. */
     private void writeWaiting() {
         while (!waiting.isEmpty()) {
-            StorageBatch batch = waiting.peek();
+            StorageBatch batch = waiting.peek().batch();
             try {
                 store.write(batch);
             } catch (DiskFullException e) {
@@ -112,13 +114,12 @@ final class NodeLog implements LogStore {
                 storage.work().sync(batch.ioSeq(), () -> storage.errors().failed(FaultKind.WRITE_ERROR, e));
                 return;
             }
-            waiting.remove();
             refused = false;
-            sync(batch);
+            sync(batch, waiting.remove().localNanos());
         }
     }
 
-    private void sync(StorageBatch batch) {
+    private void sync(StorageBatch batch, long submittedNanos) {
         long identity = (long) batch.entries().size() << 1 | (batch.hardState() == null ? 0 : 1);
         long written = storage.disk().written();
         long ioSeq = batch.ioSeq();
@@ -134,6 +135,7 @@ final class NodeLog implements LogStore {
                 world.tell(
                         StoredEntries.synced(node.id(), ioSeq, storage.durable().hardState()));
             }
+            node.monitor().synced(submittedNanos);
             node.replica().persisted(ioSeq);
             node.run();
             world.happened(TriggerEvent.SYNC_DONE, node.id());

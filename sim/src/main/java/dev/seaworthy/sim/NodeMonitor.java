@@ -37,6 +37,7 @@ final class NodeMonitor implements ReplicaObserver {
     private boolean rare;
     private long chunks;
     private boolean leading;
+    private long electedNanos;
     private boolean recovering;
     private boolean joint;
     private long acknowledgedIndex;
@@ -79,6 +80,13 @@ final class NodeMonitor implements ReplicaObserver {
     void turnBegins(long localNanos) {
         if (conduct != null) {
             conduct.onTurn(localNanos);
+        }
+    }
+
+    /** A write is durable that the replica submitted at this time of its clock. */
+    void synced(long submittedNanos) {
+        if (conduct != null) {
+            conduct.onSynced(submittedNanos);
         }
     }
 
@@ -278,7 +286,11 @@ final class NodeMonitor implements ReplicaObserver {
     private void changed(Effect.ChangeRole change) {
         boolean led = leading;
         leading = change.role() == RoleName.LEADER;
+        if (change.reason() == Reason.DISK_STALLED) {
+            world.calm().steppedDownForItsDisk(node.id(), electedNanos);
+        }
         if (leading) {
+            electedNanos = world.now();
             happened(TriggerEvent.BECAME_LEADER);
         } else if (change.role() == RoleName.CANDIDATE) {
             happened(TriggerEvent.BECAME_CANDIDATE);

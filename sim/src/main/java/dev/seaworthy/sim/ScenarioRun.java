@@ -73,7 +73,7 @@ public final class ScenarioRun {
         liveness = new LivenessOracle(
                 new LivenessOracle.Bounds(
                         scenario.nodes(),
-                        scenario.limits().electionTimeoutMaxNanos(),
+                        scenario.progressUnitNanos(),
                         scenario.workload().retryNanos(),
                         scenario.healNanos(),
                         (long) scenario.replica().snapshotEntries()

@@ -144,7 +144,7 @@ final class WatchDesk implements WatchWorld {
         restSinceNanos = restSinceNanos < 0 ? world.now() : restSinceNanos;
         long withinNanos = (long) SEEN_WITHIN_TIMEOUTS
                 * world.scenario().nodes()
-                * world.scenario().limits().electionTimeoutMaxNanos();
+                * world.scenario().progressUnitNanos();
         for (int i = 0; i < watchers.size(); i++) {
             long seen = watchers.get(i).seen();
             if (watchers.get(i).isDenied()) {

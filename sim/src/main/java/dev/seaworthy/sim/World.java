@@ -80,7 +80,7 @@ final class World implements ViolationSink {
         proposals = new Proposals(scenario.sessions() == null);
         long electionTimeoutMaxNanos = scenario.limits().electionTimeoutMaxNanos();
         oracles = new Oracles(new Disks(), initialConfiguration(), electionTimeoutMaxNanos, this);
-        outcomes = new OutcomeOracle(scenario.nodes(), electionTimeoutMaxNanos, this);
+        outcomes = new OutcomeOracle(scenario.nodes(), scenario.progressUnitNanos(), this);
         specification = subject.specification(this);
         store = specification.store();
         leases = new HeldLeaseOracle(scenario, this);

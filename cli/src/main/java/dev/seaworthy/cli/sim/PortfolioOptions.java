@@ -24,7 +24,7 @@ public final class PortfolioOptions {
             names = "--profile",
             paramLabel = "NAME",
             description =
-                    "The kind of scenarios: calm, everything, swarm, triggered, corpus, or default, a " + "mixture.")
+                    "The kind of scenarios: calm, everything, swarm, triggered, slow, corpus, or default, a mixture.")
     private String profile;
 
     @Option(

@@ -16,6 +16,9 @@ final class AskedReads {
     private long lastSequence;
     private boolean askDue;
 
+    /** The newest read that has timed out; 0 if none has. */
+    private long timedOutSequence;
+
     AskedReads(long boot) {
         this.boot = boot;
     }
@@ -53,6 +56,11 @@ final class AskedReads {
         return pending.isEmpty() ? Long.MAX_VALUE : pending.peek().deadlineNanos();
     }
 
+    /** Whether the reply to this request comes too late for its reads. */
+    boolean hasTimedOut(long sequence) {
+        return sequence <= timedOutSequence;
+    }
+
     void onReply(long sequence, long readIndex, Effects effects) {
         while (!pending.isEmpty() && pending.peek().sequence() <= sequence) {
             effects.add(new Effect.ReadReady(pending.remove().sequence(), readIndex));
@@ -62,7 +70,8 @@ final class AskedReads {
     /** Fails the reads that have timed out, because their request or reply may be lost. */
     void expire(long nowNanos, Effects effects) {
         while (deadlineNanos() <= nowNanos) {
-            effects.add(new Effect.ReadFailed(pending.remove().sequence(), Reason.READ_TIMED_OUT));
+            timedOutSequence = pending.remove().sequence();
+            effects.add(new Effect.ReadFailed(timedOutSequence, Reason.READ_TIMED_OUT));
         }
         askDue &= !pending.isEmpty();
     }
@@ -75,7 +84,7 @@ final class AskedReads {
     }
 
     void encode(StateWriter out) {
-        out.number(boot).number(lastSequence).flag(askDue).number(pending.size());
+        out.number(boot).number(lastSequence).number(timedOutSequence).flag(askDue).number(pending.size());
         for (Pending read : pending) {
             out.number(read.sequence()).number(read.deadlineNanos());
         }
@@ -84,6 +93,7 @@ final class AskedReads {
     static AskedReads decode(StateReader in) {
         AskedReads reads = new AskedReads(in.number());
         reads.lastSequence = in.number();
+        reads.timedOutSequence = in.number();
         reads.askDue = in.flag();
         int count = in.count();
         for (int i = 0; i < count; i++) {

@@ -65,7 +65,7 @@ public final class ClocklessCore {
             leader.heartbeatDeadlineNanos = NOW;
             core.onTimer(NOW);
         } else if (timer == Timer.QUORUM) {
-            core.onTimer(NOW + state.limits().electionTimeoutMaxNanos());
+            core.onTimer(NOW + state.limits().electionTimeoutMaxNanos() * state.backoff.electionFactor());
             state.nowNanos = NOW;
         } else if (timer == Timer.TRANSFER && transfer != null) {
             leader.transfer(new Transfer(transfer.target(), NOW, transfer.asked()));
@@ -114,12 +114,17 @@ public final class ClocklessCore {
     }
 
     /**
-     * Discards the random numbers and the deadline drawn from them, and encodes the rest for {@link RaftCore#decode}.
+     * Discards the random numbers, the deadline drawn from them, and what adapts timeouts, and encodes the rest for {@link RaftCore#decode}.
      *
      * @throws IllegalStateException if effects are pending
      */
     public byte[] encode() {
         state.randomState = 0;
+        state.backoff = new Backoff(state.limits());
+        state.durability.syncLatency.abandon();
+        if (state.role instanceof Leader leader) {
+            leader.commitLatency.abandon();
+        }
         state.electionDeadlineNanos = Long.MAX_VALUE;
         return core.encode();
     }

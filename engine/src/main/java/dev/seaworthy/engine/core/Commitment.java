@@ -26,6 +26,8 @@ final class Commitment {
         if (state.limits().commitDelayNanos() > 0 && leader.commitDeadlineNanos == Long.MAX_VALUE) {
             leader.commitDeadlineNanos = state.nowNanos + state.limits().commitDelayNanos();
         }
+        state.backoff.onCommitInTerm();
+        leader.commitLatency.completed(replicated, state.nowNanos);
         leader.reads().onCommittedInTerm(replicated);
         confirmReads(leader);
         return true;
@@ -39,6 +41,9 @@ final class Commitment {
         if (index > state.commitIndex) {
             state.commitIndex = index;
             state.effects.add(new Effect.AdvanceCommit(index));
+            if (state.log.termAt(index) == state.term()) {
+                state.backoff.onCommitInTerm();
+            }
         }
     }
 
@@ -61,7 +66,7 @@ final class Commitment {
 
     /** When a read that is accepted now times out. */
     private long deadlineNanos() {
-        return state.nowNanos + state.limits().electionTimeoutMaxNanos();
+        return state.backoff.readDeadlineNanos(state.nowNanos);
     }
 
     /**
@@ -94,6 +99,9 @@ final class Commitment {
         } else if (message.sequence() > state.askedReads.lastSequence()) {
             state.ignore(message, Reason.IMPOSSIBLE_INDEX);
         } else {
+            if (state.askedReads.hasTimedOut(message.sequence())) {
+                state.backoff.onLateRead(state.nowNanos);
+            }
             state.askedReads.onReply(message.sequence(), message.readIndex(), state.effects);
         }
     }

@@ -4,7 +4,7 @@ import java.util.Map;
 
 /** Encodes a core's state in canonical form, which forks, digests and comparisons rely on, and decodes it. */
 final class CoreCodec {
-    private static final long VERSION = 2;
+    private static final long VERSION = 3;
 
     private CoreCodec() {}
 
@@ -20,6 +20,7 @@ final class CoreCodec {
         state.role.encode(out);
         state.durability.encode(out);
         state.askedReads.encode(out);
+        state.backoff.encode(out);
         out.number(state.commitIndex).number(state.electionDeadlineNanos).number(state.promisedUntilNanos);
         out.number(state.nowNanos).number(state.randomState).flag(state.halted);
         out.number(state.disk.number());
@@ -47,6 +48,7 @@ final class CoreCodec {
         state.role = Role.decode(in);
         state.durability = Durability.decode(in);
         state.askedReads = AskedReads.decode(in);
+        state.backoff = Backoff.decode(options.limits(), in);
         state.commitIndex = in.number();
         state.electionDeadlineNanos = in.number();
         state.promisedUntilNanos = in.number();

@@ -17,6 +17,15 @@ import java.util.TreeMap;
 final class CoreState {
     private static final int STRANGERS_MAX = 64;
 
+    /** The longest sync that timeouts allow for, in longest election timeouts. Beyond it, {@link Backoff} takes over. */
+    private static final int SYNC_ALLOWANCE_TIMEOUTS = 4;
+
+    /** A disk counts as hung when it has been silent for this many times {@code diskStallNanos}. */
+    static final int HUNG_STALLS = 10;
+
+    /** A transfer takes a round for the last entries, perhaps behind an earlier write, and one for the election. */
+    private static final int QUORUM_ALLOWANCE_ROUNDS = 3;
+
     final CoreOptions options;
     final Effects effects = new Effects();
 
@@ -26,6 +35,7 @@ final class CoreState {
     ConfigurationHistory configurations;
     Durability durability;
     AskedReads askedReads;
+    Backoff backoff;
     long commitIndex;
     /** The durable snapshot that covers the compacted part of the log; null if there is none. */
     SnapshotMeta snapshot;
@@ -51,6 +61,7 @@ final class CoreState {
         this.log = log;
         this.configurations = configurations;
         this.durability = new Durability(log.lastIndex());
+        this.backoff = new Backoff(options.limits());
         this.randomState = options.seed();
         this.askedReads = new AskedReads(draw());
     }
@@ -99,19 +110,43 @@ final class CoreState {
 
     /** Whether the disk has acknowledged nothing for too long although writes are pending. */
     boolean isDiskStalled() {
-        long since = durability.silentSinceNanos();
-        return since != Long.MAX_VALUE && nowNanos - since > limits().diskStallNanos();
+        return durability.silenceNanos(nowNanos) > limits().diskStallNanos();
+    }
+
+    /** Whether a latency is long enough to matter for timeouts. */
+    boolean isSlow(long nanos) {
+        return nanos > limits().heartbeatNanos();
+    }
+
+    /**
+     * How long to wait for a sync of another member, judged by this replica's last one. Bounded, because that sync may
+     * have been a single stall.
+     */
+    long syncAllowanceNanos() {
+        long nanos = durability.syncLatency.lastNanos();
+        return isSlow(nanos) ? Math.min(nanos, SYNC_ALLOWANCE_TIMEOUTS * limits().electionTimeoutMaxNanos()) : 0;
+    }
+
+    /**
+     * What a leader adds to the timeouts of transfers and roll calls: a multiple of the time that a recent commit took, if
+     * that was slow.
+     */
+    long quorumAllowanceNanos() {
+        long nanos = role instanceof Leader leader ? leader.commitLatency.lastNanos() : 0;
+        return isSlow(nanos) ? QUORUM_ALLOWANCE_ROUNDS * Math.min(nanos, HUNG_STALLS * limits().diskStallNanos()) : 0;
     }
 
     /**
      * §5.2: election timeouts are random so that elections seldom collide. A replica that is not a preferred leader
-     * waits longer, and so does one whose disk takes no entries, because it could accept none as leader.
+     * waits longer, and so does one whose disk takes no entries, because it could accept none as leader. Without
+     * a leader, the timeout also allows for the sync of the voters.
      */
     long drawElectionTimeoutNanos() {
-        long shortest = limits().electionTimeoutMinNanos();
-        long spread = limits().electionTimeoutMaxNanos() - shortest;
+        long shortest = limits().electionTimeoutMinNanos() * backoff.electionFactor();
+        long spread = limits().electionTimeoutMaxNanos() * backoff.electionFactor() - shortest;
+        long syncNanos = role.leader() == null ? syncAllowanceNanos() : 0;
         int waits = options.electionPriority() + (disk.refusal() == null ? 0 : 1);
-        return shortest * (1 + waits) + Long.remainderUnsigned(draw(), spread);
+        return shortest * (1 + waits) + Long.remainderUnsigned(draw(), spread) + syncNanos;
     }
 
     /** Sends a message in the current term, once that term and any vote cast in it are durable. */

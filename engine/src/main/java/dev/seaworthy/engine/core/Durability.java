@@ -24,6 +24,10 @@ final class Durability {
     /** Since when the disk has acknowledged nothing although writes are pending; meaningless while none is. */
     private long silentSinceNanos;
 
+    private long hardStateIssuedNanos;
+
+    final LatencySampler syncLatency = new LatencySampler();
+
     /** Starts with a log that was found on the disk up to {@code durableIndex}. */
     Durability(long durableIndex) {
         this.durableIndex = durableIndex;
@@ -41,6 +45,7 @@ final class Durability {
     /** Numbers a write of term, vote and incarnation. */
     long issueHardState(long nowNanos) {
         hardStateIo = issue(nowNanos);
+        hardStateIssuedNanos = nowNanos;
         return hardStateIo;
     }
 
@@ -77,14 +82,20 @@ final class Durability {
         return issueAppend(lastIndex, nowNanos);
     }
 
-    /** Since when the disk has acknowledged nothing although writes are pending; {@link Long#MAX_VALUE} if none is. */
-    long silentSinceNanos() {
-        return issued > persisted ? silentSinceNanos : Long.MAX_VALUE;
+    /** For how long the disk has acknowledged nothing although writes are pending; 0 if none is. */
+    long silenceNanos(long nowNanos) {
+        return issued > persisted ? nowNanos - silentSinceNanos : 0;
+    }
+
+    /** For how long the newest term and vote have been waiting for the disk; 0 if they are durable. */
+    long hardStateWaitNanos(long nowNanos) {
+        return hardStateIo > persisted ? nowNanos - hardStateIssuedNanos : 0;
     }
 
     /** Records that every write up to {@code ioSeq} (inclusive) is durable. */
     void onPersisted(long ioSeq, long nowNanos) {
         if (ioSeq > persisted) {
+            syncLatency.completed(ioSeq, nowNanos);
             persisted = ioSeq;
             silentSinceNanos = nowNanos;
         }
@@ -130,6 +141,7 @@ final class Durability {
         if (issued == persisted) {
             silentSinceNanos = nowNanos;
         }
+        syncLatency.started(issued + 1, nowNanos);
         return ++issued;
     }
 
@@ -139,6 +151,7 @@ final class Durability {
         issued -= base;
         persisted = 0;
         hardStateIo = Math.max(0, hardStateIo - base);
+        syncLatency.abandon();
         for (int i = 0; i < pending; i++) {
             pendingIo[i] -= base;
         }
@@ -151,10 +164,12 @@ final class Durability {
                 .number(hardStateIo)
                 .number(durableIndex)
                 .number(silentSinceNanos)
+                .number(hardStateIssuedNanos)
                 .number(pending);
         for (int i = 0; i < pending; i++) {
             out.number(pendingIo[i]).number(pendingLastIndex[i]);
         }
+        syncLatency.encode(out);
     }
 
     static Durability decode(StateReader in) {
@@ -166,6 +181,7 @@ final class Durability {
         durability.persisted = persisted;
         durability.hardStateIo = hardStateIo;
         durability.silentSinceNanos = in.number();
+        durability.hardStateIssuedNanos = in.number();
         durability.pending = in.count();
         durability.pendingIo = new long[Math.max(8, durability.pending)];
         durability.pendingLastIndex = new long[Math.max(8, durability.pending)];
@@ -173,6 +189,7 @@ final class Durability {
             durability.pendingIo[i] = in.number();
             durability.pendingLastIndex[i] = in.number();
         }
+        durability.syncLatency.decode(in);
         return durability;
     }
 }

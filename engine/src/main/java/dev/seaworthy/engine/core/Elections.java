@@ -9,6 +9,9 @@ import java.util.function.Consumer;
  * step-downs keep stickiness from protecting a leader that is of no use.
  */
 final class Elections {
+    /** A disk that is known to be slow may take this many times as long as its last sync before it counts as hung. */
+    private static final int HUNG_SYNCS = 4;
+
     private final CoreState state;
     private final Transitions transitions;
     private final Replication replication;
@@ -32,7 +35,7 @@ final class Elections {
     void onTimer() {
         if (state.role instanceof Leader leader) {
             transfers.onTimer(leader);
-            if (state.isDiskStalled()) {
+            if (state.isDiskStalled() && isDiskWorseThanOthers(leader)) {
                 stepDownWithStalledDisk(leader);
             } else {
                 transfers.leaveFullDisk(leader);
@@ -99,12 +102,27 @@ final class Elections {
         }
     }
 
-    /** Figure 2, candidates: a candidate counts its own vote, but only once it is durable. */
-    void onPersisted() {
+    /**
+     * Figure 2, candidates: a candidate counts its own vote, but only once it is durable.
+     *
+     * @param awaitedVote what {@link #awaitsSlowVoteSync} said before this sync
+     */
+    void onPersisted(boolean awaitedVote) {
+        if (awaitedVote) {
+            transitions.resetElectionDeadline();
+        }
         if (state.role instanceof Candidate candidacy && state.durability.isPersisted(candidacy.voteIo())) {
             candidacy.tally().record(state.self(), true);
             decideVote(candidacy);
         }
+    }
+
+    /**
+     * Whether an election is held up by the sync of this replica's own term or vote. Its messages wait for that sync, so
+     * the election timeout starts only after it.
+     */
+    boolean awaitsSlowVoteSync() {
+        return state.role.leader() == null && state.isSlow(state.durability.hardStateWaitNanos(state.nowNanos));
     }
 
     /** Refuses a vote request of an earlier term, so that its sender learns of the newer one. */
@@ -142,7 +160,7 @@ final class Elections {
     }
 
     private void campaign() {
-        if (!mayCampaign()) {
+        if (!mayCampaign() || awaitsSlowVoteSync()) {
             if (state.role.leader() != null) {
                 // This replica cannot elect a new leader, but reads that wait for the lost one must not wait forever.
                 transitions.becomeFollower(null, Reason.ELECTION_TIMEOUT);
@@ -183,6 +201,23 @@ final class Elections {
         }
     }
 
+    /**
+     * Whether a leader with a stalled disk should be replaced: another voter's disk has taken entries quickly that its
+     * own lacks. If all disks are slow, no other leader would do better. A hung disk can also keep the others from
+     * showing that theirs are fast, because old entries are read from it; hence the fixed bound.
+     */
+    private boolean isDiskWorseThanOthers(Leader leader) {
+        long hungNanos = CoreState.HUNG_STALLS * state.limits().diskStallNanos() + HUNG_SYNCS * state.durability.syncLatency.lastNanos();
+        for (Progress peer : leader.peers()) {
+            if (state.configuration().isVoter(peer.member())
+                    && peer.matchIndex() > state.durability.durableIndex()
+                    && !peer.wasSlowWithin(hungNanos, state.nowNanos, state.limits())) {
+                return true;
+            }
+        }
+        return state.durability.silenceNanos(state.nowNanos) > hungNanos;
+    }
+
     /** A leader whose disk hangs can still commit through the other members' disks, but may never recover itself. */
     private void stepDownWithStalledDisk(Leader leader) {
         transfers.handOver(leader);
@@ -199,7 +234,12 @@ final class Elections {
             Progress peer = leader.progressOf(member);
             return peer == null ? Long.MIN_VALUE : peer.contactNanos();
         });
-        if (quorumContact <= state.nowNanos - state.limits().electionTimeoutMaxNanos()) {
+        long timeoutNanos = state.limits().electionTimeoutMaxNanos() * state.backoff.electionFactor();
+        if (leader.transfer() != null && leader.transfer().asked()) {
+            // The target is silent while it syncs its vote.
+            timeoutNanos += state.quorumAllowanceNanos();
+        }
+        if (quorumContact <= state.nowNanos - timeoutNanos) {
             transitions.becomeFollower(null, Reason.QUORUM_LOST);
             transitions.resetElectionDeadline();
         }

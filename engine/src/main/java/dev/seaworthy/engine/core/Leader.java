@@ -13,6 +13,9 @@ final class Leader implements Role {
     /** Whether leases are void for the rest of the term. */
     private boolean leaseVoid;
 
+    /** From the append of an entry to its commit. */
+    final LatencySampler commitLatency = new LatencySampler();
+
     long heartbeatDeadlineNanos;
     /** When members have to be told of the newest commit; {@link Long#MAX_VALUE} if heartbeats do that. */
     long commitDeadlineNanos = Long.MAX_VALUE;
@@ -95,6 +98,7 @@ final class Leader implements Role {
             peer.encode(out);
         }
         reads.encode(out);
+        commitLatency.encode(out);
         out.number(heartbeatDeadlineNanos)
                 .number(commitDeadlineNanos)
                 .flag(leaseVoid)
@@ -113,6 +117,7 @@ final class Leader implements Role {
             peers.add(Progress.decode(in));
         }
         Leader leader = new Leader(self, firstIndex, peers, Reads.decode(in));
+        leader.commitLatency.decode(in);
         leader.heartbeatDeadlineNanos = in.number();
         leader.commitDeadlineNanos = in.number();
         leader.leaseVoid = in.flag();

@@ -8,7 +8,8 @@ import java.util.function.Consumer;
  *
  * @param electionTimeoutMinNanos the minimum election timeout; also how long a replica refuses to help replace a leader
  *     it has heard from
- * @param electionTimeoutMaxNanos the maximum election timeout; each timeout is drawn uniformly between the two (§5.2)
+ * @param electionTimeoutMaxNanos the maximum election timeout; each timeout is drawn uniformly between the two (§5.2),
+ *     and is lengthened while syncs are slow or elections fail
  * @param heartbeatNanos the interval between heartbeats
  * @param appendBytesMax the maximum payload bytes in one AppendEntries; a single larger entry is still sent
  * @param appendEntriesMax the maximum number of entries in one AppendEntries
@@ -21,7 +22,8 @@ import java.util.function.Consumer;
  * @param trailingEntries how many of the newest entries that a snapshot covers stay in the log, for followers that lag
  *     slightly; fewer if their payloads take more than 32 MiB
  * @param diskStallNanos how long the replica's own disk may acknowledge nothing, although writes are pending, before
- *     the replica neither leads nor campaigns
+ *     the replica does not campaign and, if another voter's disk is fast, does not lead. After ten times as long, it
+ *     does not lead in any case
  * @param commitDelayNanos how long after a commit the followers learn of it at the latest, even if there are no further
  *     entries to send; 0 if they learn of it with the next heartbeat. Short delays cost a message per follower and
  *     commit in a cluster with little to do
@@ -42,7 +44,7 @@ public record Limits(
         long commitDelayNanos) {
 
     /** The maximum of every duration: one year. Deadlines further away could overflow and appear to have passed. */
-    private static final long TIME_MAX_NANOS = 365L * 24 * 60 * 60 * 1_000_000_000;
+    static final long TIME_MAX_NANOS = 365L * 24 * 60 * 60 * 1_000_000_000;
 
     /**
      * Election timeouts of 150 to 300 ms, a heartbeat every 50 ms, up to 64 messages of 64 KiB in flight per follower,

@@ -39,6 +39,10 @@ final class Progress {
     private long catchUpIndex;
     private long catchUpSinceNanos;
     private boolean caughtUp;
+
+    /** When the member was last seen in a catch-up round that took more than half of {@code diskStallNanos}. */
+    private long slowNanos = Long.MIN_VALUE;
+
     private long toldCommit;
     private SnapshotMeta snapshot;
     private long snapshotOffset;
@@ -237,6 +241,22 @@ final class Progress {
         }
     }
 
+    /** Records whether the current catch-up round is slow. Called for every reply, before it can end the round. */
+    void measureLatency(long nowNanos, Limits limits) {
+        if (isInSlowRound(nowNanos, limits)) {
+            slowNanos = nowNanos;
+        }
+    }
+
+    /** Whether the member has recently taken long to make entries durable, or is taking long now. */
+    boolean wasSlowWithin(long nanos, long nowNanos, Limits limits) {
+        return slowNanos >= nowNanos - nanos || isInSlowRound(nowNanos, limits);
+    }
+
+    private boolean isInSlowRound(long nowNanos, Limits limits) {
+        return matchIndex < catchUpIndex && nowNanos - catchUpSinceNanos > limits.diskStallNanos() / 2;
+    }
+
     /** Probes again from {@code index}, because the member lacks the entry before nextIndex. */
     void backUpTo(long index) {
         mode = PROBE;
@@ -323,6 +343,7 @@ final class Progress {
         out.flag(awaitsReply).number(readSequence).number(roundLeftNanos);
         out.number(incarnation).number(recoveryIndex).number(recoveryReadSequence);
         out.number(catchUpIndex).number(catchUpSinceNanos).flag(caughtUp).number(toldCommit);
+        out.number(slowNanos);
         out.flag(snapshot != null);
         if (snapshot != null) {
             snapshot.encode(out);
@@ -348,6 +369,7 @@ final class Progress {
         progress.catchUpSinceNanos = in.number();
         progress.caughtUp = in.flag();
         progress.toldCommit = in.number();
+        progress.slowNanos = in.number();
         if (in.flag()) {
             progress.snapshot = SnapshotMeta.decode(in);
             progress.snapshotOffset = in.number();

@@ -215,8 +215,9 @@ public final class RaftCore {
                     "write " + ioSeq + " was reported durable, but only " + state.durability.issued() + " were made");
             return;
         }
+        boolean awaitedVote = elections.awaitsSlowVoteSync();
         state.durability.onPersisted(ioSeq, nowNanos);
-        elections.onPersisted();
+        elections.onPersisted(awaitedVote);
         finish();
     }
 
@@ -248,7 +249,7 @@ public final class RaftCore {
             return;
         }
         if (state.role instanceof Leader leader) {
-            leader.reads().expire(nowNanos, state.effects);
+            leader.reads().expire(state);
             replication.flush(leader);
         } else {
             commitment.flushAskedReads();
@@ -358,6 +359,11 @@ public final class RaftCore {
     /** Whether this replica leads and may answer reads immediately, by a lease; false if leases are disabled. */
     public boolean holdsLease() {
         return state.role instanceof Leader leader && commitment.holdsLease(leader);
+    }
+
+    /** How long a leader should wait for a quorum's replies, in nanoseconds: more in a slow cluster. */
+    public long quorumTimeoutNanos() {
+        return state.limits().electionTimeoutMaxNanos() + state.quorumAllowanceNanos();
     }
 
     /** The status of the replica as of the last event. */

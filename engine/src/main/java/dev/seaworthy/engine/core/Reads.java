@@ -143,13 +143,16 @@ final class Reads {
 
     /**
      * Fails the reads that have timed out: a quorum acknowledges this leader, but does not take its first entry,
-     * because disks are full, for example.
+     * because disks are full, for example; or its replies take longer than the timeout.
      */
-    void expire(long nowNanos, Effects effects) {
+    void expire(CoreState state) {
         int done = 0;
-        while (done < pending.size() && pending.get(done).deadlineNanos() <= nowNanos) {
+        while (done < pending.size() && pending.get(done).deadlineNanos() <= state.nowNanos) {
+            if (pending.get(done).readIndex() != INDEX_UNKNOWN) {
+                state.backoff.onLateRead(state.nowNanos);
+            }
             if (pending.get(done).asker() == null) {
-                effects.add(new Effect.ReadFailed(pending.get(done).sequence(), Reason.READ_TIMED_OUT));
+                state.effects.add(new Effect.ReadFailed(pending.get(done).sequence(), Reason.READ_TIMED_OUT));
             }
             done++;
         }

@@ -249,6 +249,7 @@ final class Replication {
             return null;
         }
         peer.speaksAs(incarnation, state.log.lastIndex());
+        peer.measureLatency(state.nowNanos, state.limits());
         return peer;
     }
 
@@ -313,6 +314,7 @@ final class Replication {
     /** Appends an entry in this leader's term. Returns the write that makes it durable. */
     private long append(int bytes) {
         state.log.append(state.term(), bytes);
+        ((Leader) state.role).commitLatency.started(state.log.lastIndex(), state.nowNanos);
         return state.durability.issueAppend(state.log.lastIndex(), state.nowNanos);
     }
 

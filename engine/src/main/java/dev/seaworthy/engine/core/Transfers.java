@@ -29,7 +29,7 @@ final class Transfers {
         if (target == null) {
             return new Admission(0, Reason.NO_TARGET);
         }
-        begin(leader, target, state.limits().electionTimeoutMaxNanos());
+        begin(leader, target, state.limits().electionTimeoutMaxNanos() + state.quorumAllowanceNanos());
         return new Admission(target.member().nodeId(), null);
     }
 

@@ -125,6 +125,9 @@ final class Transitions {
     }
 
     private long saveHardState(HardState hardState) {
+        if (hardState.term() > state.term()) {
+            state.backoff.onNewTerm();
+        }
         state.hardState = hardState;
         long ioSeq = state.durability.issueHardState(state.nowNanos);
         state.effects.add(new Effect.SaveHardState(hardState, ioSeq));

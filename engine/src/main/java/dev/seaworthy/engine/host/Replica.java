@@ -86,11 +86,7 @@ public final class Replica {
                         restored.base(),
                         new EntryBatch(restored.entries()),
                         applier.appliedIndex()));
-        changes = new RequestedChanges(
-                core,
-                ports.observer(),
-                waiting.changes(),
-                options.core().limits().electionTimeoutMaxNanos());
+        changes = new RequestedChanges(core, ports.observer(), waiting.changes());
         effects = new EffectRunner(ports, core, new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting));
         waiting.snapshots().durable(snapshot == null ? 0 : snapshot.last().index());
     }

@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 
 /**
  * Membership changes that the core has not accepted yet. A change waits until enough of its voters have answered a roll
- * call, for at most one election timeout: if one of them had failed a moment ago, the new configuration might never
+ * call, for at most {@link RaftCore#quorumTimeoutNanos}: if one of them had failed a moment ago, the new configuration might never
  * elect a leader. Not thread safe.
  */
 final class RequestedChanges {
@@ -18,22 +18,17 @@ final class RequestedChanges {
     private final RaftCore core;
     private final ReplicaObserver observer;
     private final PendingChanges accepted;
-    private final long patienceNanos;
     private final ArrayDeque<Requested> requested = new ArrayDeque<>();
 
-    /**
-     * @param accepted takes the changes that the core accepts
-     * @param patienceNanos how long to wait for the voters
-     */
-    RequestedChanges(RaftCore core, ReplicaObserver observer, PendingChanges accepted, long patienceNanos) {
+    /** @param accepted takes the changes that the core accepts */
+    RequestedChanges(RaftCore core, ReplicaObserver observer, PendingChanges accepted) {
         this.core = core;
         this.observer = observer;
         this.accepted = accepted;
-        this.patienceNanos = patienceNanos;
     }
 
     void add(long nowNanos, MembershipChange change, ProposalOutcome.Listener listener) {
-        Requested next = new Requested(change, core.onRollCall(nowNanos), nowNanos + patienceNanos, listener);
+        Requested next = new Requested(change, core.onRollCall(nowNanos), nowNanos + core.quorumTimeoutNanos(), listener);
         if (!isDecided(nowNanos, next)) {
             requested.add(next);
         }
@@ -61,7 +56,7 @@ final class RequestedChanges {
 
     private String detail(long nowNanos, Requested refused, Reason reason) {
         return reason == Reason.NOT_CAUGHT_UP
-                ? Laggards.sentence(core.status(), refused.change().target(), nowNanos - patienceNanos)
+                ? Laggards.sentence(core.status(), refused.change().target(), nowNanos - core.quorumTimeoutNanos())
                 : "";
     }
 }

@@ -57,8 +57,11 @@ class DeadlinesTest {
 
     @Test
     void aDiskIsStalledOnlyBeyondItsLimit() {
-        CoreHarness leader = CoreHarness.leader(1);
+        CoreHarness leader = CoreHarness.leader(2);
+        Message acknowledgement = new Message.AppendEntriesReply(member(2), member(1), 1, true, 1, EntryId.ZERO, 0, 0);
+        leader.receive(acknowledgement);
         leader.pass(LIMITS.diskStallNanos());
+        leader.receive(acknowledgement);
         leader.timer();
         assertEquals(RoleName.LEADER, leader.core.role());
         leader.pass(1);

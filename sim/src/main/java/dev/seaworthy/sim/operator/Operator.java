@@ -70,7 +70,7 @@ public final class Operator {
         this.draws = draws;
         this.world = world;
         nodes = scenario.nodes();
-        electionNanos = scenario.limits().electionTimeoutMaxNanos();
+        electionNanos = scenario.progressUnitNanos();
     }
 
     /** Every change the operator has requested, in order. */

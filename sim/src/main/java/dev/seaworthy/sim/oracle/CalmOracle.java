@@ -13,7 +13,8 @@ import java.util.List;
 
 /**
  * Checks that one leader gets its work done while no fault is active: every member that is behind gets on, the leader
- * commits what it has appended, and a member that has applied everything owes no outcome. The {@link LivenessOracle}
+ * commits what it has appended, and a member that has applied everything owes no outcome. A leader also stays
+ * in office however slow the disks are, if all are equally slow. The {@link LivenessOracle}
  * looks only at the end, when the next leader or a client's retry may have covered up a standstill.
  *
  * <p>Times are virtual nanoseconds. Not thread safe.
@@ -107,6 +108,15 @@ public final class CalmOracle {
             expectMove(nowNanos, leader, was != null && was.appliedIndex() == leader.appliedIndex(), "LEADER_STUCK");
         }
         expectNoDebt(nowNanos, leader);
+    }
+
+    /** A leader has stepped down because of its disk, although no fault has affected any disk since its election. */
+    public void steppedDownForItsDisk(int node) {
+        sink.report(
+                PROGRESS,
+                "NEEDLESS_STEP_DOWN",
+                Sentence.node(node),
+                " steps down because its disk is slow, although all disks are equally slow and no fault is active");
     }
 
     private void expectMove(long nowNanos, Standing member, boolean stands, String code) {

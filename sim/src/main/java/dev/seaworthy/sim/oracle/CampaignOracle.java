@@ -4,6 +4,7 @@ import static dev.seaworthy.sim.event.Sentence.term;
 
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RoleName;
 
@@ -24,10 +25,12 @@ final class CampaignOracle {
     private long preVotes;
 
     private boolean ordered;
+    private long latestDeadlineNanos = Long.MIN_VALUE;
 
     CampaignOracle(ProcessGhost process) {
         this.process = process;
         waitsSinceNanos = process.nowNanos;
+        extendDeadline();
     }
 
     void received(Message message) {
@@ -95,12 +98,19 @@ final class CampaignOracle {
 
     /** The replica, which does not lead, wants its next turn at this time. */
     void rests(long deadlineNanos) {
-        // One whose disk is full lets the others go first.
-        long longestNanos =
-                process.limits.electionTimeoutMaxNanos() + priorityNanos() + process.limits.electionTimeoutMinNanos();
-        if (deadlineNanos > process.nowNanos + longestNanos) {
+        if (deadlineNanos > latestDeadlineNanos) {
             process.report(CAMPAIGN, "NO_TIMEOUT", " would sleep through its election timeout");
         }
+    }
+
+    /** Allows for an election timeout that starts now, with the current backoff and the latency of the disk. */
+    void extendDeadline() {
+        Limits limits = process.limits;
+        // One whose disk is full lets the others go first.
+        long longestNanos = limits.electionTimeoutMaxNanos() + priorityNanos() + limits.electionTimeoutMinNanos();
+        long syncNanos = process.longestSyncNanos > limits.heartbeatNanos() ? process.longestSyncNanos : 0;
+        latestDeadlineNanos =
+                Math.max(latestDeadlineNanos, process.nowNanos + longestNanos * process.backoffFactor() + syncNanos);
     }
 
     private long priorityNanos() {

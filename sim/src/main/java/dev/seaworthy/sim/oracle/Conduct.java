@@ -29,6 +29,9 @@ public final class Conduct {
 
     private boolean halted;
 
+    /** When the oldest write was submitted whose sync the next turn reports; {@link Long#MAX_VALUE} if there is none. */
+    private long syncedSinceNanos = Long.MAX_VALUE;
+
     /** Begins to watch a process that starts now. */
     public Conduct(Oracles oracles, CoreOptions options, long nowNanos) {
         process = new ProcessGhost(oracles.ghost(), options);
@@ -41,6 +44,16 @@ public final class Conduct {
     /** The replica begins a turn: everything up to {@link #onTurnEnded} happens at this time. */
     public void onTurn(long nowNanos) {
         process.nowNanos = nowNanos;
+        if (syncedSinceNanos != Long.MAX_VALUE) {
+            process.longestSyncNanos = Math.max(process.longestSyncNanos, nowNanos - syncedSinceNanos);
+            syncedSinceNanos = Long.MAX_VALUE;
+        }
+        campaigns.extendDeadline();
+    }
+
+    /** A write that was submitted at this time is durable. The replica learns that in its next turn. */
+    public void onSynced(long submittedNanos) {
+        syncedSinceNanos = Math.min(syncedSinceNanos, submittedNanos);
     }
 
     /** The replica is about to handle a message. */
@@ -78,9 +91,14 @@ public final class Conduct {
             replies.ignores();
         } else if (effect instanceof Effect.AdvanceCommit commit) {
             replies.commits(commit.commitIndex());
+            if (process.termAt(commit.commitIndex()) == process.hardState.term()) {
+                process.termsWithoutCommit = 0;
+            }
         } else if (effect instanceof Effect.SaveHardState saved) {
             grants.saves(saved.state());
             campaigns.saves(saved.state());
+            process.termsWithoutCommit += saved.state().term() > process.hardState.term() ? 1 : 0;
+            campaigns.extendDeadline();
             process.hardState = saved.state();
         } else if (effect instanceof Effect.ChangeRole change) {
             campaigns.becomes(change.role());

@@ -21,6 +21,9 @@ final class FlowOracle {
     /** When to check next that the leader has a quorum. */
     private long countsAtNanos;
 
+    /** Whether it waits for a member that it has told to campaign, which is silent while it syncs its vote. */
+    private boolean handsOver;
+
     FlowOracle(ProcessGhost process) {
         this.process = process;
         activate(process.ghost.electorate(process.node).configuration());
@@ -45,6 +48,10 @@ final class FlowOracle {
             if (member != null) {
                 member.sends(send);
             }
+        } else if (effect instanceof Effect.Send send && send.message() instanceof Message.TimeoutNow) {
+            handsOver = true;
+        } else if (effect instanceof Effect.EndTransfer) {
+            handsOver = false;
         } else if (effect instanceof Effect.ActivateConfiguration active) {
             activate(active.configuration());
         } else if (effect instanceof Effect.ChangeRole change
@@ -59,10 +66,10 @@ final class FlowOracle {
         for (int i = 0; i < members.size(); i++) {
             members.get(i).rests(deadlineNanos);
         }
-        if (process.nowNanos >= countsAtNanos) {
+        if (process.nowNanos >= countsAtNanos && !handsOver) {
             countsAtNanos = process.nowNanos + process.limits.heartbeatNanos();
             // The leader itself counts only with its heartbeats.
-            if (!hasQuorumWithin(process.limits.electionTimeoutMaxNanos() + process.limits.heartbeatNanos(), true)) {
+            if (!hasQuorumWithin(process.limits.electionTimeoutMaxNanos() * process.backoffFactor() + process.limits.heartbeatNanos(), true)) {
                 process.report(
                         FLOW,
                         "LEADS_WITHOUT_QUORUM",

@@ -69,7 +69,7 @@ public final class HeldLeaseOracle {
     public HeldLeaseOracle(Scenario scenario, ViolationSink sink) {
         areClocksGood =
                 scenario.machines().stream().mapToInt(MachineSpec::driftPpm).allMatch(ppm -> ppm <= DRIFT_MAX_PPM);
-        endsWithinNanos = ENDS_WITHIN_TIMEOUTS * scenario.limits().electionTimeoutMaxNanos();
+        endsWithinNanos = ENDS_WITHIN_TIMEOUTS * scenario.progressUnitNanos();
         this.sink = sink;
     }
 

@@ -54,7 +54,8 @@ public final class LivenessOracle {
      * The parameters of one run that determine the bounds.
      *
      * @param nodes how many replicas there are
-     * @param electionTimeoutMaxNanos the longest election timeout
+     * @param electionTimeoutMaxNanos the longest election timeout; in a slow cluster, the longer
+     *     {@link dev.seaworthy.sim.scenario.Scenario#progressUnitNanos}
      * @param retryNanos how long a client waits for an answer before it tries the next node
      * @param healNanos when every fault ends, in virtual nanoseconds
      * @param logEntriesMax the most entries a log may have at rest: those after the newest snapshot, and the trailing

@@ -25,12 +25,23 @@ final class ProcessGhost {
     /** The last message of this turn; null if there is none, or if it was for another member. */
     Message cause;
 
+    /** How many terms it has entered since it last committed an entry of its current term. */
+    int termsWithoutCommit;
+
+    /** The longest time that one of its writes took to become durable. */
+    long longestSyncNanos;
+
     ProcessGhost(Ghost ghost, CoreOptions options) {
         this.ghost = ghost;
         this.options = options;
         node = (int) options.self().nodeId();
         limits = options.limits();
         hardState = ghost.hardState(node);
+    }
+
+    /** By how much it may lengthen its election timeouts: twice per term without a commit, from the third on. */
+    long backoffFactor() {
+        return 1L << Math.min(30, Math.max(0, termsWithoutCommit - 2));
     }
 
     /** Reports what the process did: the story goes on after its name. */

@@ -36,7 +36,8 @@ final class Dice {
         USERS(22),
         PHASES(23),
         RECIPE(24),
-        LOCKS(25);
+        LOCKS(25),
+        LATENCY(26);
 
         private final int code;
 

@@ -86,6 +86,11 @@ final class Knobs {
             electionMaxNanos = electionMinNanos * dice.between(120, 200) / 100;
             heartbeatNanos = electionMinNanos * dice.between(15, 48) / 100;
         }
+        if (profile == Profile.SLOW) {
+            // With few entries in flight, a slow cluster would commit less than its clients ask for.
+            return usual.withTrailingEntries(dice.between(0, 60))
+                    .withDiskStallNanos(electionMaxNanos * dice.between(100, 350) / 100);
+        }
         boolean small = wishes.contains(Wish.SMALL_MESSAGES) ? dice.chance(80) : dice.chance(25);
         int appendEntriesMax = small ? dice.between(1, 3) : usual.appendEntriesMax();
         int inflightMessagesMax = small || dice.chance(10) ? dice.between(1, 2) : usual.inflightMessagesMax();

@@ -13,7 +13,9 @@ public enum Profile {
     /** Faults at critical moments of the protocol. */
     TRIGGERED,
     /** Variations of scenarios that once exposed a bug, with additional faults. */
-    CORPUS;
+    CORPUS,
+    /** Disks or a network that are permanently slower than the election timeout, with a few faults. */
+    SLOW;
 
     /** The name in command-line options. */
     public String word() {

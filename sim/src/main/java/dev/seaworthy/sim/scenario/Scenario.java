@@ -118,6 +118,19 @@ public record Scenario(
                 actions, faults, healNanos, null, null);
     }
 
+    /**
+     * The unit of the time bounds on progress, in nanoseconds. It is the longest election timeout, unless the disks or
+     * the network are too slow for that timeout even without faults; then it is eight times a sync and a round trip.
+     */
+    public long progressUnitNanos() {
+        long roundNanos = disk.syncMinNanos()
+                + disk.syncMeanNanos()
+                + 2 * (network.delayMinNanos() + network.delayMeanNanos());
+        return roundNanos <= limits.electionTimeoutMinNanos() / 2
+                ? limits.electionTimeoutMaxNanos()
+                : Math.max(limits.electionTimeoutMaxNanos(), 8 * roundNanos);
+    }
+
     /** This scenario with another expected failure; null for none. */
     public Scenario expecting(FailureSignature failure) {
         return new Scenario(

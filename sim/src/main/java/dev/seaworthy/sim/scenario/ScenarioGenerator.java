@@ -15,8 +15,9 @@ import java.util.Locale;
  *
  * <ul>
  *   <li><b>everything</b> (25 %): every kind of fault, with the usual timeouts;
- *   <li><b>swarm</b> (35 %): each kind of fault present or absent by a coin toss, and all settings drawn over orders of
+ *   <li><b>swarm</b> (33 %): each kind of fault present or absent by a coin toss, and all settings drawn over orders of
  *       magnitude; the absence of one kind often lets the others get further;
+ *   <li><b>slow</b> (2 %): all disks or all links slower than the election timeout, also after the heal;
  *   <li><b>triggered</b> (40 %): faults and changes at the moments of the protocol at which they hurt most, see
  *       {@link Template}.
  * </ul>
@@ -24,12 +25,13 @@ import java.util.Locale;
  * <p>A {@link Portfolio} may select a single profile, among them <b>calm</b> and <b>corpus</b>, which are not in the
  * mixture, and may exclude hazards. Excluding a hazard leaves the other settings of a scenario unchanged.
  *
- * <p>All times are proportional to the election timeout, so that the number of events in a run hardly depends on it.
- * Without faults, the network and the disks are always good enough for the cluster to come to rest after the heal time.
+ * <p>All times are proportional to the election timeout, so that the number of events in a run hardly depends on it. In
+ * the slow profile, the times of faults and clients are proportional to the latency instead.
  */
 public final class ScenarioGenerator {
     private static final int EVERYTHING_PERCENT = 25;
-    private static final int SWARM_PERCENT = 35;
+    private static final int SWARM_PERCENT = 33;
+    private static final int SLOW_PERCENT = 2;
 
     private static final int NODES_MAX = 9;
 
@@ -61,6 +63,8 @@ public final class ScenarioGenerator {
             profile = Profile.EVERYTHING;
         } else if (percent < EVERYTHING_PERCENT + SWARM_PERCENT) {
             profile = Profile.SWARM;
+        } else if (percent < EVERYTHING_PERCENT + SWARM_PERCENT + SLOW_PERCENT) {
+            profile = Profile.SLOW;
         } else {
             profile = Profile.TRIGGERED;
         }
@@ -97,12 +101,18 @@ public final class ScenarioGenerator {
         int nodes = wantedNodes == 0 ? Math.min(NODES_MAX, voters + knobs.spares(voters)) : wantedNodes;
         Limits limits = knobs.limits();
         List<MachineSpec> machines = knobs.machines(nodes);
-        long healNanos = dice(Dice.Part.DURATION).between(20, 44) * limits.electionTimeoutMaxNanos();
-        FaultPlan plan = new FaultPlan(nodes, voters, limits, healNanos, hazards);
+        Latencies latencies = new Latencies(knobs.network(limits), knobs.disk(limits));
+        Limits pace = limits;
+        if (profile == Profile.SLOW) {
+            latencies = latencies.slowerThan(limits, dice(Dice.Part.LATENCY));
+            pace = latencies.stretch(limits);
+        }
+        long healNanos = dice(Dice.Part.DURATION).between(20, 44) * pace.electionTimeoutMaxNanos();
+        FaultPlan plan = new FaultPlan(nodes, voters, pace, healNanos, hazards);
         addFaults(plan);
         addUpgrades(plan, machines);
         new TimedFaults(dice(Dice.Part.PHASES), plan).addPhases();
-        WorkloadSpec workload = workload(limits, healNanos);
+        WorkloadSpec workload = workload(pace, healNanos);
         return new Scenario(
                 Scenario.FORMAT,
                 seed,
@@ -111,8 +121,8 @@ public final class ScenarioGenerator {
                 voters,
                 limits,
                 knobs.replica(machines),
-                knobs.network(limits),
-                knobs.disk(limits),
+                latencies.network(),
+                latencies.disk(),
                 machines,
                 knobs.sessions(workload.clients(), healNanos),
                 workload,
@@ -171,13 +181,14 @@ public final class ScenarioGenerator {
 
     private WorkloadSpec workload(Limits limits, long healNanos) {
         Dice dice = dice(Dice.Part.WORKLOAD);
-        int operations = dice.between(110, 240);
+        int operations = profile == Profile.SLOW ? dice.between(10, 30) : dice.between(110, 240);
         long electionNanos = limits.electionTimeoutMaxNanos();
         int clients = dice.between(2, 4);
         int keys = dice.between(1, 4);
         int getPpm = wishes.contains(Wish.MANY_READS) ? dice.between(500_000, 750_000) : dice.between(200_000, 700_000);
         long thinkMeanNanos = healNanos * dice.between(50, 90) / 100 / operations;
-        long retryNanos = dice.logUniform(electionNanos / 4, electionNanos * 2);
+        // Clients that retry faster than a slow cluster commits would fill its log with retries.
+        long retryNanos = dice.logUniform(profile == Profile.SLOW ? electionNanos * 2 : electionNanos / 4, electionNanos * 2);
         long giveUpNanos = dice.logUniform(Math.max(electionNanos, retryNanos), electionNanos * 6);
         int anywherePpm = dice.chance(50) ? dice.logUniform(10_000, 500_000) : 50_000;
         int localPpm = dice.chance(30) ? dice.logUniform(10_000, 300_000) : 0;
@@ -241,6 +252,12 @@ public final class ScenarioGenerator {
                 }
                 if (acting.chance(30)) {
                     actions.addRepairs(1);
+                }
+            }
+            case SLOW -> {
+                timed.add(dice.between(1, 4), someKinds(dice));
+                if (acting.chance(30)) {
+                    actions.add(acting.between(1, 3));
                 }
             }
             case CALM, CORPUS -> throw new IllegalStateException(profile + " has no faults of its own");

@@ -65,7 +65,7 @@ public final class WatchClient {
         this.oracle = oracle;
         nodes = scenario.nodes();
         healNanos = scenario.healNanos();
-        long electionNanos = scenario.limits().electionTimeoutMaxNanos();
+        long electionNanos = scenario.progressUnitNanos();
         calmNanos = CALM_TIMEOUTS * electionNanos;
         stormNanos =
                 draws.logUniform(electionNanos, STORM_TIMEOUTS_MAX * electionNanos, Concern.WATCH, number, 0, PATIENCE);

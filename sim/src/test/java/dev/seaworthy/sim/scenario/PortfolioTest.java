@@ -138,7 +138,7 @@ class PortfolioTest {
         assertRefused("nothing is left", () -> {
             Hazards.of(List.of(), List.of("process", "network", "disk", "clock", "membership", "clients", "lull"));
         });
-        assertRefused("no profile 'storm'; there are default, calm, everything, swarm, triggered, corpus", () -> {
+        assertRefused("no profile 'storm'; there are default, calm, everything, swarm, triggered, corpus, slow", () -> {
             Portfolio.profile("storm");
         });
         Hazards some = Hazards.of(List.of("crash"), List.of());

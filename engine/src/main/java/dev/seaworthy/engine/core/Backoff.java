@@ -1,0 +1,80 @@
+package dev.seaworthy.engine.core;
+
+/**
+ * Lengthens timeouts that have proved too short, so that a cluster makes progress at any finite latency.
+ *
+ * <p>Only evidence of latency counts, never silence. Election timeouts grow with the terms that begin and commit
+ * nothing. Because of PreVote, no term begins without a reachable quorum, so a replica that was cut off for a day
+ * returns with its usual timeouts. Read timeouts grow with confirmations that arrive late.
+ */
+final class Backoff {
+    /** One election and its repetition after a split vote are normal. */
+    private static final int FREE_TERMS = 2;
+
+    /** After this many read timeouts without a late confirmation, the read timeout is halved. */
+    private static final int READ_DECAY_TIMEOUTS = 16;
+
+    private final Limits limits;
+
+    /** How many terms this process has entered since it last saw an entry of its current term committed. */
+    private int termsWithoutCommit;
+
+    private int readDoublings;
+    private long readChangedNanos;
+
+    Backoff(Limits limits) {
+        this.limits = limits;
+    }
+
+    void onNewTerm() {
+        termsWithoutCommit = Math.min(termsWithoutCommit + 1, FREE_TERMS + doublingsMax());
+    }
+
+    void onCommitInTerm() {
+        termsWithoutCommit = 0;
+    }
+
+    /** The factor of election timeouts, and of the time for which a new leader waits for a quorum; at least 1. */
+    long electionFactor() {
+        return 1L << Math.max(0, termsWithoutCommit - FREE_TERMS);
+    }
+
+    /** A read has timed out although the leader and its quorum were reachable. */
+    void onLateRead(long nowNanos) {
+        // Reads that were accepted before the last doubling say nothing about the current timeout.
+        if (readDoublings == 0 || nowNanos - readChangedNanos >= readTimeoutNanos()) {
+            readDoublings = Math.min(readDoublings + 1, doublingsMax());
+            readChangedNanos = nowNanos;
+        }
+    }
+
+    /** When a read that is accepted now times out. */
+    long readDeadlineNanos(long nowNanos) {
+        while (readDoublings > 0 && nowNanos - readChangedNanos > READ_DECAY_TIMEOUTS * readTimeoutNanos()) {
+            readChangedNanos += READ_DECAY_TIMEOUTS * readTimeoutNanos();
+            readDoublings--;
+        }
+        return nowNanos + readTimeoutNanos();
+    }
+
+    private long readTimeoutNanos() {
+        return limits.electionTimeoutMaxNanos() << readDoublings;
+    }
+
+    /** Keeps every timeout within {@link Limits#TIME_MAX_NANOS}. */
+    private int doublingsMax() {
+        return Long.SIZE - 1 - Long.numberOfLeadingZeros(Limits.TIME_MAX_NANOS / limits.electionTimeoutMaxNanos());
+    }
+
+    void encode(StateWriter out) {
+        out.number(termsWithoutCommit).number(readDoublings).number(readChangedNanos);
+    }
+
+    static Backoff decode(Limits limits, StateReader in) {
+        Backoff backoff = new Backoff(limits);
+        backoff.termsWithoutCommit = (int) in.number();
+        backoff.readDoublings = (int) in.number();
+        backoff.readChangedNanos = in.number();
+        return backoff;
+    }
+}

@@ -1,0 +1,45 @@
+package dev.seaworthy.engine.core;
+
+/** Measures how long numbered operations take that complete in order. It follows one operation at a time. */
+final class LatencySampler {
+    /** The number of the operation being followed; 0 if there is none. */
+    private long sample;
+
+    private long startedNanos;
+    private long lastNanos;
+
+    void started(long number, long nowNanos) {
+        if (sample == 0) {
+            sample = number;
+            startedNanos = nowNanos;
+        }
+    }
+
+    /** Every operation up to {@code number} (inclusive) is complete. */
+    void completed(long number, long nowNanos) {
+        if (sample != 0 && sample <= number) {
+            sample = 0;
+            lastNanos = nowNanos - startedNanos;
+        }
+    }
+
+    /** The duration of the last completed sample; 0 before the first one. */
+    long lastNanos() {
+        return lastNanos;
+    }
+
+    /** Abandons the current sample. See {@link ClocklessCore#encode}. */
+    void abandon() {
+        sample = 0;
+    }
+
+    void encode(StateWriter out) {
+        out.number(sample).number(startedNanos).number(lastNanos);
+    }
+
+    void decode(StateReader in) {
+        sample = in.number();
+        startedNanos = in.number();
+        lastNanos = in.number();
+    }
+}

@@ -1,0 +1,182 @@
+package dev.seaworthy.engine.core;
+
+import static dev.seaworthy.engine.core.CoreHarness.LIMITS;
+import static dev.seaworthy.engine.core.CoreHarness.member;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Timeouts adapt to disks and networks that are slower than the election timeout. */
+class SlowClusterTest {
+    private static final long MIN = LIMITS.electionTimeoutMinNanos();
+    private static final long MAX = LIMITS.electionTimeoutMaxNanos();
+    private static final long STALL = LIMITS.diskStallNanos();
+
+    @Test
+    void candidateWaitsForItsOwnSyncAndAsLongForTheVoters() {
+        CoreHarness node = CoreHarness.started(1, 3);
+        becomeCandidate(node);
+        long began = node.now;
+        node.timeOut();
+        node.timeOut();
+        assertEquals(RoleName.CANDIDATE, node.core.role());
+
+        node.persistAll();
+
+        assertTimeout(node, MIN + node.now - began, MAX + node.now - began);
+    }
+
+    @Test
+    void singleLongStallLengthensTheTimeoutOnlyUpToABound() {
+        CoreHarness node = CoreHarness.started(1, 3);
+        becomeCandidate(node);
+        node.pass(1000 * MAX);
+        node.persistAll();
+
+        assertTimeout(node, MIN + 4 * MAX, 5 * MAX);
+    }
+
+    @Test
+    void electionTimeoutDoublesFromTheThirdTermUntilATermCommits() {
+        CoreHarness node = CoreHarness.started(1, 3);
+        for (long factor : new long[] {1, 1, 2, 4, 8}) {
+            becomeCandidate(node);
+            node.persistAll();
+            assertTimeout(node, factor * MIN, factor * MAX);
+            assertEquals(factor, node.fork().core.state.backoff.electionFactor());
+        }
+
+        node.receive(append(5, 0));
+        assertTimeout(node, 8 * MIN, 8 * MAX);
+        node.receive(append(5, 1));
+        node.receive(append(5, 1));
+        assertTimeout(node, MIN, MAX);
+    }
+
+    @Test
+    void replicaThatIsCutOffDoesNotBackOff() {
+        CoreHarness node = CoreHarness.started(1, 3);
+        for (int round = 0; round < 20; round++) {
+            node.timeOut();
+            assertTimeout(node, MIN, MAX);
+        }
+    }
+
+    @Test
+    void backoffNeverExceedsTheLongestDuration() {
+        Backoff backoff = new Backoff(LIMITS);
+        for (int term = 0; term < 100; term++) {
+            backoff.onNewTerm();
+        }
+
+        long longest = backoff.electionFactor() * MAX;
+        assertTrue(longest > Limits.TIME_MAX_NANOS / 2 && longest <= Limits.TIME_MAX_NANOS, longest + " ns");
+    }
+
+    @Test
+    void leaderStaysIfTheOtherDisksAreSlowToo() {
+        CoreHarness leader = CoreHarness.leader(3);
+        acknowledge(leader, 0);
+        leader.pass(STALL * 9 / 10);
+        acknowledge(leader, 1);
+        leader.pass(STALL);
+        acknowledge(leader, 1);
+        assertArrayEquals(leader.core.encode(), leader.fork().core.encode());
+
+        leader.timer();
+
+        assertEquals(RoleName.LEADER, leader.core.role());
+    }
+
+    @Test
+    void leaderWithAHungDiskStepsDownEvenWithoutAFasterVoter() {
+        CoreHarness leader = CoreHarness.leader(1);
+        leader.pass(10 * STALL);
+        leader.timer();
+        assertEquals(RoleName.LEADER, leader.core.role());
+
+        leader.pass(1);
+        leader.timer();
+
+        assertEquals(RoleName.FOLLOWER, leader.core.role());
+    }
+
+    @Test
+    void transferAllowsForTheLatencyOfCommits() {
+        CoreHarness leader = CoreHarness.leader(2);
+        leader.pass(2 * MAX);
+        leader.persistAll();
+        acknowledge(leader, 1);
+        assertEquals(7 * MAX, leader.core.quorumTimeoutNanos());
+        assertTrue(leader.core.onTransfer(leader.now, 2).isAccepted());
+
+        leader.pass(7 * MAX - 1);
+        leader.timer();
+        assertEquals(List.of(), leader.effects(Effect.EndTransfer.class));
+        leader.pass(1);
+        leader.timer();
+        assertEquals(
+                List.of(new Effect.EndTransfer(member(2), Reason.TRANSFER_TIMED_OUT)),
+                leader.effects(Effect.EndTransfer.class));
+    }
+
+    @Test
+    void readTimeoutDoublesAfterALateReplyButNotAfterALostOne() {
+        CoreHarness follower = CoreHarness.started(1, 3);
+        follower.receive(append(1, 1));
+        follower.persistAll();
+        long lost = follower.read().number();
+        passWithLeader(follower, MAX);
+        assertEquals(List.of(new Effect.ReadFailed(lost, Reason.READ_TIMED_OUT)), failedReads(follower));
+        long late = follower.read().number();
+        passWithLeader(follower, MAX);
+        assertEquals(2, failedReads(follower).size());
+
+        long boot = follower.core.state.askedReads.boot();
+        follower.receive(new Message.ReadIndexReply(member(2), member(1), 1, boot, late, 1));
+
+        follower.read();
+        passWithLeader(follower, 2 * MAX - 1);
+        assertEquals(2, failedReads(follower).size());
+        passWithLeader(follower, 1);
+        assertEquals(3, failedReads(follower).size());
+
+        passWithLeader(follower, 32 * MAX);
+        follower.read();
+        passWithLeader(follower, MAX);
+        assertEquals(4, failedReads(follower).size(), "the timeout has returned to its usual length");
+    }
+
+    private static List<Effect.ReadFailed> failedReads(CoreHarness node) {
+        return node.effects(Effect.ReadFailed.class);
+    }
+
+    private static void passWithLeader(CoreHarness follower, long nanos) {
+        follower.pass(nanos);
+        follower.receive(append(1, 1));
+        follower.timer();
+    }
+
+    private static void becomeCandidate(CoreHarness node) {
+        node.timeOut();
+        node.receive(new Message.PreVoteReply(member(2), member(1), node.core.term(), true));
+    }
+
+    private static void acknowledge(CoreHarness leader, long index) {
+        leader.receive(new Message.AppendEntriesReply(member(2), member(1), 1, true, index, EntryId.ZERO, 0, 0));
+    }
+
+    /** The first entry of node 2, which leads this term. */
+    private static Message append(long term, long leaderCommit) {
+        return new Message.AppendEntries(
+                member(2), member(1), term, EntryId.ZERO, leaderCommit, 0, Progress.UNKNOWN, TestEntries.ofTerms(term));
+    }
+
+    private static void assertTimeout(CoreHarness node, long least, long below) {
+        long timeout = node.core.nextDeadlineNanos() - node.now;
+        assertTrue(timeout >= least && timeout < below, timeout + " ns is not from " + least + " to " + below);
+    }
+}

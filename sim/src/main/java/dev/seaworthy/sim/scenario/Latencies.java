@@ -1,0 +1,38 @@
+package dev.seaworthy.sim.scenario;
+
+import dev.seaworthy.engine.core.Limits;
+
+/** The network and the disks of a scenario, without faults. */
+record Latencies(NetworkSpec network, DiskSpec disk) {
+    private static final int SYNC_TIMEOUTS_MAX = 8;
+    private static final int DELAY_TIMEOUTS_MAX = 3;
+
+    /** Raises the time of every sync, the delay of every message, or both, to the order of the election timeout. */
+    Latencies slowerThan(Limits limits, Dice dice) {
+        long leastNanos = limits.electionTimeoutMinNanos() / 2;
+        long timeoutNanos = limits.electionTimeoutMaxNanos();
+        long syncNanos = dice.logUniform(leastNanos, SYNC_TIMEOUTS_MAX * timeoutNanos);
+        long delayNanos = dice.logUniform(leastNanos / 2, DELAY_TIMEOUTS_MAX * timeoutNanos);
+        boolean slowDisks = dice.chance(70);
+        boolean slowNetwork = !slowDisks || dice.chance(30);
+        return new Latencies(
+                new NetworkSpec(
+                        slowNetwork ? delayNanos : network.delayMinNanos(),
+                        network.delayMeanNanos(),
+                        network.tailPpm(),
+                        network.tailNanos(),
+                        network.lossPpm(),
+                        network.duplicationPpm(),
+                        network.inOrder()),
+                slowDisks ? new DiskSpec(syncNanos, syncNanos / 16, disk.readMeanNanos(), disk.snapshotMeanNanos()) : disk);
+    }
+
+    /** These limits with timeouts that are longer by a sync and a round trip. */
+    Limits stretch(Limits limits) {
+        long roundNanos = disk.syncMinNanos() + 2 * network.delayMinNanos();
+        return limits.withTimeoutsNanos(
+                limits.heartbeatNanos(),
+                limits.electionTimeoutMinNanos() + roundNanos,
+                limits.electionTimeoutMaxNanos() + roundNanos);
+    }
+}
