@@ -20,6 +20,9 @@ import org.slf4j.LoggerFactory;
 final class NodeDisk implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDisk.class);
 
+    /** A start keeps at most this part of the heap of its log in memory, and replays the rest from the disk. */
+    private static final int LOADED_HEAP_DIVISOR = 32;
+
     /** Null once it has been taken. */
     private Restored restored;
 
@@ -32,7 +35,10 @@ final class NodeDisk implements AutoCloseable {
      * @param inbox takes the disk's results, for the replica's thread
      */
     NodeDisk(RaftNodeBuilder wanted, ReplicaInbox inbox) {
-        directory = DataDirectory.open(wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member));
+        long loadedBytesMax =
+                Math.min(wanted.logCacheBytesMax, Runtime.getRuntime().maxMemory() / LOADED_HEAP_DIVISOR);
+        directory = DataDirectory.open(
+                wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member), loadedBytesMax);
         LOG.info("node {}: opened {}, {}", wanted.member.nodeId(), wanted.directory, words(directory.verdict()));
         restored = directory.log().restored();
         storage = new ReplicaStorage(directory, inbox, wanted.storage, wanted.syncs);

@@ -52,7 +52,7 @@ public final class RaftNodeBuilder {
     IntSupplier required = () -> Capabilities.NONE;
     int snapshotEntries = 100_000;
     long snapshotLogBytesMax = Runtime.getRuntime().maxMemory() / 16;
-    long logCacheBytesMax = 64L << 20;
+    long logCacheBytesMax = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 16);
     int requestsMax = 16_384;
     long requestBytesMax = 64L << 20;
     long inboxBytesMax = 64L << 20;
@@ -182,8 +182,8 @@ public final class RaftNodeBuilder {
     /**
      * Takes a snapshot whenever this many entries have been applied, whatever it costs. By default, snapshots are
      * {@linkplain dev.seaworthy.engine.host.ReplicaOptions#snapshotLogBytesMax spaced by their cost}: 100,000 entries
-     * apart for a small state, and further for a large one, up to a sixteenth of the maximum heap, because a node that
-     * starts reads its log into memory.
+     * apart for a small state, and further for a large one, up to a sixteenth of the maximum heap, which limits what a
+     * node that starts has to replay.
      */
     public RaftNodeBuilder snapshotEntries(int entries) {
         snapshotEntries = entries;
@@ -191,7 +191,10 @@ public final class RaftNodeBuilder {
         return this;
     }
 
-    /** How many bytes of the log may stay in memory for followers that lag; 64 MiB by default. */
+    /**
+     * How many bytes of the log may stay in memory for followers that lag; by default 64 MiB, or a sixteenth of the
+     * maximum heap if that is less.
+     */
     public RaftNodeBuilder logCacheBytesMax(long bytes) {
         logCacheBytesMax = bytes;
         return this;

@@ -56,7 +56,7 @@ final class NodeProcess {
      * @throws IllegalArgumentException if the replica refuses it
      */
     void restore(Restored restored) {
-        world.oracles().onStarted(id, restored, node.capabilities());
+        world.oracles().onStarted(id, node.storage().withAllPayloads(restored), node.capabilities());
         ReplicaOptions options = world.options(node.member(), incarnation, node.capabilities());
         node.monitor().started(restored, options.core());
         Ports ports = new Ports(

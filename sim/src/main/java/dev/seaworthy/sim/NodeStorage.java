@@ -1,6 +1,7 @@
 package dev.seaworthy.sim;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
@@ -19,6 +20,9 @@ import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * A machine's disk, on which each of its processes opens the same log store and snapshot archive as in production. Not
@@ -109,7 +113,10 @@ final class NodeStorage {
         // Opening needs little space, which a full disk keeps in reserve.
         disk.setFull(false);
         SimStore opened = disk.open();
-        store = DurableLogStore.open(opened, disk.slots(), opened.verdict(), MarkSync.BEFORE_ACKNOWLEDGING);
+        long loadedBytesMax =
+                Objects.requireNonNullElse(world.scenario().replica().loadedBytesMax(), Long.MAX_VALUE);
+        store = DurableLogStore.open(
+                opened, disk.slots(), opened.verdict(), MarkSync.BEFORE_ACKNOWLEDGING, loadedBytesMax);
         Restored restored = store.restored();
         log = new NodeLog(node, world, store, restored.lastIndex());
         archive = new SnapshotArchive(blobs.open());
@@ -119,6 +126,15 @@ final class NodeStorage {
         blobs.syncThrough(blobs.operations());
         disk.setFull(usableBytes == 0);
         return restored;
+    }
+
+    /** What {@link #open} has just returned, with all payloads, for the oracles and the timeline. */
+    Restored withAllPayloads(Restored restored) {
+        long base = restored.base().index();
+        List<LogEntry> entries =
+                new ArrayList<>(store.read(base + 1, base + restored.unloaded().count()));
+        entries.addAll(restored.entries());
+        return new Restored(restored.configuration(), restored.hardState(), restored.start(), entries);
     }
 
     /**

@@ -159,7 +159,7 @@ final class SimNode {
             return;
         }
         if (world.isTraced()) {
-            world.tell(StoredEntries.started(id, restored, world.history()::words));
+            world.tell(StoredEntries.started(id, storage.withAllPayloads(restored), world.history()::words));
         }
         replica().start(localNow());
         noteConfiguration();

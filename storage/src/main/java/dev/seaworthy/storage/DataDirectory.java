@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -178,6 +179,30 @@ public final class DataDirectory implements AutoCloseable {
     /** The same, with options for either kind of log store; the directory says which it has. */
     public static DataDirectory open(
             Path path, StoreIdentity expected, MarkSync markSync, LevelDbOptions levelDb, SegmentOptions segments) {
+        return open(path, expected, markSync, kind -> new LogFolder(path, kind, levelDb, segments), Long.MAX_VALUE);
+    }
+
+    /**
+     * Like {@link #open(Path, StoreIdentity)}, in bounded memory: the whole log is verified, but only its newest
+     * entries stay loaded.
+     *
+     * @param loadedBytesMax the memory for the entries of {@link DurableLogStore#restored}
+     */
+    public static DataDirectory open(Path path, StoreIdentity expected, long loadedBytesMax) {
+        return open(
+                path,
+                expected,
+                MarkSync.LATER,
+                kind -> new LogFolder(path, kind, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT),
+                loadedBytesMax);
+    }
+
+    private static DataDirectory open(
+            Path path,
+            StoreIdentity expected,
+            MarkSync markSync,
+            Function<LogStoreKind, LogFolder> folders,
+            long loadedBytesMax) {
         StoreIdentity identity = identityOf(path);
         if (!identity.equals(expected)) {
             throw new StoreException("the data directory " + path + " belongs to " + identity.describe()
@@ -187,8 +212,8 @@ public final class DataDirectory implements AutoCloseable {
         try {
             Files.deleteIfExists(path.resolve(INITIALISING));
             // Read under the lock, because a migration may just have ended.
-            LogFolder folder = new LogFolder(path, logStoreOf(path), levelDb, segments);
-            DurableLogStore log = openLog(folder, markSync);
+            LogFolder folder = folders.apply(logStoreOf(path));
+            DurableLogStore log = openLog(folder, markSync, loadedBytesMax);
             DataDirectory opened = new DataDirectory(folder.leftBytes(), identity, lock, log, openSnapshots(path, log));
             opened.findFounders();
             return opened;
@@ -274,12 +299,12 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static DurableLogStore openLog(LogFolder folder, MarkSync markSync) {
+    private static DurableLogStore openLog(LogFolder folder, MarkSync markSync, long loadedBytesMax) {
         SlotStore slots = FileSlotStore.open(folder.data());
         LogFolder.Judged files = null;
         try {
             files = folder.open(slots);
-            return DurableLogStore.open(files.store(), slots, files.verdict(), markSync);
+            return DurableLogStore.open(files.store(), slots, files.verdict(), markSync, loadedBytesMax);
         } catch (RuntimeException | Error e) {
             slots.close();
             if (files != null) {

@@ -52,8 +52,7 @@ public final class DurableLogStore implements AutoCloseable {
         this.marks = marks;
         this.writer = opening.writer();
         this.verdict = opening.verdict();
-        LogScan scan = opening.scan();
-        this.restored = new Restored(scan.configuration(), hardState.state(), scan.start(), scan.entries());
+        this.restored = opening.scan().restored(hardState.state());
     }
 
     /** What {@link #open} found, and the writer that continues from there. */
@@ -108,12 +107,23 @@ public final class DurableLogStore implements AutoCloseable {
      * @throws StoreException if the store was never initialized, cannot be read or written, or is of an unknown version
      */
     public static DurableLogStore open(OrderedStore store, SlotStore slots, Verdict below, MarkSync markSync) {
+        return open(store, slots, below, markSync, Long.MAX_VALUE);
+    }
+
+    /**
+     * The same in bounded memory: all entries are verified, but only the newest stay loaded.
+     *
+     * @param loadedBytesMax the memory for the entries of {@link #restored}; older ones are
+     *     {@linkplain Restored#unloaded unloaded}
+     */
+    public static DurableLogStore open(
+            OrderedStore store, SlotStore slots, Verdict below, MarkSync markSync, long loadedBytesMax) {
         if (below instanceof Verdict.Amnesia amnesia) {
             throw new AmnesiaException(amnesia.why());
         }
         HardStateCopies hardState = copiesOf(store, slots);
         Marks marks = Marks.read(slots, markSync);
-        LogScan scan = LogScan.of(store, hardState.state(), marks);
+        LogScan scan = LogScan.of(store, hardState.state(), marks, loadedBytesMax);
         Verdict verdict = worse(scan.damage(), below);
         boolean damaged = verdict instanceof Verdict.Damaged;
         // Record the loss before the evidence of it is removed. Without a loss, save the hard state again: a process
@@ -166,7 +176,7 @@ public final class DurableLogStore implements AutoCloseable {
         return restored;
     }
 
-    /** Frees the memory of {@link #restored}, which holds the whole log, payloads included. */
+    /** Frees the memory of {@link #restored}, which may hold the whole log. */
     public void forgetRestored() {
         restored = null;
     }

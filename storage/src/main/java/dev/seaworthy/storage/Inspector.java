@@ -1,10 +1,9 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.engine.core.Entries;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.engine.entry.ConfigurationCodec;
-import dev.seaworthy.engine.entry.LogEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,8 +161,8 @@ public final class Inspector {
             }
             LogFolder.Judged files = copy.open(slots);
             try (OrderedStore store = files.store()) {
-                LogScan scan = LogScan.of(store, hardState, marks);
-                log = shape(scan);
+                LogScan scan = LogScan.of(store, hardState, marks, 0);
+                log = shape(scan, scan.restored(hardState).log());
                 batches = scan.head().chained().stream()
                         .map(header -> new Inspection.Batch(
                                 header.sequence(),
@@ -186,22 +185,22 @@ public final class Inspector {
                             + log.snapshot().last().index() + ", on which the log stands, is missing or damaged");
         }
 
-        private static Inspection.Log shape(LogScan scan) {
+        private static Inspection.Log shape(LogScan scan, Entries entries) {
             List<Inspection.TermRun> terms = new ArrayList<>();
             List<Inspection.ConfigurationEntry> configurations = new ArrayList<>();
-            for (LogEntry entry : scan.entries()) {
+            for (int offset = 0; offset < entries.count(); offset++) {
+                long index = scan.base().entry().index() + 1 + offset;
                 int end = terms.size() - 1;
-                boolean goesOn = end >= 0 && terms.get(end).term() == entry.term();
-                long first = goesOn ? terms.get(end).firstIndex() : entry.index();
-                Inspection.TermRun run = new Inspection.TermRun(entry.term(), first, entry.index());
+                boolean goesOn = end >= 0 && terms.get(end).term() == entries.term(offset);
+                long first = goesOn ? terms.get(end).firstIndex() : index;
+                Inspection.TermRun run = new Inspection.TermRun(entries.term(offset), first, index);
                 if (goesOn) {
                     terms.set(end, run);
                 } else {
                     terms.add(run);
                 }
-                if (entry.kind() == EntryKind.CONFIGURATION) {
-                    configurations.add(new Inspection.ConfigurationEntry(
-                            entry.index(), ConfigurationCodec.decode(entry.payload())));
+                if (entries.kind(offset) == EntryKind.CONFIGURATION) {
+                    configurations.add(new Inspection.ConfigurationEntry(index, entries.configuration(offset)));
                 }
             }
             return new Inspection.Log(

@@ -184,11 +184,10 @@ final class LevelDbFiles {
     }
 
     private static FileCondition scan(Path file, LevelDbLogScan.Visitor visitor) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        LevelDbLogScan.Found found = LevelDbLogScan.of(bytes, visitor);
+        LevelDbLogScan.Found found = LevelDbLogScan.of(file, visitor);
         return new FileCondition(
                 file,
-                bytes.length,
+                Files.size(file),
                 found.soundBytes(),
                 found.writtenBytes(),
                 found.records(),

@@ -1,7 +1,12 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.storage.LevelDbCondition.Ending;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import java.util.zip.CRC32C;
 
 /**
@@ -73,7 +78,15 @@ final class LevelDbLogScan {
      */
     record Found(Ending ending, long soundBytes, long writtenBytes, long offset, String reason, int records) {}
 
-    private final byte[] file;
+    private final int fileBytes;
+
+    /** Reads the block that begins at an offset; only the last one of the file is short. */
+    private final IntFunction<byte[]> blocks;
+
+    /** The last block read. A log file is as large as LevelDB's write buffer, which may not fit into the heap. */
+    private byte[] block;
+
+    private int blockAt = -1;
     /** The end of the last nonzero byte. */
     private final int written;
 
@@ -86,14 +99,50 @@ final class LevelDbLogScan {
     private int sound;
     private int records;
 
-    private LevelDbLogScan(byte[] file) {
-        this.file = file;
-        this.written = endOfNonZero(file, 0, file.length);
+    private LevelDbLogScan(int fileBytes, IntFunction<byte[]> blocks) {
+        this.fileBytes = fileBytes;
+        this.blocks = blocks;
+        this.written = endOfNonZero(0, fileBytes);
     }
 
-    /** Reads a whole file. */
+    /** Scans the content of a file. */
     static Found of(byte[] file, Visitor visitor) {
-        return new LevelDbLogScan(file).scan(visitor);
+        IntFunction<byte[]> blocks = at -> Arrays.copyOfRange(file, at, Math.min(at + BLOCK_BYTES, file.length));
+        return new LevelDbLogScan(file.length, blocks).scan(visitor);
+    }
+
+    /** Scans a file, one block at a time. */
+    static Found of(Path path, Visitor visitor) throws IOException {
+        try (RandomAccessFile in = new RandomAccessFile(path.toFile(), "r")) {
+            int size = Math.toIntExact(in.length());
+            return new LevelDbLogScan(size, at -> read(in, at, Math.min(BLOCK_BYTES, size - at))).scan(visitor);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static byte[] read(RandomAccessFile in, int at, int bytes) {
+        byte[] content = new byte[bytes];
+        try {
+            in.seek(at);
+            in.readFully(content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return content;
+    }
+
+    /** The block that contains this offset of the file. */
+    private byte[] blockOf(int at) {
+        if (at - at % BLOCK_BYTES != blockAt) {
+            blockAt = at - at % BLOCK_BYTES;
+            block = blocks.apply(blockAt);
+        }
+        return block;
+    }
+
+    private int byteAt(int at) {
+        return blockOf(at)[at % BLOCK_BYTES] & 0xFF;
     }
 
     private Found scan(Visitor visitor) {
@@ -101,7 +150,7 @@ final class LevelDbLogScan {
         while (at < written) {
             int left = BLOCK_BYTES - at % BLOCK_BYTES;
             if (left < HEAD_BYTES) {
-                if (endOfNonZero(file, at, Math.min(at + left, file.length)) > at) {
+                if (endOfNonZero(at, Math.min(at + left, fileBytes)) > at) {
                     return damaged(at, "the filling at the end of a block is not zero");
                 }
                 at += left;
@@ -124,7 +173,7 @@ final class LevelDbLogScan {
 
     /** Adds a sound fragment. Returns what is wrong with its position or the completed record; null if nothing is. */
     private String take(int at, int end, Visitor visitor) {
-        int type = file[at + TYPE_AT];
+        int type = byteAt(at + TYPE_AT);
         boolean begins = type == FULL || type == FIRST;
         if (begins == inRecord) {
             return begins ? "a record begins before the one before has ended" : "a record has no beginning";
@@ -137,7 +186,7 @@ final class LevelDbLogScan {
         if (dataBytes + size > data.length) {
             data = Arrays.copyOf(data, 2 * (dataBytes + size));
         }
-        System.arraycopy(file, at + HEAD_BYTES, data, dataBytes, size);
+        System.arraycopy(blockOf(at), at % BLOCK_BYTES + HEAD_BYTES, data, dataBytes, size);
         dataBytes += size;
         inRecord = type == FIRST || type == MIDDLE;
         if (inRecord) {
@@ -154,17 +203,17 @@ final class LevelDbLogScan {
     /** The end of the fragment at this offset; negative if there is no sound one. */
     private int soundFragmentEnd(int at) {
         int end = fragmentEnd(at);
-        if (end < 0 || end > file.length) {
+        if (end < 0 || end > fileBytes) {
             return -1;
         }
         CRC32C crc = new CRC32C();
-        crc.update(file, at + TYPE_AT, end - at - TYPE_AT);
+        crc.update(blockOf(at), at % BLOCK_BYTES + TYPE_AT, end - at - TYPE_AT);
         int value = (int) crc.getValue();
         return storedAt(at) == masked(value) ? end : -1;
     }
 
     private int storedAt(int at) {
-        return file[at] & 0xFF | (file[at + 1] & 0xFF) << 8 | (file[at + 2] & 0xFF) << 16 | (file[at + 3] & 0xFF) << 24;
+        return byteAt(at) | byteAt(at + 1) << 8 | byteAt(at + 2) << 16 | byteAt(at + 3) << 24;
     }
 
     /** The masked form in which a checksum is stored. */
@@ -177,11 +226,11 @@ final class LevelDbLogScan {
      * Negative if there is no valid header.
      */
     private int fragmentEnd(int at) {
-        if (at + HEAD_BYTES > file.length) {
+        if (at + HEAD_BYTES > fileBytes) {
             return -1;
         }
-        int size = file[at + 4] & 0xFF | (file[at + 5] & 0xFF) << 8;
-        int type = file[at + TYPE_AT];
+        int size = byteAt(at + 4) | byteAt(at + 5) << 8;
+        int type = byteAt(at + TYPE_AT);
         int end = at + HEAD_BYTES + size;
         return type >= FULL && type <= LAST && end <= blockEnd(at) ? end : -1;
     }
@@ -201,8 +250,8 @@ final class LevelDbLogScan {
 
     /** The offset of the next sound fragment after this one that begins a record; negative if there is none. */
     private int nextBeginning(int after) {
-        int block = Math.min(blockEnd(after), written);
-        for (int at = after + 1; at < block; at++) {
+        int end = Math.min(blockEnd(after), written);
+        for (int at = after + 1; at < end; at++) {
             if (isBeginning(at)) {
                 return at;
             }
@@ -218,13 +267,13 @@ final class LevelDbLogScan {
     }
 
     private boolean isBeginning(int at) {
-        return at + HEAD_BYTES <= file.length
-                && (file[at + TYPE_AT] == FULL || file[at + TYPE_AT] == FIRST)
+        return at + HEAD_BYTES <= fileBytes
+                && (byteAt(at + TYPE_AT) == FULL || byteAt(at + TYPE_AT) == FIRST)
                 && soundFragmentEnd(at) >= 0;
     }
 
     private boolean isUnfinished(int at) {
-        if (at + HEAD_BYTES > file.length) {
+        if (at + HEAD_BYTES > fileBytes) {
             return true;
         }
         int end = fragmentEnd(at);
@@ -235,10 +284,11 @@ final class LevelDbLogScan {
             // No valid header: it was written partly or not at all, although later bytes may have been written.
             return isZero(at, at + HEAD_BYTES) || written < at + HEAD_BYTES;
         }
-        boolean lacks = end > file.length || end - endOfNonZero(file, at, end) >= ZEROS_MIN || lacksASector(at, end);
+        boolean lacks = end > fileBytes || end - endOfNonZero(at, end) >= ZEROS_MIN || lacksASector(at, end);
         int stored = Integer.rotateRight(storedAt(at) - CRC_MASK, CRC_ROTATION);
-        int limit = Math.min(file.length, blockEnd(at));
-        return lacks && !OneWrongByte.explains(file, at + TYPE_AT, end, limit, stored);
+        int limit = Math.min(fileBytes, blockEnd(at));
+        int start = at - at % BLOCK_BYTES;
+        return lacks && !OneWrongByte.explains(blockOf(at), at - start + TYPE_AT, end - start, limit - start, stored);
     }
 
     /**
@@ -262,12 +312,12 @@ final class LevelDbLogScan {
     }
 
     private boolean isZero(int from, int to) {
-        return endOfNonZero(file, from, to) == from;
+        return endOfNonZero(from, to) == from;
     }
 
-    private static int endOfNonZero(byte[] bytes, int from, int to) {
+    private int endOfNonZero(int from, int to) {
         int end = to;
-        while (end > from && bytes[end - 1] == 0) {
+        while (end > from && byteAt(end - 1) == 0) {
             end--;
         }
         return end;

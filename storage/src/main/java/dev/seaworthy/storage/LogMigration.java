@@ -78,7 +78,7 @@ public final class LogMigration {
 
     private static void requireSound(Path data, LogFolder.Judged source, SlotStore slots) {
         HardState hardState = HardStateCopies.read(slots).state();
-        LogScan scan = LogScan.of(source.store(), hardState, Marks.read(slots, MarkSync.LATER));
+        LogScan scan = LogScan.of(source.store(), hardState, Marks.read(slots, MarkSync.LATER), 0);
         if (DurableLogStore.worse(scan.damage(), source.verdict()) instanceof Verdict.Damaged damaged) {
             throw new StoreException("the log in " + data + " is not migrated because it is damaged (" + damaged.why()
                     + "): start the node and let it recover first");

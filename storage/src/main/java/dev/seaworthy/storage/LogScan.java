@@ -5,8 +5,8 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
+import dev.seaworthy.engine.host.Restored;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -25,7 +25,8 @@ import java.util.List;
 final class LogScan implements OrderedStore.Visitor {
     private final HeadRecords head;
     private final HardState hardState;
-    private final List<LogEntry> entries = new ArrayList<>();
+    private final OrderedStore store;
+    private final ScannedEntries entries;
     /** Keys of entries that do not belong to the log. */
     private final List<byte[]> strays = new ArrayList<>();
 
@@ -40,13 +41,14 @@ final class LogScan implements OrderedStore.Visitor {
 
     private boolean cut;
     private long lastMet;
-    private long payloadBytes;
     /** The first problem found; null if there is none. */
     private String trouble;
 
     private long troubleIndex;
 
-    private LogScan(HeadRecords head, HardState hardState) {
+    private LogScan(OrderedStore store, HeadRecords head, HardState hardState, long loadedBytesMax) {
+        this.store = store;
+        entries = new ScannedEntries(loadedBytesMax);
         this.head = head;
         this.hardState = hardState;
         BatchHeader newest = head.newest();
@@ -62,14 +64,15 @@ final class LogScan implements OrderedStore.Visitor {
      * Scans everything in a store.
      *
      * @param hardState the hard state to check the log against
+     * @param loadedBytesMax the memory for payloads; those of older entries are verified and dropped
      * @throws AmnesiaException if more than entries is lost, or the store was never initialized
      * @throws StoreException if the store cannot be read or is of an unknown version
      */
-    static LogScan of(OrderedStore store, HardState hardState, Marks marks) {
+    static LogScan of(OrderedStore store, HardState hardState, Marks marks, long loadedBytesMax) {
         HeadRecords head = new HeadRecords();
         store.scan(KeyLayout.BEFORE_ALL, KeyLayout.BEFORE_ENTRIES, head);
         head.requireComplete();
-        LogScan scan = new LogScan(head, hardState);
+        LogScan scan = new LogScan(store, head, hardState, loadedBytesMax);
         scan.requireKnown(head.covered().term(), "the snapshot's last entry");
         // Skips compacted entries that have not been deleted yet.
         store.scan(KeyLayout.entryKey(head.base().index() + 1), KeyLayout.AFTER_ALL, scan);
@@ -116,7 +119,6 @@ final class LogScan implements OrderedStore.Visitor {
             terms.append(entry.term());
             entries.add(entry);
             anchored |= index == head.covered().index();
-            payloadBytes += entry.payload().length;
             chain = EntryRecord.chainOf(value);
             return;
         }
@@ -149,11 +151,10 @@ final class LogScan implements OrderedStore.Visitor {
     }
 
     private void beginAfterSnapshot() {
-        for (LogEntry entry : entries) {
-            strays.add(KeyLayout.entryKey(entry.index()));
+        for (long index = terms.base().index() + 1; index <= terms.lastIndex(); index++) {
+            strays.add(KeyLayout.entryKey(index));
+            entries.removeLast();
         }
-        entries.clear();
-        payloadBytes = 0;
         terms = new StoredTerms();
         terms.beginAfter(head.covered());
         base = Link.beginning(head.covered());
@@ -213,23 +214,19 @@ final class LogScan implements OrderedStore.Visitor {
         long kept = Math.max(end, head.covered().index());
         while (terms.lastIndex() > kept) {
             strays.add(KeyLayout.entryKey(terms.lastIndex()));
-            LogEntry removed = entries.remove(entries.size() - 1);
-            payloadBytes -= removed.payload().length;
+            entries.removeLast();
             terms.keepTo(terms.lastIndex() - 1);
         }
-        chain = chainOfTheKept();
-    }
-
-    /**
-     * Computed from the entries themselves: the newest header may be older than they are, and describe other entries at
-     * their indexes.
-     */
-    private long chainOfTheKept() {
-        long hash = base.chain();
-        for (LogEntry entry : entries) {
-            hash = EntryRecord.chainOf(EntryRecord.encode(KeyLayout.entryKey(entry.index()), entry, hash));
+        chain = base.chain();
+        if (!entries.isEmpty()) {
+            // Not from the newest header, which may be older than the entries and describe others at their indexes.
+            byte[] key = KeyLayout.entryKey(terms.lastIndex());
+            byte[] value = store.get(key);
+            chain = EntryRecord.chainOf(value);
+            // The last entry must be loaded, because the replica continues from its cluster time.
+            entries.removeLast();
+            entries.add(EntryRecord.decode(key, value));
         }
-        return hash;
     }
 
     private void holdAgainst(Marks marks, BatchHeader newest) {
@@ -301,9 +298,9 @@ final class LogScan implements OrderedStore.Visitor {
         return head;
     }
 
-    /** The entries that can be kept, including their payloads. */
-    List<LogEntry> entries() {
-        return Collections.unmodifiableList(entries);
+    /** What a replica can start from. */
+    Restored restored(HardState saved) {
+        return new Restored(configuration(), saved, start(), entries.loaded(), entries.unloaded());
     }
 
     /** Where the part of the log that can be kept begins; null if the log was never compacted. */
@@ -328,7 +325,7 @@ final class LogScan implements OrderedStore.Visitor {
 
     /** The total payload size of the entries that can be kept, in bytes. */
     long payloadBytes() {
-        return payloadBytes;
+        return entries.payloadBytes();
     }
 
     /** Keys of entries that do not belong to the log. */

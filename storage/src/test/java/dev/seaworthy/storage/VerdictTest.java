@@ -313,6 +313,25 @@ class VerdictTest {
         }
     }
 
+    @Test
+    void openingWithoutMemoryLoadsOnlyTheLastEntryThatIsKept() {
+        write(null, 0, null, entry(4, 2), entry(5, 2), entry(6, 2));
+        NavigableMap<byte[], byte[]> before = MemoryStore.copyOf(disk);
+        write(null, 5, null);
+        restore(KeyLayout.entryKey(5), before);
+        restore(KeyLayout.entryKey(6), before);
+
+        DurableLogStore opened =
+                DurableLogStore.open(new MemoryStore(disk), slots, new Verdict.Clean(), MarkSync.LATER, 0);
+
+        assertInstanceOf(Verdict.Damaged.class, opened.verdict());
+        assertEquals(3, opened.restored().unloaded().count());
+        assertEquals(
+                List.of(4L),
+                opened.restored().entries().stream().map(LogEntry::index).toList());
+        assertEquals(new Verdict.Clean(), open().verdict(), "the hash chain continues at the kept entry");
+    }
+
     private void assertDamaged(long firstIndex, long lastIndex, String why) {
         DurableLogStore opened = DurableLogStore.open(new MemoryStore(disk), slots);
         Verdict.Damaged damaged = assertInstanceOf(Verdict.Damaged.class, opened.verdict());

@@ -84,7 +84,11 @@ final class AskedReads {
     }
 
     void encode(StateWriter out) {
-        out.number(boot).number(lastSequence).number(timedOutSequence).flag(askDue).number(pending.size());
+        out.number(boot)
+                .number(lastSequence)
+                .number(timedOutSequence)
+                .flag(askDue)
+                .number(pending.size());
         for (Pending read : pending) {
             out.number(read.sequence()).number(read.deadlineNanos());
         }

@@ -114,7 +114,8 @@ public final class ClocklessCore {
     }
 
     /**
-     * Discards the random numbers, the deadline drawn from them, and what adapts timeouts, and encodes the rest for {@link RaftCore#decode}.
+     * Discards the random numbers, the deadline drawn from them, and what adapts timeouts, and encodes the rest for
+     * {@link RaftCore#decode}.
      *
      * @throws IllegalStateException if effects are pending
      */

@@ -17,7 +17,9 @@ import java.util.TreeMap;
 final class CoreState {
     private static final int STRANGERS_MAX = 64;
 
-    /** The longest sync that timeouts allow for, in longest election timeouts. Beyond it, {@link Backoff} takes over. */
+    /**
+     * The longest sync that timeouts allow for, in longest election timeouts. Beyond it, {@link Backoff} takes over.
+     */
     private static final int SYNC_ALLOWANCE_TIMEOUTS = 4;
 
     /** A disk counts as hung when it has been silent for this many times {@code diskStallNanos}. */
@@ -128,8 +130,8 @@ final class CoreState {
     }
 
     /**
-     * What a leader adds to the timeouts of transfers and roll calls: a multiple of the time that a recent commit took, if
-     * that was slow.
+     * What a leader adds to the timeouts of transfers and roll calls: a multiple of the time that a recent commit took,
+     * if that was slow.
      */
     long quorumAllowanceNanos() {
         long nanos = role instanceof Leader leader ? leader.commitLatency.lastNanos() : 0;
@@ -138,8 +140,8 @@ final class CoreState {
 
     /**
      * §5.2: election timeouts are random so that elections seldom collide. A replica that is not a preferred leader
-     * waits longer, and so does one whose disk takes no entries, because it could accept none as leader. Without
-     * a leader, the timeout also allows for the sync of the voters.
+     * waits longer, and so does one whose disk takes no entries, because it could accept none as leader. Without a
+     * leader, the timeout also allows for the sync of the voters.
      */
     long drawElectionTimeoutNanos() {
         long shortest = limits().electionTimeoutMinNanos() * backoff.electionFactor();

@@ -118,8 +118,8 @@ final class Elections {
     }
 
     /**
-     * Whether an election is held up by the sync of this replica's own term or vote. Its messages wait for that sync, so
-     * the election timeout starts only after it.
+     * Whether an election is held up by the sync of this replica's own term or vote. Its messages wait for that sync,
+     * so the election timeout starts only after it.
      */
     boolean awaitsSlowVoteSync() {
         return state.role.leader() == null && state.isSlow(state.durability.hardStateWaitNanos(state.nowNanos));
@@ -207,7 +207,8 @@ final class Elections {
      * showing that theirs are fast, because old entries are read from it; hence the fixed bound.
      */
     private boolean isDiskWorseThanOthers(Leader leader) {
-        long hungNanos = CoreState.HUNG_STALLS * state.limits().diskStallNanos() + HUNG_SYNCS * state.durability.syncLatency.lastNanos();
+        long hungNanos = CoreState.HUNG_STALLS * state.limits().diskStallNanos()
+                + HUNG_SYNCS * state.durability.syncLatency.lastNanos();
         for (Progress peer : leader.peers()) {
             if (state.configuration().isVoter(peer.member())
                     && peer.matchIndex() > state.durability.durableIndex()

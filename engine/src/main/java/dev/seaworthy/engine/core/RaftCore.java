@@ -21,7 +21,7 @@ public final class RaftCore {
     private final Membership membership;
     private final Snapshots snapshots;
     private final Transfers transfers;
-    private final Message.Handler currentTerm = new CurrentTerm();
+    private final Message.Handler currentTerm;
     private final Message.Handler earlierTerm;
 
     /** Creates a core that continues from its durable state. It does nothing before {@link #onStart}. */
@@ -38,6 +38,7 @@ public final class RaftCore {
         replication = new Replication(state, transitions, commitment, snapshots, transfers);
         elections = new Elections(state, transitions, replication, transfers);
         membership = new Membership(state, transitions, replication, transfers);
+        currentTerm = new CurrentTerm(elections, replication, commitment, snapshots);
         earlierTerm = new EarlierTerm(state, elections, replication, snapshots);
     }
 
@@ -329,6 +330,11 @@ public final class RaftCore {
         return state.log.termAt(index);
     }
 
+    /** The payload size in bytes of an entry after {@link #baseEntry}, up to the last (inclusive). */
+    public int bytesAt(long index) {
+        return (int) state.log.bytesBetween(index - 1, index);
+    }
+
     /** The last index known to be durable on this replica's disk. */
     public long durableIndex() {
         return state.durability.durableIndex();
@@ -434,64 +440,6 @@ public final class RaftCore {
         String broken = Invariants.firstBroken(state);
         if (broken != null) {
             state.halt(HaltCode.INVARIANT_BROKEN, broken);
-        }
-    }
-
-    /** Handles messages of the current term. */
-    private final class CurrentTerm implements Message.Handler {
-        @Override
-        public void onPreVote(Message.PreVote message) {
-            elections.onPreVote(message);
-        }
-
-        @Override
-        public void onPreVoteReply(Message.PreVoteReply message) {
-            elections.onPreVoteReply(message);
-        }
-
-        @Override
-        public void onRequestVote(Message.RequestVote message) {
-            elections.onRequestVote(message);
-        }
-
-        @Override
-        public void onRequestVoteReply(Message.RequestVoteReply message) {
-            elections.onRequestVoteReply(message);
-        }
-
-        @Override
-        public void onAppendEntries(Message.AppendEntries message) {
-            replication.onAppendEntries(message);
-        }
-
-        @Override
-        public void onAppendEntriesReply(Message.AppendEntriesReply message) {
-            replication.onAppendEntriesReply(message);
-        }
-
-        @Override
-        public void onInstallSnapshot(Message.InstallSnapshot message) {
-            snapshots.onInstallSnapshot(message);
-        }
-
-        @Override
-        public void onInstallSnapshotReply(Message.InstallSnapshotReply message) {
-            replication.onInstallSnapshotReply(message);
-        }
-
-        @Override
-        public void onTimeoutNow(Message.TimeoutNow message) {
-            elections.onTimeoutNow(message);
-        }
-
-        @Override
-        public void onReadIndex(Message.ReadIndex message) {
-            commitment.onReadIndex(message);
-        }
-
-        @Override
-        public void onReadIndexReply(Message.ReadIndexReply message) {
-            commitment.onReadIndexReply(message);
         }
     }
 }

@@ -2,6 +2,8 @@ package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.entry.EntryBatch;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.entry.SnapshotChunk;
@@ -21,12 +23,15 @@ final class CatchUp {
      */
     private record Append(Message.AppendEntries header, int asked, List<LogEntry> inMemory) {}
 
-    private final ArrayDeque<Append> appends = new ArrayDeque<>();
     private final ArrayDeque<Message.InstallSnapshot> chunks = new ArrayDeque<>();
     private final Ports ports;
     private final Outbox outbox;
+    private final RaftCore core;
+    private final LogReads reads;
 
-    CatchUp(Ports ports, Outbox outbox) {
+    CatchUp(Ports ports, Outbox outbox, RaftCore core, LogReads reads) {
+        this.core = core;
+        this.reads = reads;
         this.ports = ports;
         this.outbox = outbox;
     }
@@ -38,8 +43,8 @@ final class CatchUp {
      */
     void send(Message.AppendEntries header, long lastRead, List<LogEntry> inMemory) {
         long firstRead = header.prev().index() + 1;
-        appends.add(new Append(header, (int) (lastRead - firstRead + 1), inMemory));
-        ports.store().read(firstRead, lastRead);
+        Append append = new Append(header, (int) (lastRead - firstRead + 1), inMemory);
+        reads.read(firstRead, lastRead, read -> entriesRead(append, read));
     }
 
     void send(Effect.SendChunk effect) {
@@ -48,13 +53,12 @@ final class CatchUp {
     }
 
     /**
-     * Completes the oldest read of entries. If some of them have been compacted in the meantime, the message is
-     * dropped, as if the network had lost it.
+     * Completes a read of entries. If some of them have been compacted in the meantime, the message is dropped, as if
+     * the network had lost it.
      */
-    void entriesRead(List<LogEntry> read, long term, boolean leads) {
-        Append append = appends.remove();
+    private void entriesRead(Append append, List<LogEntry> read) {
         boolean whole = read.size() == append.asked();
-        if (leads && append.header().term() == term && whole) {
+        if (leadsTermOf(append.header()) && whole) {
             List<LogEntry> entries = new ArrayList<>(read);
             entries.addAll(append.inMemory());
             outbox.leave(append.header().withEntries(new EntryBatch(entries)));
@@ -62,10 +66,14 @@ final class CatchUp {
     }
 
     /** Completes the oldest read of a snapshot chunk. */
-    void chunkRead(byte[] content, long term, boolean leads) {
+    void chunkRead(byte[] content) {
         Message.InstallSnapshot header = chunks.remove();
-        if (leads && header.term() == term) {
+        if (leadsTermOf(header)) {
             outbox.leave(header.withChunk(new SnapshotChunk(content)));
         }
+    }
+
+    private boolean leadsTermOf(Message message) {
+        return core.role() == RoleName.LEADER && !core.isHalted() && message.term() == core.term();
     }
 }

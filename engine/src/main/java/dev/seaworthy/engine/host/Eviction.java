@@ -23,7 +23,9 @@ final class Eviction {
 
     void evict(LogCache log, RaftCore core, long appliedIndex) {
         long settled = Math.min(appliedIndex, core.durableIndex());
-        log.evict(settled, bytesMax);
+        // While older entries are replayed from the disk, new ones must not pile up in memory behind them.
+        boolean replays = appliedIndex + 1 < log.firstIndex();
+        log.evict(replays ? Math.min(core.commitIndex(), core.durableIndex()) : settled, bytesMax);
         long unneeded = settled - RECENT_ENTRIES;
         if (unneeded > nextLookIndex) {
             nextLookIndex = unneeded + RECENT_ENTRIES / 4;

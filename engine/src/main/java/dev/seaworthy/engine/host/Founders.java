@@ -2,10 +2,9 @@ package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.Entries;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.entry.ConfigurationCodec;
-import dev.seaworthy.engine.entry.LogEntry;
 import java.util.List;
 
 /**
@@ -46,11 +45,11 @@ public final class Founders {
         if (restored.start() != null) {
             return UNKNOWN;
         }
-        if (restored.entries().isEmpty()) {
+        Entries log = restored.log();
+        if (log.count() == 0) {
             return digest(restored.configuration());
         }
-        LogEntry first = restored.entries().get(0);
-        return first.kind() == EntryKind.CONFIGURATION ? digest(ConfigurationCodec.decode(first.payload())) : UNKNOWN;
+        return log.kind(0) == EntryKind.CONFIGURATION ? digest(log.configuration(0)) : UNKNOWN;
     }
 
     /** Whether two nodes are known to have begun with different members. */

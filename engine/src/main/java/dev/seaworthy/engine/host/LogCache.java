@@ -57,15 +57,16 @@ final class LogCache {
         lastTimeNanos = entry.timeNanos();
     }
 
-    /** Removes every entry from {@code index} (inclusive) on. None of these may have been evicted. */
+    /** Removes every entry from {@code index} (inclusive) on. */
     void truncateFrom(long index) {
-        assert index >= firstIndex : "entry " + index + " was evicted, up to " + firstIndex;
         while (count > 0 && lastIndex() >= index) {
             int at = head + count - 1 & ring.length - 1;
             bytes -= ring[at].payload().length;
             ring[at] = null;
             count--;
         }
+        // The removed entries may include some whose payloads were never loaded.
+        firstIndex = Math.min(firstIndex, index);
         // lastTimeNanos stays as it is: it only has to be no earlier than the time of the entry that is now last.
     }
 

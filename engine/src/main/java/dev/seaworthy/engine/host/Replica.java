@@ -9,9 +9,7 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.Reason;
-import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.engine.entry.EntryBatch;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.wire.Frame;
 import dev.seaworthy.engine.wire.FrameCodec;
@@ -45,7 +43,9 @@ public final class Replica {
     private final LogCache log;
     private final Eviction eviction;
     private final Outbox outbox;
+    private final LogReads logReads;
     private final CatchUp catchUp;
+    private final CommittedEntries committed;
     private final Applier applier;
     private final BatchBuilder batch = new BatchBuilder();
     private final Waiting waiting = new Waiting();
@@ -68,10 +68,15 @@ public final class Replica {
         this.ports = ports;
         eviction = new Eviction(options.logCacheBytesMax());
         outbox = new Outbox(ports.transport(), ports.observer(), options.core().capabilities());
-        catchUp = new CatchUp(ports, outbox);
+        logReads = new LogReads(ports.store());
         SnapshotMeta snapshot =
                 restored.start() == null ? null : restored.start().snapshot();
-        log = new LogCache(restored.base(), snapshot == null ? 0 : snapshot.timeNanos());
+        int unloaded = restored.unloaded().count();
+        EntryId beforeCache = unloaded == 0
+                ? restored.base()
+                : new EntryId(
+                        restored.unloaded().term(unloaded - 1), restored.base().index() + unloaded);
+        log = new LogCache(beforeCache, snapshot == null ? 0 : snapshot.timeNanos());
         for (LogEntry entry : restored.entries()) {
             log.append(entry);
         }
@@ -84,8 +89,10 @@ public final class Replica {
                         restored.hardState(),
                         snapshot,
                         restored.base(),
-                        new EntryBatch(restored.entries()),
+                        restored.log(),
                         applier.appliedIndex()));
+        catchUp = new CatchUp(ports, outbox, core, logReads);
+        committed = new CommittedEntries(core, log, logReads, options.core().limits());
         changes = new RequestedChanges(core, ports.observer(), waiting.changes());
         effects = new EffectRunner(ports, core, new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting));
         waiting.snapshots().durable(snapshot == null ? 0 : snapshot.last().index());
@@ -233,6 +240,9 @@ public final class Replica {
             // The leader has confirmed them, but does not get the entries through: the disk is full, for example.
             waiting.reads().failBeyond(core.commitIndex(), Reason.READ_TIMED_OUT, core.leaderId());
         }
+        if (now >= replayDeadlineNanos()) {
+            waiting.reads().failBeyond(applier.appliedIndex(), Reason.READ_TIMED_OUT, core.leaderId());
+        }
         changes.admit(now);
         carryOut();
         core.onFlush(now);
@@ -242,18 +252,25 @@ public final class Replica {
 
     /** The latest time at which to call {@link #run}, in nanoseconds; {@link Long#MAX_VALUE} for never. */
     public long nextDeadlineNanos() {
-        boolean behind = !core.isHalted()
-                && (applier.appliedIndex() < core.commitIndex()
-                        || waiting.reads().areReady());
+        boolean canApply = applier.appliedIndex() < core.commitIndex()
+                && committed.blockedSinceNanos(applier.appliedIndex()) == Long.MAX_VALUE;
+        boolean behind = !core.isHalted() && (canApply || waiting.reads().areReady());
+        long readsNanos = core.isHalted() ? Long.MAX_VALUE : Math.min(readsDeadlineNanos(), replayDeadlineNanos());
         // A listener may have made a request during the last run.
-        return behind || !inbox.isEmpty()
-                ? nowNanos
-                : Math.min(core.nextDeadlineNanos(), core.isHalted() ? Long.MAX_VALUE : readsDeadlineNanos());
+        return behind || !inbox.isEmpty() ? nowNanos : Math.min(core.nextDeadlineNanos(), readsNanos);
     }
 
     /** When confirmed reads have waited long enough for entries that this replica does not have. */
     private long readsDeadlineNanos() {
         long since = waiting.reads().lacksSinceNanos(core.commitIndex());
+        return since == Long.MAX_VALUE ? since : since + options.core().limits().electionTimeoutMaxNanos();
+    }
+
+    /** When confirmed reads have waited long enough for one batch of entries to be read from the disk. */
+    private long replayDeadlineNanos() {
+        long since = Math.max(
+                committed.blockedSinceNanos(applier.appliedIndex()),
+                waiting.reads().lacksSinceNanos(applier.appliedIndex()));
         return since == Long.MAX_VALUE ? since : since + options.core().limits().electionTimeoutMaxNanos();
     }
 
@@ -314,6 +331,7 @@ public final class Replica {
         waiting.reads().serve(applier.appliedIndex(), ports.stateMachine(), pace);
         waiting.applied(applier.appliedIndex());
         eviction.evict(log, core, applier.appliedIndex());
+        committed.prefetch(applier.appliedIndex(), nowNanos);
     }
 
     private void applyCommitted(Pace pace) {
@@ -321,7 +339,10 @@ public final class Replica {
         int done = 0;
         while (applier.appliedIndex() < end && pace.goesOnApplying(done)) {
             done++;
-            LogEntry entry = log.at(applier.appliedIndex() + 1);
+            LogEntry entry = committed.at(applier.appliedIndex() + 1);
+            if (entry == null) {
+                break;
+            }
             String failure = applier.apply(entry, waiting);
             if (failure == null) {
                 failure = applier.captureIfDue(core);
@@ -438,12 +459,12 @@ public final class Replica {
 
         @Override
         public void onEntriesRead(Input.EntriesRead input) {
-            catchUp.entriesRead(input.entries(), core.term(), leads());
+            logReads.onAnswer(input.entries());
         }
 
         @Override
         public void onChunkRead(Input.ChunkRead input) {
-            catchUp.chunkRead(input.content(), core.term(), leads());
+            catchUp.chunkRead(input.content());
         }
 
         @Override
@@ -455,10 +476,6 @@ public final class Replica {
         @Override
         public void onSnapshotReceived(Input.SnapshotReceived input) {
             core.onSnapshotReceived(nowNanos, input.snapshot(), input.sound());
-        }
-
-        private boolean leads() {
-            return core.role() == RoleName.LEADER && !core.isHalted();
         }
     }
 }

@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 
 /**
  * Membership changes that the core has not accepted yet. A change waits until enough of its voters have answered a roll
- * call, for at most {@link RaftCore#quorumTimeoutNanos}: if one of them had failed a moment ago, the new configuration might never
- * elect a leader. Not thread safe.
+ * call, for at most {@link RaftCore#quorumTimeoutNanos}: if one of them had failed a moment ago, the new configuration
+ * might never elect a leader. Not thread safe.
  */
 final class RequestedChanges {
     private record Requested(
@@ -28,7 +28,8 @@ final class RequestedChanges {
     }
 
     void add(long nowNanos, MembershipChange change, ProposalOutcome.Listener listener) {
-        Requested next = new Requested(change, core.onRollCall(nowNanos), nowNanos + core.quorumTimeoutNanos(), listener);
+        Requested next =
+                new Requested(change, core.onRollCall(nowNanos), nowNanos + core.quorumTimeoutNanos(), listener);
         if (!isDecided(nowNanos, next)) {
             requested.add(next);
         }

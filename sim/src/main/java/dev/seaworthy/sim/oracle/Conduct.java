@@ -29,7 +29,9 @@ public final class Conduct {
 
     private boolean halted;
 
-    /** When the oldest write was submitted whose sync the next turn reports; {@link Long#MAX_VALUE} if there is none. */
+    /**
+     * When the oldest write was submitted whose sync the next turn reports; {@link Long#MAX_VALUE} if there is none.
+     */
     private long syncedSinceNanos = Long.MAX_VALUE;
 
     /** Begins to watch a process that starts now. */

@@ -69,7 +69,10 @@ final class FlowOracle {
         if (process.nowNanos >= countsAtNanos && !handsOver) {
             countsAtNanos = process.nowNanos + process.limits.heartbeatNanos();
             // The leader itself counts only with its heartbeats.
-            if (!hasQuorumWithin(process.limits.electionTimeoutMaxNanos() * process.backoffFactor() + process.limits.heartbeatNanos(), true)) {
+            if (!hasQuorumWithin(
+                    process.limits.electionTimeoutMaxNanos() * process.backoffFactor()
+                            + process.limits.heartbeatNanos(),
+                    true)) {
                 process.report(
                         FLOW,
                         "LEADS_WITHOUT_QUORUM",

@@ -129,7 +129,8 @@ final class Knobs {
                 snapshotEntries,
                 logCacheBytesMax,
                 leased ? driftBoundPpm(machines) : ReplicaSpec.NO_LEASES,
-                SLOW_TURNS_PPM);
+                SLOW_TURNS_PPM,
+                cache.chance(30) ? cache.logUniform(1L, 2_000L) - 1 : null);
     }
 
     /** The tightest drift bound that holds for all clocks: how much faster the fastest runs than the slowest. */

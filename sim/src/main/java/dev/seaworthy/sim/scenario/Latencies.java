@@ -24,7 +24,9 @@ record Latencies(NetworkSpec network, DiskSpec disk) {
                         network.lossPpm(),
                         network.duplicationPpm(),
                         network.inOrder()),
-                slowDisks ? new DiskSpec(syncNanos, syncNanos / 16, disk.readMeanNanos(), disk.snapshotMeanNanos()) : disk);
+                slowDisks
+                        ? new DiskSpec(syncNanos, syncNanos / 16, disk.readMeanNanos(), disk.snapshotMeanNanos())
+                        : disk);
     }
 
     /** These limits with timeouts that are longer by a sync and a round trip. */

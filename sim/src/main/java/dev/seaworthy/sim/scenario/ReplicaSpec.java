@@ -9,8 +9,11 @@ package dev.seaworthy.sim.scenario;
  *     leases
  * @param slowTurnsPpm how many of a replica's turns leave work on a slow state machine to the next one, in parts per
  *     million; null for none
+ * @param loadedBytesMax the memory for the entries that a start loads; older ones are replayed from the disk. Null for
+ *     no limit
  */
-public record ReplicaSpec(int snapshotEntries, long logCacheBytesMax, int leaseDriftPpm, Integer slowTurnsPpm) {
+public record ReplicaSpec(
+        int snapshotEntries, long logCacheBytesMax, int leaseDriftPpm, Integer slowTurnsPpm, Long loadedBytesMax) {
     /** The value of {@code leaseDriftPpm} for no leases. */
     public static final int NO_LEASES = -1;
 
@@ -25,7 +28,15 @@ public record ReplicaSpec(int snapshotEntries, long logCacheBytesMax, int leaseD
         this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, null);
     }
 
+    /** A setup in which a start loads the whole log. */
+    public ReplicaSpec(int snapshotEntries, long logCacheBytesMax, int leaseDriftPpm, Integer slowTurnsPpm) {
+        this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, slowTurnsPpm, null);
+    }
+
     public ReplicaSpec {
+        if (loadedBytesMax != null && loadedBytesMax < 0) {
+            throw new IllegalArgumentException("loadedBytesMax is not negative, got " + loadedBytesMax);
+        }
         if (snapshotEntries < 1) {
             throw new IllegalArgumentException("snapshotEntries is at least 1, not " + snapshotEntries);
         }

@@ -123,9 +123,8 @@ public record Scenario(
      * the network are too slow for that timeout even without faults; then it is eight times a sync and a round trip.
      */
     public long progressUnitNanos() {
-        long roundNanos = disk.syncMinNanos()
-                + disk.syncMeanNanos()
-                + 2 * (network.delayMinNanos() + network.delayMeanNanos());
+        long roundNanos =
+                disk.syncMinNanos() + disk.syncMeanNanos() + 2 * (network.delayMinNanos() + network.delayMeanNanos());
         return roundNanos <= limits.electionTimeoutMinNanos() / 2
                 ? limits.electionTimeoutMaxNanos()
                 : Math.max(limits.electionTimeoutMaxNanos(), 8 * roundNanos);

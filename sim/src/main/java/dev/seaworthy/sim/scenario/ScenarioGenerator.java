@@ -188,7 +188,8 @@ public final class ScenarioGenerator {
         int getPpm = wishes.contains(Wish.MANY_READS) ? dice.between(500_000, 750_000) : dice.between(200_000, 700_000);
         long thinkMeanNanos = healNanos * dice.between(50, 90) / 100 / operations;
         // Clients that retry faster than a slow cluster commits would fill its log with retries.
-        long retryNanos = dice.logUniform(profile == Profile.SLOW ? electionNanos * 2 : electionNanos / 4, electionNanos * 2);
+        long retryNanos =
+                dice.logUniform(profile == Profile.SLOW ? electionNanos * 2 : electionNanos / 4, electionNanos * 2);
         long giveUpNanos = dice.logUniform(Math.max(electionNanos, retryNanos), electionNanos * 6);
         int anywherePpm = dice.chance(50) ? dice.logUniform(10_000, 500_000) : 50_000;
         int localPpm = dice.chance(30) ? dice.logUniform(10_000, 300_000) : 0;

@@ -29,8 +29,8 @@ import java.nio.file.Path;
  * Reading is strict, so that a mistake in a handwritten scenario is reported rather than run: an unknown, missing or
  * duplicate field, a wrong type and an unknown value are errors. Only the optional fields may be absent:
  * {@code sessions}, {@code operations} and {@code expect} of a scenario, {@code commitDelayNanos} of its limits,
- * {@code slowTurnsPpm} of its replicas, {@code leasePpm}, {@code watchers}, {@code userPpm} and {@code lockPpm} of its
- * workload, {@code shape} and {@code trigger} of a fault.
+ * {@code slowTurnsPpm} and {@code loadedBytesMax} of its replicas, {@code leasePpm}, {@code watchers}, {@code userPpm}
+ * and {@code lockPpm} of its workload, {@code shape} and {@code trigger} of a fault.
  *
  * <p>Scenarios of older formats are read just as strictly and keep their meaning.
  */
@@ -100,6 +100,7 @@ public final class ScenarioJson {
                     || type == FailureSignature.class
                     || type == SessionLimits.class
                     || type == Integer.class
+                    || type == Long.class
                     || isListOf(ClientStep.class, annotated.getType());
         }
     }

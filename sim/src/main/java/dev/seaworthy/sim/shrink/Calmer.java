@@ -138,19 +138,27 @@ final class Calmer {
         long cache = replica.logCacheBytesMax();
         Integer slow = replica.slowTurnsPpm();
         forms.add(draft -> draft.replica = ReplicaSpec.PLAIN);
-        if (slow != null) {
-            forms.add(draft -> draft.replica = new ReplicaSpec(snapshotEntries, cache, replica.leaseDriftPpm()));
+        Long loaded = replica.loadedBytesMax();
+        if (loaded != null) {
+            forms.add(draft -> draft.replica = new ReplicaSpec(snapshotEntries, cache, replica.leaseDriftPpm(), slow));
         }
-        forms.add(draft -> draft.replica = new ReplicaSpec(snapshotEntries, CACHE_BYTES, ReplicaSpec.NO_LEASES, slow));
-        forms.add(draft -> draft.replica = new ReplicaSpec(snapshotEntries, cache, ReplicaSpec.NO_LEASES, slow));
+        if (slow != null) {
+            forms.add(draft ->
+                    draft.replica = new ReplicaSpec(snapshotEntries, cache, replica.leaseDriftPpm(), null, loaded));
+        }
+        forms.add(draft ->
+                draft.replica = new ReplicaSpec(snapshotEntries, CACHE_BYTES, ReplicaSpec.NO_LEASES, slow, loaded));
         forms.add(
-                draft -> draft.replica = new ReplicaSpec(snapshotEntries, CACHE_BYTES, replica.leaseDriftPpm(), slow));
-        forms.add(draft -> draft.replica = new ReplicaSpec(NO_SNAPSHOTS, cache, replica.leaseDriftPpm(), slow));
+                draft -> draft.replica = new ReplicaSpec(snapshotEntries, cache, ReplicaSpec.NO_LEASES, slow, loaded));
+        forms.add(draft ->
+                draft.replica = new ReplicaSpec(snapshotEntries, CACHE_BYTES, replica.leaseDriftPpm(), slow, loaded));
+        forms.add(draft -> draft.replica = new ReplicaSpec(NO_SNAPSHOTS, cache, replica.leaseDriftPpm(), slow, loaded));
         if (snapshotEntries < NO_SNAPSHOTS) {
             // If snapshots matter, taking them earlier reduces the number of operations needed.
             for (int entries = 1; entries < snapshotEntries; entries *= 2) {
                 int sooner = entries;
-                forms.add(draft -> draft.replica = new ReplicaSpec(sooner, cache, replica.leaseDriftPpm(), slow));
+                forms.add(
+                        draft -> draft.replica = new ReplicaSpec(sooner, cache, replica.leaseDriftPpm(), slow, loaded));
             }
         }
         return forms.all();

@@ -32,6 +32,7 @@ class ScenarioSchemaTest {
             "shape",
             "trigger",
             "slowTurnsPpm",
+            "loadedBytesMax",
             "commitDelayNanos",
             "leasePpm",
             "watchers",

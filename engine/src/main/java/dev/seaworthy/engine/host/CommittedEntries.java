@@ -1,0 +1,80 @@
+package dev.seaworthy.engine.host;
+
+import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.entry.LogEntry;
+import java.util.ArrayDeque;
+import java.util.List;
+
+/**
+ * Supplies committed entries for applying, in order. They come from the {@link LogCache} or, after a start that left
+ * payloads on the disk, from the log store. One batch is read ahead while the previous one is applied, so replaying a
+ * log takes the memory of two batches, whatever its length. Not thread safe.
+ */
+final class CommittedEntries {
+    /** A batch takes this part of the bytes that a leader may have in flight to one follower. */
+    private static final int BATCHES_PER_WINDOW = 4;
+
+    private final RaftCore core;
+    private final LogCache cache;
+    private final LogReads reads;
+    private final Limits limits;
+    private final ArrayDeque<LogEntry> loaded = new ArrayDeque<>();
+
+    /** The first index of the newest batch. The next one is requested when applying has come this far. */
+    private long batchIndex;
+
+    /** When the outstanding read was requested; {@link Long#MAX_VALUE} if there is none. */
+    private long requestedNanos = Long.MAX_VALUE;
+
+    CommittedEntries(RaftCore core, LogCache cache, LogReads reads, Limits limits) {
+        this.core = core;
+        this.cache = cache;
+        this.reads = reads;
+        this.limits = limits;
+    }
+
+    /** The committed entry at this index; null if it has yet to be read. Indexes must not decrease between calls. */
+    LogEntry at(long index) {
+        while (!loaded.isEmpty() && loaded.peek().index() < index) {
+            loaded.remove();
+        }
+        return index >= cache.firstIndex() ? cache.at(index) : loaded.peek();
+    }
+
+    /** Since when applying has waited for the disk; {@link Long#MAX_VALUE} if it does not wait. */
+    long blockedSinceNanos(long appliedIndex) {
+        boolean available = appliedIndex + 1 >= cache.firstIndex()
+                || !loaded.isEmpty() && loaded.peekLast().index() > appliedIndex;
+        return available ? Long.MAX_VALUE : requestedNanos;
+    }
+
+    /** Requests the next batch from the disk, if one is needed. */
+    void prefetch(long appliedIndex, long nowNanos) {
+        if (appliedIndex + 1 >= cache.firstIndex()) {
+            loaded.clear();
+            return;
+        }
+        long first =
+                Math.max(appliedIndex, loaded.isEmpty() ? 0 : loaded.peekLast().index()) + 1;
+        long end = Math.min(core.commitIndex(), cache.firstIndex() - 1);
+        if (requestedNanos != Long.MAX_VALUE || first > end || appliedIndex + 1 < batchIndex) {
+            return;
+        }
+        end = Math.min(end, first + limits.appendEntriesMax() - 1);
+        long last = first;
+        long bytes = core.bytesAt(first);
+        while (last < end && bytes < limits.inflightBytesMax() / BATCHES_PER_WINDOW) {
+            bytes += core.bytesAt(++last);
+        }
+        batchIndex = first;
+        requestedNanos = nowNanos;
+        reads.read(first, last, this::onRead);
+    }
+
+    private void onRead(List<LogEntry> entries) {
+        requestedNanos = Long.MAX_VALUE;
+        // Entries are missing only if a snapshot has replaced them in the meantime.
+        loaded.addAll(entries);
+    }
+}
