@@ -111,6 +111,7 @@ public final class Login implements ClientInterceptor {
     private static boolean refusesToken(Object message) {
         return message instanceof WatchResponse watch
                 && (watch.getCancelReason().endsWith(INVALID_TOKEN.getDescription())
+                        || watch.getCancelReason().endsWith(USER_EMPTY.getDescription())
                         || isOldJwt(watch.getCancelReason()));
     }
 

@@ -1,14 +1,14 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
-import dev.seaworthy.etcd.MaintenanceGrpc;
-import dev.seaworthy.etcd.StatusRequest;
-import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.KvClient;
-import dev.seaworthy.service.KvClientException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A cluster on this machine, each node a process of its own that ends when this one does, however it does. One thread
@@ -29,6 +31,7 @@ public final class LocalCluster implements AutoCloseable {
     private static final int CLIENT_PORT = 2379;
     private static final int PORTS_APART = 10;
     private static final Duration PROBE = Duration.ofSeconds(1);
+    private static final Pattern LEADER_METRIC = Pattern.compile("\\nseaworthy_raft_leader_id (\\S+)");
     private static final long STOP_SECONDS = 10;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -214,12 +217,17 @@ public final class LocalCluster implements AutoCloseable {
         return agreed != 0 && processes.get(agreed).isAlive() ? agreed : 0;
     }
 
+    /** Reads the metrics, because the status needs a user once authentication is enabled. */
     private static long leaderAccordingTo(HostPort endpoint) throws IOException {
-        try (KvClient client = new KvClient(List.of(endpoint), Optional.empty(), PROBE)) {
-            StatusResponse status =
-                    client.askAt(endpoint, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
-            return status.getLeader();
-        } catch (KvClientException notYet) {
+        URLConnection page =
+                URI.create("http://" + endpoint + "/metrics").toURL().openConnection(Proxy.NO_PROXY);
+        page.setConnectTimeout((int) PROBE.toMillis());
+        page.setReadTimeout((int) PROBE.toMillis());
+        page.setRequestProperty("Connection", "close");
+        try (InputStream in = page.getInputStream()) {
+            Matcher leader = LEADER_METRIC.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            return leader.find() ? (long) Double.parseDouble(leader.group(1)) : 0;
+        } catch (IOException notYet) {
             return 0;
         }
     }
