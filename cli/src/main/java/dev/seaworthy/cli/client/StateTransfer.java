@@ -14,6 +14,7 @@ import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.service.InitialState;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.MemberData;
 import dev.seaworthy.service.SnapshotDownload;
@@ -102,6 +103,7 @@ final class StateTransfer {
     static List<String> begin(
             Path folder, AddressMap peers, AddressMap clients, EntryId last, ServedStateMachine state) {
         state.redescribe(MemberDirectory.NONE);
+        EntryId start = InitialState.enableLeases(state, last);
         long clusterId = NewCluster.positive(new SecureRandom());
         NewCluster.make(
                 folder,
@@ -109,7 +111,7 @@ final class StateTransfer {
                 peers,
                 clients,
                 (directory, cluster, self, initial) -> new MemberData(
-                                new StoreIdentity(cluster, self), initial, last, state)
+                                new StoreIdentity(cluster, self), initial, start, state)
                         .writeTo(directory, LogStoreKind.LEVELDB));
         return peers.byNode().keySet().stream()
                 .map(node -> "seaworthy node --config "

@@ -13,6 +13,7 @@ import dev.seaworthy.etcd.MemberListRequest;
 import dev.seaworthy.etcd.MemberListResponse;
 import dev.seaworthy.etcd.MemberUpdateRequest;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.InitialState;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.storage.StoreIdentity;
 import java.nio.file.Path;
@@ -115,7 +116,13 @@ public final class InitCommand implements Callable<Integer> {
                     "a new cluster needs --peers and --clients; a node that joins a running cluster " + "needs --join");
         }
         long cluster = clusterId != null ? clusterId : NewCluster.positive(new SecureRandom());
-        NewCluster.make(folder, cluster, peers, clients, logStore);
+        NewCluster.make(
+                folder,
+                cluster,
+                peers,
+                clients,
+                (data, unused, self, founders) ->
+                        InitialState.format(data, new StoreIdentity(cluster, self), founders, logStore.kind()));
         tellHowToStart(cluster, peers.byNode().keySet());
         return ExitCode.CLEAN;
     }

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.RaftNode;
+import dev.seaworthy.service.MemberData;
 import dev.seaworthy.storage.StoreException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,5 +73,15 @@ class NewClusterTest {
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(it -> it.getFileName().toString()).collect(Collectors.toCollection(TreeSet::new));
         }
+    }
+
+    @Test
+    void initCreatesDataInWhichLeasesAreEnabled() {
+        Shell.run("init", "--dir", home.toString(), "--peers", "1=127.0.0.1:1", "--clients", "1=127.0.0.1:2")
+                .expect(0);
+
+        ServedStateMachine state = new ServedStateMachine(records -> {});
+        MemberData.replay(NewCluster.nodeFolder(home, 1).resolve("data"), state);
+        assertTrue(state.store().view().hasLeases());
     }
 }

@@ -15,6 +15,7 @@ import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.MemberData;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Inspection;
@@ -44,8 +45,13 @@ class RecoverCommandTest {
 
     @BeforeEach
     void writeThreeKeys() {
-        Shell.run("init", "--dir", home.toString(), "--peers", PEERS, "--clients", CLIENTS, "--log-store", "segments")
-                .expect(0);
+        NewCluster.make(
+                home,
+                7,
+                AddressMap.parse(PEERS),
+                AddressMap.parse(CLIENTS),
+                (directory, cluster, self, initial) ->
+                        RaftNode.format(directory, cluster, self, initial, LogStoreKind.SEGMENTS));
         Path node = NewCluster.nodeFolder(home, 1);
         data = node.resolve("data");
         config = node.resolve(NodeFile.NAME).toString();
