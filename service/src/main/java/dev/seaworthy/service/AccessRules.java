@@ -19,6 +19,7 @@ final class AccessRules {
             LeaseGrpc.getLeaseKeepAliveMethod().getFullMethodName(),
             LeaseGrpc.getLeaseTimeToLiveMethod().getFullMethodName(),
             ClusterGrpc.getMemberListMethod().getFullMethodName(),
+            MaintenanceGrpc.getStatusMethod().getFullMethodName(),
             MaintenanceGrpc.getAlarmMethod().getFullMethodName());
 
     /** The state machine lets every user compact, and must go on doing so: logs of release 0.2.0 rely on it. */

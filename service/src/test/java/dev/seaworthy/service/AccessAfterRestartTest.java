@@ -57,6 +57,7 @@ class AccessAfterRestartTest {
 
         servers.start(follower);
         assertEquals(USER_EMPTY, outcome(servers.channel(follower), "Cluster/MemberList", ""));
+        assertEquals(USER_EMPTY, outcome(servers.channel(follower), "Maintenance/Status", ""));
     }
 
     /** Returns the index of the follower's snapshot as soon as it exceeds this one. */

@@ -66,7 +66,7 @@ class AccessControlTest {
             root      | Cluster/MemberRemove        | cluster/member/remove   | ID: 9
             root      | Cluster/MemberUpdate        | cluster/member/update   | ID: 9
             root      | Cluster/MemberPromote       | cluster/member/promote  | ID: 9
-            anonymous | Maintenance/Status          | maintenance/status      |
+            guest     | Maintenance/Status          | maintenance/status      |
             guest     | Maintenance/Alarm           | maintenance/alarm       | action: GET
             root      | Maintenance/Alarm           | maintenance/alarm       | action: ACTIVATE
             root      | Maintenance/Alarm           | maintenance/alarm       | action: DEACTIVATE
