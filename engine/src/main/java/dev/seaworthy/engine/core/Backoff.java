@@ -14,10 +14,16 @@ final class Backoff {
     /** After this many read timeouts without a late confirmation, the read timeout is halved. */
     private static final int READ_DECAY_TIMEOUTS = 16;
 
+    /** A leader that has lasted for this many election timeouts ends the backoff, even if nothing is committed. */
+    private static final int STABLE_TIMEOUTS = 4;
+
     private final Limits limits;
 
     /** How many terms this process has entered since it last saw an entry of its current term committed. */
     private int termsWithoutCommit;
+
+    /** Since when the current term has had a leader; {@link Long#MAX_VALUE} if it has none. */
+    private long leaderSinceNanos = Long.MAX_VALUE;
 
     private int readDoublings;
     private long readChangedNanos;
@@ -28,6 +34,15 @@ final class Backoff {
 
     void onNewTerm() {
         termsWithoutCommit = Math.min(termsWithoutCommit + 1, FREE_TERMS + doublingsMax());
+        leaderSinceNanos = Long.MAX_VALUE;
+    }
+
+    /** The leader of this term is active. A replica whose disk is full sees that, but no commit. */
+    void onLeaderActive(long nowNanos) {
+        leaderSinceNanos = Math.min(leaderSinceNanos, nowNanos);
+        if (nowNanos - leaderSinceNanos > STABLE_TIMEOUTS * limits.electionTimeoutMaxNanos() * electionFactor()) {
+            termsWithoutCommit = 0;
+        }
     }
 
     void onCommitInTerm() {
@@ -67,12 +82,16 @@ final class Backoff {
     }
 
     void encode(StateWriter out) {
-        out.number(termsWithoutCommit).number(readDoublings).number(readChangedNanos);
+        out.number(termsWithoutCommit)
+                .number(leaderSinceNanos)
+                .number(readDoublings)
+                .number(readChangedNanos);
     }
 
     static Backoff decode(Limits limits, StateReader in) {
         Backoff backoff = new Backoff(limits);
         backoff.termsWithoutCommit = (int) in.number();
+        backoff.leaderSinceNanos = in.number();
         backoff.readDoublings = (int) in.number();
         backoff.readChangedNanos = in.number();
         return backoff;

@@ -34,6 +34,7 @@ final class Elections {
 
     void onTimer() {
         if (state.role instanceof Leader leader) {
+            state.backoff.onLeaderActive(state.nowNanos);
             transfers.onTimer(leader);
             if (state.isDiskStalled() && isDiskWorseThanOthers(leader)) {
                 stepDownWithStalledDisk(leader);

@@ -29,7 +29,9 @@ final class Transfers {
         if (target == null) {
             return new Admission(0, Reason.NO_TARGET);
         }
-        begin(leader, target, state.limits().electionTimeoutMaxNanos() + state.quorumAllowanceNanos());
+        // Proposals are refused meanwhile, so a target that is silent already gets no extra time.
+        long allowanceNanos = isAlive(target) ? state.quorumAllowanceNanos() : 0;
+        begin(leader, target, state.limits().electionTimeoutMaxNanos() + allowanceNanos);
         return new Admission(target.member().nodeId(), null);
     }
 

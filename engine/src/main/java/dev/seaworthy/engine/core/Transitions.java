@@ -68,6 +68,7 @@ final class Transitions {
             becomeFollower(leader, Reason.LEADER_FOUND);
         }
         promise();
+        state.backoff.onLeaderActive(state.nowNanos);
         resetElectionDeadline();
     }
 

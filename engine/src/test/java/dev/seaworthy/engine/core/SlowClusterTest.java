@@ -57,6 +57,20 @@ class SlowClusterTest {
     }
 
     @Test
+    void stableLeaderEndsTheBackoffOfAReplicaThatSeesNoCommit() {
+        CoreHarness full = CoreHarness.started(1, 3);
+        full.disk(DiskCondition.FULL);
+        for (long term = 1; term <= 12; term++) {
+            full.receive(append(term, 1));
+            full.persistAll();
+            full.pass(5 * MAX);
+            full.receive(append(term, 1));
+        }
+
+        assertTimeout(full, 2 * MIN, MIN + MAX);
+    }
+
+    @Test
     void replicaThatIsCutOffDoesNotBackOff() {
         CoreHarness node = CoreHarness.started(1, 3);
         for (int round = 0; round < 20; round++) {
@@ -111,6 +125,14 @@ class SlowClusterTest {
         leader.persistAll();
         acknowledge(leader, 1);
         assertEquals(7 * MAX, leader.core.quorumTimeoutNanos());
+        CoreHarness later = leader.fork();
+        later.core.onTransfer(later.now + MIN, 2);
+        later.pass(MIN + MAX);
+        later.timer();
+        assertEquals(1, later.effects(Effect.EndTransfer.class).size(), "a silent target gets no extra time");
+        assertEquals(
+                Reason.TRANSFER_TIMED_OUT,
+                later.effects(Effect.EndTransfer.class).get(0).reason());
         assertTrue(leader.core.onTransfer(leader.now, 2).isAccepted());
 
         leader.pass(7 * MAX - 1);

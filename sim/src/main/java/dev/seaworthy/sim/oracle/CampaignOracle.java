@@ -16,6 +16,9 @@ import dev.seaworthy.engine.core.RoleName;
 final class CampaignOracle {
     static final String CAMPAIGN = "Campaign";
 
+    /** The longest sync that an election timeout may allow for, in longest election timeouts. */
+    private static final int SYNC_TIMEOUTS_MAX = 4;
+
     private final ProcessGhost process;
 
     /** When the replica last had a reason to begin its election timeout anew. */
@@ -108,7 +111,9 @@ final class CampaignOracle {
         Limits limits = process.limits;
         // One whose disk is full lets the others go first.
         long longestNanos = limits.electionTimeoutMaxNanos() + priorityNanos() + limits.electionTimeoutMinNanos();
-        long syncNanos = process.longestSyncNanos > limits.heartbeatNanos() ? process.longestSyncNanos : 0;
+        long syncNanos = process.longestSyncNanos > limits.heartbeatNanos()
+                ? Math.min(process.longestSyncNanos, SYNC_TIMEOUTS_MAX * limits.electionTimeoutMaxNanos())
+                : 0;
         latestDeadlineNanos =
                 Math.max(latestDeadlineNanos, process.nowNanos + longestNanos * process.backoffFactor() + syncNanos);
     }

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +24,13 @@ final class FlowOracle {
 
     /** Whether it waits for a member that it has told to campaign, which is silent while it syncs its vote. */
     private boolean handsOver;
+
+    /** When the uncommitted entries of its term were appended, oldest first. */
+    private final ArrayDeque<Appended> uncommitted = new ArrayDeque<>();
+
+    private long longestCommitNanos;
+
+    private record Appended(long index, long nanos) {}
 
     FlowOracle(ProcessGhost process) {
         this.process = process;
@@ -50,6 +58,16 @@ final class FlowOracle {
             }
         } else if (effect instanceof Effect.Send send && send.message() instanceof Message.TimeoutNow) {
             handsOver = true;
+        } else if (effect instanceof Effect.AppendLog append) {
+            uncommitted.add(new Appended(append.lastIndex(), process.nowNanos));
+        } else if (effect instanceof Effect.AppendOwn append) {
+            uncommitted.add(new Appended(append.index(), process.nowNanos));
+        } else if (effect instanceof Effect.AdvanceCommit commit) {
+            while (!uncommitted.isEmpty() && uncommitted.peek().index() <= commit.commitIndex()) {
+                longestCommitNanos = Math.max(
+                        longestCommitNanos,
+                        process.nowNanos - uncommitted.remove().nanos());
+            }
         } else if (effect instanceof Effect.EndTransfer) {
             handsOver = false;
         } else if (effect instanceof Effect.ActivateConfiguration active) {
@@ -66,12 +84,13 @@ final class FlowOracle {
         for (int i = 0; i < members.size(); i++) {
             members.get(i).rests(deadlineNanos);
         }
-        if (process.nowNanos >= countsAtNanos && !handsOver) {
+        if (process.nowNanos >= countsAtNanos) {
             countsAtNanos = process.nowNanos + process.limits.heartbeatNanos();
             // The leader itself counts only with its heartbeats.
             if (!hasQuorumWithin(
                     process.limits.electionTimeoutMaxNanos() * process.backoffFactor()
-                            + process.limits.heartbeatNanos(),
+                            + process.limits.heartbeatNanos()
+                            + transferAllowanceNanos(),
                     true)) {
                 process.report(
                         FLOW,
@@ -79,6 +98,11 @@ final class FlowOracle {
                         " leads on although no quorum has answered for an election timeout");
             }
         }
+    }
+
+    /** In a slow cluster, a transfer may take three times as long as a commit. */
+    private long transferAllowanceNanos() {
+        return handsOver && longestCommitNanos > process.limits.heartbeatNanos() ? 3 * longestCommitNanos : 0;
     }
 
     /** @param orNew whether a member counts that has not been one for so long */
