@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Entries;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.SnapshotMeta;
@@ -30,6 +31,9 @@ import java.util.List;
  */
 public record MemberData(StoreIdentity identity, Configuration configuration, EntryId last, ServedStateMachine state) {
     private static final String DRAFT = ".draft";
+
+    /** The log may be larger than the heap. */
+    private static final long REPLAY_BATCH_BYTES = 1 << 20;
 
     /**
      * Creates the member's data directory. It appears complete or not at all, even after a crash.
@@ -72,7 +76,7 @@ public record MemberData(StoreIdentity identity, Configuration configuration, En
      * @throws StoreException if the directory is in use or unreadable, or contains another kind of state
      */
     public static EntryId replay(Path data, ServedStateMachine state) {
-        try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data))) {
+        try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data), 0)) {
             Restored restored = directory.log().restored();
             EntryId last = restored.base();
             if (restored.start() != null) {
@@ -82,8 +86,14 @@ public record MemberData(StoreIdentity identity, Configuration configuration, En
                 }
                 last = snapshot.last();
             }
-            for (LogEntry entry : restored.entries()) {
-                if (entry.index() > last.index()) {
+            Entries log = restored.log();
+            long base = restored.base().index();
+            while (last.index() < restored.lastIndex()) {
+                long end = last.index();
+                for (long bytes = 0; end < restored.lastIndex() && bytes < REPLAY_BATCH_BYTES; end++) {
+                    bytes += log.bytes((int) (end - base));
+                }
+                for (LogEntry entry : directory.log().read(last.index() + 1, end)) {
                     last = new EntryId(entry.term(), entry.index());
                     apply(entry, state);
                 }

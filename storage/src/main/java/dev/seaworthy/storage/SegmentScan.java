@@ -56,7 +56,11 @@ final class SegmentScan {
     /** A whole file, and perhaps zeros after it. Valid until the next call. */
     private Sectors read(long segment) {
         int bytes = Sectors.pageEnd(files.size(segment));
-        buffer = buffer.length < bytes ? new byte[bytes] : buffer;
+        if (buffer.length < bytes) {
+            // A small heap has no room for both buffers.
+            buffer = null;
+            buffer = new byte[bytes];
+        }
         return new Sectors(segment, 0, files.read(segment, 0, buffer));
     }
 

@@ -49,7 +49,10 @@ public enum Reason {
      * same situation, a proposal is refused as {@link #NOT_LEADER} with leader 0.
      */
     NO_LEADER("this node knows of no leader"),
-    /** The leader did not confirm the read, or did confirm it, but this node does not get the entries it needs. */
+    /**
+     * The leader did not confirm the read, or did confirm it, but this node does not get the entries it needs, from the
+     * leader or from its own disk.
+     */
     READ_TIMED_OUT("the leader did not answer within the election timeout"),
     QUERY_FAILED("the state machine could not answer the query"),
     TRANSFERRING("a leadership transfer is in progress"),

@@ -7,7 +7,7 @@ package dev.seaworthy.engine.core;
  * <p>A snapshot is kept as long as the durable beginning of the log depends on it, or it is being sent to a member.
  */
 final class Snapshots {
-    /** Bounds the payload of trailing entries, because a replica that starts reads them into memory. */
+    /** Bounds the payload of trailing entries, because a replica that starts verifies all of them. */
     private static final long TRAILING_BYTES_MAX = 32L << 20;
 
     private final CoreState state;

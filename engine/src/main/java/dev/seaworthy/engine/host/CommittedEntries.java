@@ -1,6 +1,5 @@
 package dev.seaworthy.engine.host;
 
-import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.util.ArrayDeque;
@@ -12,13 +11,13 @@ import java.util.List;
  * log takes the memory of two batches, whatever its length. Not thread safe.
  */
 final class CommittedEntries {
-    /** A batch takes this part of the bytes that a leader may have in flight to one follower. */
-    private static final int BATCHES_PER_WINDOW = 4;
+    /** A read waits behind a sync, so a batch must hold more than a sync takes in, or replay would never catch up. */
+    private static final long BATCH_BYTES_MAX = 8L << 20;
 
     private final RaftCore core;
     private final LogCache cache;
     private final LogReads reads;
-    private final Limits limits;
+    private final long batchBytes;
     private final ArrayDeque<LogEntry> loaded = new ArrayDeque<>();
 
     /** The first index of the newest batch. The next one is requested when applying has come this far. */
@@ -27,11 +26,13 @@ final class CommittedEntries {
     /** When the outstanding read was requested; {@link Long#MAX_VALUE} if there is none. */
     private long requestedNanos = Long.MAX_VALUE;
 
-    CommittedEntries(RaftCore core, LogCache cache, LogReads reads, Limits limits) {
+    CommittedEntries(RaftCore core, LogCache cache, LogReads reads, ReplicaOptions options) {
         this.core = core;
         this.cache = cache;
         this.reads = reads;
-        this.limits = limits;
+        batchBytes = Math.min(
+                BATCH_BYTES_MAX,
+                Math.max(options.logCacheBytesMax() / 2, options.core().limits().appendBytesMax()));
     }
 
     /** The committed entry at this index; null if it has yet to be read. Indexes must not decrease between calls. */
@@ -61,11 +62,10 @@ final class CommittedEntries {
         if (requestedNanos != Long.MAX_VALUE || first > end || appliedIndex + 1 < batchIndex) {
             return;
         }
-        end = Math.min(end, first + limits.appendEntriesMax() - 1);
         long last = first;
-        long bytes = core.bytesAt(first);
-        while (last < end && bytes < limits.inflightBytesMax() / BATCHES_PER_WINDOW) {
-            bytes += core.bytesAt(++last);
+        long bytes = SnapshotSchedule.ENTRY_OVERHEAD_BYTES + core.bytesAt(first);
+        while (last < end && bytes < batchBytes) {
+            bytes += SnapshotSchedule.ENTRY_OVERHEAD_BYTES + core.bytesAt(++last);
         }
         batchIndex = first;
         requestedNanos = nowNanos;

@@ -92,7 +92,7 @@ public final class Replica {
                         restored.log(),
                         applier.appliedIndex()));
         catchUp = new CatchUp(ports, outbox, core, logReads);
-        committed = new CommittedEntries(core, log, logReads, options.core().limits());
+        committed = new CommittedEntries(core, log, logReads, options);
         changes = new RequestedChanges(core, ports.observer(), waiting.changes());
         effects = new EffectRunner(ports, core, new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting));
         waiting.snapshots().durable(snapshot == null ? 0 : snapshot.last().index());
@@ -330,6 +330,11 @@ public final class Replica {
         }
         waiting.reads().serve(applier.appliedIndex(), ports.stateMachine(), pace);
         waiting.applied(applier.appliedIndex());
+        long timeoutNanos = options.core().limits().electionTimeoutMaxNanos();
+        if (committed.blockedSinceNanos(applier.appliedIndex()) <= nowNanos - timeoutNanos) {
+            // A former leader's proposals must not wait for a disk that may never answer.
+            waiting.tellOfLostLeadership();
+        }
         eviction.evict(log, core, applier.appliedIndex());
         committed.prefetch(applier.appliedIndex(), nowNanos);
     }

@@ -2,6 +2,7 @@ package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.entry.EntryBatch;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +19,9 @@ final class MemoryDisk implements LogStore {
     final List<StorageBatch> batches = new ArrayList<>();
 
     final MemorySnapshots snapshots = new MemorySnapshots();
+    /** How many of the newest entries a start loads. */
+    int loadedMax = Integer.MAX_VALUE;
+
     private final ArrayDeque<Question> questions = new ArrayDeque<>();
     private final List<LogEntry> entries = new ArrayList<>();
     private HardState hardState = HardState.INITIAL;
@@ -63,7 +67,13 @@ final class MemoryDisk implements LogStore {
     }
 
     Restored restored(Configuration configuration) {
-        return new Restored(configuration, hardState, start, List.copyOf(entries));
+        int unloaded = Math.max(0, entries.size() - loadedMax);
+        return new Restored(
+                configuration,
+                hardState,
+                start,
+                List.copyOf(entries.subList(unloaded, entries.size())),
+                new EntryBatch(List.copyOf(entries.subList(0, unloaded))));
     }
 
     private void write(StorageBatch batch) {
