@@ -206,7 +206,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Reads a streamed response from the first member that begins to answer. There is no time limit for the stream.
+     * Reads a streamed response from the first member that begins to answer. Waits for a leader up to the timeout;
+     * there is no time limit for the stream.
      *
      * @param pieces takes the messages in order; an exception from it ends the call
      * @throws KvClientException if no member answers, or the stream breaks off
@@ -216,6 +217,7 @@ public final class KvClient implements AutoCloseable {
         StatusRuntimeException failure = null;
         Map<HostPort, StatusRuntimeException> failures = new LinkedHashMap<>();
         boolean outdated = false;
+        long deadline = System.nanoTime() + timeoutNanos;
         for (int i = 0; i < endpoints.size(); i++) {
             HostPort endpoint = endpoints.get(i);
             boolean begun = false;
@@ -238,10 +240,18 @@ public final class KvClient implements AutoCloseable {
                     i--; // the same member, with another token
                 } else if (begun || !NOT_THERE.contains(e.getStatus().getCode())) {
                     break;
+                } else if (isLast && anyLacksLeader(failures) && System.nanoTime() - deadline < 0) {
+                    LockSupport.parkNanos(PAUSE_NANOS);
+                    failures.clear();
+                    i = -1; // all members again
                 }
             }
         }
         throw KvClientException.of(failures, failure, false, true);
+    }
+
+    private static boolean anyLacksLeader(Map<HostPort, StatusRuntimeException> failures) {
+        return failures.values().stream().anyMatch(it -> EtcdErrors.says(it.getStatus(), EtcdErrors.NO_LEADER));
     }
 
     /**
