@@ -6,6 +6,7 @@ import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.HostPortConverter;
 import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.client.Login;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.Member;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
         },
         footerHeading = "%nExit codes: ",
         footer = "0 all answer, know a leader and report no problem, 1 one of them does not, 2 bad "
-                + "usage; with --cluster: 4 no member can be reached.")
+                + "usage, or a user is required; with --cluster: 4 no member can be reached.")
 public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--cluster", description = "Ask every member of the cluster, not only the given endpoints.")
     private boolean cluster;
@@ -101,6 +102,10 @@ public final class StatusCommand implements Callable<Integer> {
         try {
             status = client.askAt(endpoint, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
         } catch (KvClientException e) {
+            if (e.getMessage().equals(Login.USER_EMPTY.getDescription())) {
+                // The member is reachable, and nothing is known to be wrong with it.
+                throw e;
+            }
             complain(member.put("reachable", false), e.getMessage());
             return;
         }

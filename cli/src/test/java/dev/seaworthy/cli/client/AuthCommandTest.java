@@ -65,6 +65,9 @@ class AuthCommandTest {
             as("ann:wrong", "put", "web/greeting", "hello").expect(2);
             String refusal = as("", "put", "web/greeting", "hello").expect(2).err();
             assertTrue(refusal.contains("SEAWORTHY_USER"), refusal);
+            as("ann:pass:word", "status").expect(0);
+            String noUser = as("", "status").expect(2).err();
+            assertTrue(noUser.contains("SEAWORTHY_USER"), noUser);
             assertEquals(
                     "write \"log\"\nreadwrite [\"web/\", \"web0\")\n",
                     as("root:secret", "role", "show", "web").expect(0).out());
