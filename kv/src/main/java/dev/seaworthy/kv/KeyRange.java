@@ -61,6 +61,11 @@ public record KeyRange(byte[] first, byte[] end) {
         return isSingle() ? Arrays.equals(first, key) : isOpen() || Arrays.compareUnsigned(key, end) < 0;
     }
 
+    /** Whether the range ends before the other one does. */
+    boolean endsBefore(KeyRange other) {
+        return !isOpen() && (other.isOpen() || Arrays.compareUnsigned(next(), other.next()) < 0);
+    }
+
     /** Whether ranges together contain every key that could be in {@code wanted}. */
     static boolean cover(List<KeyRange> ranges, KeyRange wanted) {
         List<KeyRange> inOrder = new ArrayList<>(ranges);

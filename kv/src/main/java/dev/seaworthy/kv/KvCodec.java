@@ -22,6 +22,7 @@ import java.util.List;
  *  Revoke       9, id
  *  Renew       10, list of ids
  *  Expire      11
+ *  enable large transactions  13
  *  range        first counted, end counted
  *  condition    target, relation, range, number or value counted
  * </pre>
@@ -44,6 +45,7 @@ public final class KvCodec {
     private static final int RENEW = 10;
     private static final int EXPIRE = 11;
     private static final int BY_USER = 12;
+    private static final int ENABLE_LARGE_TRANSACTIONS = 13;
 
     private static final int PREVIOUS = 1;
     private static final int KEEPS_VALUE = 2;
@@ -76,6 +78,19 @@ public final class KvCodec {
     /** Encodes a command. */
     public static byte[] encode(KvCommand command) {
         return write(new Encoder().octet(VERSION), command).bytes();
+    }
+
+    /**
+     * Encodes the command that allows {@linkplain Transaction#isLarge large} transactions from now on. Its reply is that
+     * of an empty transaction. To be proposed only when every member runs a release that knows it: an earlier one
+     * refuses large transactions, and would from then on have another state than the others.
+     */
+    public static byte[] encodeEnableLargeTransactions() {
+        return new byte[] {VERSION, ENABLE_LARGE_TRANSACTIONS};
+    }
+
+    static boolean enablesLargeTransactions(byte[] command) {
+        return command.length == 2 && command[0] == VERSION && command[1] == ENABLE_LARGE_TRANSACTIONS;
     }
 
     private static Encoder write(Encoder out, KvCommand command) {
@@ -296,11 +311,11 @@ public final class KvCodec {
     }
 
     private static Transaction readTransaction(Decoder in, int depth) {
-        if (depth > KvLimits.DEPTH_MAX) {
-            throw new IllegalArgumentException("transactions more than " + KvLimits.DEPTH_MAX + " deep");
+        if (depth > KvLimits.LARGE_DEPTH_MAX) {
+            throw new IllegalArgumentException("transactions more than " + KvLimits.LARGE_DEPTH_MAX + " deep");
         }
         int conditions = operationCount(in);
-        List<Compare> compares = new ArrayList<>(conditions);
+        List<Compare> compares = new ArrayList<>(Math.min(conditions, KvLimits.OPERATIONS_MAX));
         for (int i = 0; i < conditions; i++) {
             Compare.Target target = in.oneOf(TARGETS);
             Compare.Relation relation = in.oneOf(RELATIONS);
@@ -314,7 +329,7 @@ public final class KvCodec {
 
     private static List<KvOperation> readOperations(Decoder in, int depth) {
         int count = operationCount(in);
-        List<KvOperation> operations = new ArrayList<>(count);
+        List<KvOperation> operations = new ArrayList<>(Math.min(count, KvLimits.OPERATIONS_MAX));
         for (int i = 0; i < count; i++) {
             operations.add(readOperation(in, in.octet(), depth + 1));
         }
@@ -323,8 +338,8 @@ public final class KvCodec {
 
     private static int operationCount(Decoder in) {
         int count = in.size();
-        if (count > KvLimits.OPERATIONS_MAX) {
-            throw new IllegalArgumentException(count + " in one list, at most " + KvLimits.OPERATIONS_MAX);
+        if (count > KvLimits.LARGE_OPERATIONS_IN_ALL_MAX) {
+            throw new IllegalArgumentException(count + " in one list, at most " + KvLimits.LARGE_OPERATIONS_IN_ALL_MAX);
         }
         return count;
     }

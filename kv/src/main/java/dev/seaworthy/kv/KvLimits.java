@@ -2,7 +2,7 @@ package dev.seaworthy.kv;
 
 /**
  * The limits on commands. They affect which commands are executed, so they are part of the format and the same on every
- * replica.
+ * replica. A transaction beyond one of the first three is {@linkplain Transaction#isLarge large}.
  */
 public final class KvLimits {
     /** Maximum number of comparisons, and of operations in either branch, of one transaction. */
@@ -13,6 +13,12 @@ public final class KvLimits {
 
     /** Maximum nesting depth of transactions; 1 is a transaction without a nested one. */
     public static final int DEPTH_MAX = 4;
+
+    /** Maximum total number of comparisons and operations of a large transaction, including nested ones. */
+    public static final int LARGE_OPERATIONS_IN_ALL_MAX = 1 << 18;
+
+    /** Maximum nesting depth of a large transaction. */
+    public static final int LARGE_DEPTH_MAX = 64;
 
     /**
      * Maximum size in bytes of all pairs in one reply. A command or query that would exceed it is refused and has no

@@ -1,5 +1,6 @@
 package dev.seaworthy.kv;
 
+import java.util.List;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
@@ -30,6 +31,9 @@ import java.io.OutputStream;
  * <p>Once there was a user or a role, the version is 4, or 5 with leases. At the end come the size of the
  * {@link AuthState} as 32 bits, and then itself, as {@link AuthCodec} describes.
  *
+ * <p>Once large transactions are {@linkplain KvCodec#encodeEnableLargeTransactions enabled}, all of this is preceded by
+ * the byte 6, so that a release that would skip them refuses the snapshot.
+ *
  * <p>Like every state machine, called only on the replica's thread.
  */
 public final class KvStateMachine implements StateMachine, Digested {
@@ -37,9 +41,11 @@ public final class KvStateMachine implements StateMachine, Digested {
     private static final byte VERSION_WITH_LEASES = 3;
     private static final byte VERSION_WITH_USERS = 4;
     private static final byte VERSION_WITH_BOTH = 5;
+    private static final byte LARGE_TRANSACTIONS_PREFIX = 6;
     private static final int BUFFER_BYTES = 8 << 10;
 
     private KvStore store;
+    private boolean hasLargeTransactions;
     private long lastApplied;
 
     /** Creates an empty store at revision 1. */
@@ -55,13 +61,31 @@ public final class KvStateMachine implements StateMachine, Digested {
     public byte[] apply(long index, long timeNanos, byte[] command) {
         assert index > lastApplied : "applied " + index + " after " + lastApplied;
         lastApplied = index;
+        if (KvCodec.enablesLargeTransactions(command)) {
+            hasLargeTransactions = true;
+            return KvCodec.encode(new KvReply.TransactionReply(revision(), true, List.of()));
+        }
         KvCommand decoded;
         try {
             decoded = KvCodec.decodeCommand(command);
         } catch (IllegalArgumentException e) {
             return KvCodec.encode(store.malformed());
         }
+        if (!hasLargeTransactions && isLargeTransaction(decoded)) {
+            // The reply of earlier releases, which may be members or may have applied this log.
+            return KvCodec.encode(store.malformed());
+        }
         return KvCodec.encode(store.apply(decoded, timeNanos));
+    }
+
+    private static boolean isLargeTransaction(KvCommand command) {
+        KvCommand unsigned = command instanceof UserCommand signed ? signed.command() : command;
+        return unsigned instanceof Transaction transaction && transaction.isLarge();
+    }
+
+    /** Whether large transactions are {@linkplain KvCodec#encodeEnableLargeTransactions enabled}. */
+    public boolean hasLargeTransactions() {
+        return hasLargeTransactions;
     }
 
     @Override
@@ -78,13 +102,16 @@ public final class KvStateMachine implements StateMachine, Digested {
     /** Takes constant time. */
     @Override
     public SnapshotView snapshot() {
-        return new View(lastApplied, store.view());
+        return new View(lastApplied, store.view(), hasLargeTransactions);
     }
 
-    private record View(long lastApplied, StoreView store) implements SnapshotView {
+    private record View(long lastApplied, StoreView store, boolean largeTransactions) implements SnapshotView {
         @Override
         public void writeTo(OutputStream out) throws IOException {
             SnapshotOutput buffered = SnapshotOutput.over(out);
+            if (largeTransactions) {
+                buffered.write(LARGE_TRANSACTIONS_PREFIX);
+            }
             boolean leases = store.hasLeases();
             boolean users = store.auth().isUsed();
             buffered.write(
@@ -106,13 +133,16 @@ public final class KvStateMachine implements StateMachine, Digested {
     @Override
     public void restore(InputStream stream) throws IOException {
         SnapshotInput in = new SnapshotInput(new BufferedInputStream(stream, BUFFER_BYTES));
-        int version = in.version(VERSION, VERSION_WITH_BOTH);
+        int first = in.version(VERSION, LARGE_TRANSACTIONS_PREFIX);
+        boolean largeTransactions = first == LARGE_TRANSACTIONS_PREFIX;
+        int version = largeTransactions ? in.version(VERSION, VERSION_WITH_BOTH) : first;
         boolean leases = version == VERSION_WITH_LEASES || version == VERSION_WITH_BOTH;
         boolean users = version >= VERSION_WITH_USERS;
         long index = in.number("lastApplied", 0, Long.MAX_VALUE);
         KvStore restored = KvStore.read(in, leases, users);
         in.end();
         store = restored;
+        hasLargeTransactions = largeTransactions;
         lastApplied = index;
     }
 
@@ -129,7 +159,8 @@ public final class KvStateMachine implements StateMachine, Digested {
 
     @Override
     public StateDigest digest() {
-        return StateDigest.of(store.addTo(new Digest().add(lastApplied)));
+        Digest digest = store.addTo(new Digest().add(lastApplied));
+        return StateDigest.of(hasLargeTransactions ? digest.add((long) LARGE_TRANSACTIONS_PREFIX) : digest);
     }
 
     /** The current state, for reads by other threads. Takes constant time. */

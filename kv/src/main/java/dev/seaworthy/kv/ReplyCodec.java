@@ -165,8 +165,8 @@ final class ReplyCodec {
     }
 
     private static List<KvReply> readReplies(Decoder in, int depth) {
-        if (depth > KvLimits.DEPTH_MAX) {
-            throw new IllegalArgumentException("replies more than " + KvLimits.DEPTH_MAX + " deep");
+        if (depth > KvLimits.LARGE_DEPTH_MAX) {
+            throw new IllegalArgumentException("replies more than " + KvLimits.LARGE_DEPTH_MAX + " deep");
         }
         int count = in.size();
         List<KvReply> replies = new ArrayList<>();

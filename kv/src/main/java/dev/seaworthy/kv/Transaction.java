@@ -17,20 +17,29 @@ import java.util.List;
 public record Transaction(List<Compare> conditions, List<KvOperation> then, List<KvOperation> otherwise)
         implements KvCommand, KvQuery, KvOperation {
 
-    /** @throws IllegalArgumentException if the transaction exceeds {@link KvLimits} */
+    /** @throws IllegalArgumentException if the transaction exceeds the {@link KvLimits} of large transactions */
     public Transaction {
         conditions = List.copyOf(conditions);
         then = List.copyOf(then);
         otherwise = List.copyOf(otherwise);
-        checkSize("conditions", conditions);
-        checkSize("operations", then);
-        checkSize("operations", otherwise);
-        int depth = Math.max(depth(then), depth(otherwise)) + 1;
-        int operations = conditions.size() + operations(then) + operations(otherwise);
-        if (depth > KvLimits.DEPTH_MAX || operations > KvLimits.OPERATIONS_IN_ALL_MAX) {
+        int depth = depth(then, otherwise);
+        int operations = operations(conditions, then, otherwise);
+        if (depth > KvLimits.LARGE_DEPTH_MAX || operations > KvLimits.LARGE_OPERATIONS_IN_ALL_MAX) {
             throw new IllegalArgumentException("a transaction " + depth + " deep with " + operations
-                    + " operations; at most " + KvLimits.DEPTH_MAX + " and " + KvLimits.OPERATIONS_IN_ALL_MAX);
+                    + " operations; at most " + KvLimits.LARGE_DEPTH_MAX + " and "
+                    + KvLimits.LARGE_OPERATIONS_IN_ALL_MAX);
         }
+    }
+
+    /**
+     * Whether the transaction exceeds {@link KvLimits#OPERATIONS_MAX}, {@link KvLimits#OPERATIONS_IN_ALL_MAX} or
+     * {@link KvLimits#DEPTH_MAX}. As a command, it is refused until large transactions are
+     * {@linkplain KvCodec#encodeEnableLargeTransactions enabled}.
+     */
+    public boolean isLarge() {
+        return longestList() > KvLimits.OPERATIONS_MAX
+                || operations(conditions, then, otherwise) > KvLimits.OPERATIONS_IN_ALL_MAX
+                || depth(then, otherwise) > KvLimits.DEPTH_MAX;
     }
 
     /** Whether the transaction cannot change anything, whichever list is chosen. */
@@ -48,28 +57,43 @@ public record Transaction(List<Compare> conditions, List<KvOperation> then, List
         return true;
     }
 
-    private static void checkSize(String what, List<?> list) {
-        if (list.size() > KvLimits.OPERATIONS_MAX) {
-            throw new IllegalArgumentException(
-                    list.size() + " " + what + " in one list, at most " + KvLimits.OPERATIONS_MAX);
+    private int longestList() {
+        return Math.max(conditions.size(), Math.max(longestList(then), longestList(otherwise)));
+    }
+
+    private static int longestList(List<KvOperation> operations) {
+        int longest = operations.size();
+        for (KvOperation operation : operations) {
+            if (operation instanceof Transaction inner) {
+                longest = Math.max(longest, inner.longestList());
+            }
         }
+        return longest;
+    }
+
+    private static int depth(List<KvOperation> then, List<KvOperation> otherwise) {
+        return 1 + Math.max(depth(then), depth(otherwise));
     }
 
     private static int depth(List<KvOperation> operations) {
         int deepest = 0;
         for (KvOperation operation : operations) {
             if (operation instanceof Transaction inner) {
-                deepest = Math.max(deepest, 1 + Math.max(depth(inner.then), depth(inner.otherwise)));
+                deepest = Math.max(deepest, depth(inner.then, inner.otherwise));
             }
         }
         return deepest;
+    }
+
+    private static int operations(List<Compare> conditions, List<KvOperation> then, List<KvOperation> otherwise) {
+        return conditions.size() + operations(then) + operations(otherwise);
     }
 
     private static int operations(List<KvOperation> operations) {
         int sum = operations.size();
         for (KvOperation operation : operations) {
             if (operation instanceof Transaction inner) {
-                sum += inner.conditions.size() + operations(inner.then) + operations(inner.otherwise);
+                sum += operations(inner.conditions, inner.then, inner.otherwise);
             }
         }
         return sum;

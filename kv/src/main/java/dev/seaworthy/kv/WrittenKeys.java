@@ -1,6 +1,7 @@
 package dev.seaworthy.kv;
 
-import java.util.ArrayList;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
@@ -12,7 +13,8 @@ import java.util.TreeSet;
  */
 final class WrittenKeys {
     private final TreeSet<byte[]> puts = new TreeSet<>(Arrays::compareUnsigned);
-    private final List<KeyRange> deletes = new ArrayList<>();
+    /** By first key. None lies within another, so of those that begin up to a key, the last one ends last. */
+    private final TreeMap<byte[], KeyRange> deletes = new TreeMap<>(Arrays::compareUnsigned);
 
     private WrittenKeys() {}
 
@@ -28,8 +30,7 @@ final class WrittenKeys {
         if (either == null || otherwise == null) {
             return null;
         }
-        either.puts.addAll(otherwise.puts);
-        either.deletes.addAll(otherwise.deletes);
+        either.addAll(otherwise);
         return either;
     }
 
@@ -40,31 +41,46 @@ final class WrittenKeys {
             if (operation instanceof Put put) {
                 more.puts.add(put.key());
             } else if (operation instanceof DeleteRange delete) {
-                more.deletes.add(delete.keys());
+                more.addDelete(delete.keys());
             } else if (operation instanceof Transaction inner) {
                 more = of(inner);
             }
             if (more == null || all.meets(more)) {
                 return null;
             }
-            all.puts.addAll(more.puts);
-            all.deletes.addAll(more.deletes);
+            all.addAll(more);
         }
         return all;
     }
 
+    private void addAll(WrittenKeys other) {
+        puts.addAll(other.puts);
+        other.deletes.values().forEach(this::addDelete);
+    }
+
+    private void addDelete(KeyRange range) {
+        Map.Entry<byte[], KeyRange> before = deletes.floorEntry(range.first());
+        if (before != null && !before.getValue().endsBefore(range)) {
+            return;
+        }
+        Map.Entry<byte[], KeyRange> within = deletes.ceilingEntry(range.first());
+        while (within != null && !range.endsBefore(within.getValue())) {
+            deletes.remove(within.getKey());
+            within = deletes.ceilingEntry(range.first());
+        }
+        deletes.put(range.first(), range);
+    }
+
+    /** Iterates only over {@code other}, so that a long list of operations does not take quadratic time. */
     private boolean meets(WrittenKeys other) {
         for (byte[] key : other.puts) {
-            if (puts.contains(key)) {
+            Map.Entry<byte[], KeyRange> before = deletes.floorEntry(key);
+            if (puts.contains(key) || before != null && before.getValue().endsAfter(key)) {
                 return true;
             }
         }
-        return anyDeleted(other.puts, deletes) || anyDeleted(puts, other.deletes);
-    }
-
-    private static boolean anyDeleted(TreeSet<byte[]> keys, List<KeyRange> deletes) {
-        for (KeyRange range : deletes) {
-            byte[] first = keys.ceiling(range.first());
+        for (KeyRange range : other.deletes.values()) {
+            byte[] first = puts.ceiling(range.first());
             if (first != null && range.endsAfter(first)) {
                 return true;
             }

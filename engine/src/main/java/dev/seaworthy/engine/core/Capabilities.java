@@ -34,6 +34,9 @@ public final class Capabilities {
     /** The host runs a state machine beside its store. The engine passes this on, and makes no use of it. */
     public static final int STATE_MACHINE = 1 << 7;
 
+    /** The host's key-value store applies large transactions. The engine passes this on, and makes no use of it. */
+    public static final int STORE_LARGE_TRANSACTIONS = 1 << 8;
+
     private Capabilities() {}
 
     /** Whether {@code capabilities} includes all bits of {@code wanted}. */
