@@ -1,5 +1,6 @@
 package dev.seaworthy.service.http;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.Base64Variant;
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonFactory;
@@ -51,6 +52,8 @@ final class GatewayJson {
 
     /** A number with a fraction or an exponent; bounded, because expanding an arbitrary one could take any time. */
     private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,40}(?=[.eE])(\\.\\d{1,40})?([eE][+-]?\\d{1,2})?");
+
+    private static final Pattern PARSER_SETTING = Pattern.compile("Feature[ .]|\\[Source:");
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             // Clients must not fill the JVM's table of names.
@@ -188,7 +191,7 @@ final class GatewayJson {
                 messages.add((M) message.build());
             }
         } catch (JsonProcessingException e) {
-            String what = e instanceof JsonEOFException ? "it ends too early" : e.getOriginalMessage();
+            String what = describe(e);
             // Null if a limit is exceeded.
             JsonLocation where = e.getLocation();
             throw new IOException(
@@ -198,6 +201,17 @@ final class GatewayJson {
                     e);
         }
         return messages;
+    }
+
+    /** Omits what the parser says about its settings and classes, on which a client cannot act. */
+    private static String describe(JsonProcessingException failure) {
+        String message = String.valueOf(failure.getOriginalMessage());
+        if (failure instanceof JsonEOFException) {
+            return "it ends too early";
+        } else if (failure instanceof StreamConstraintsException) {
+            return message.replaceAll(", from `[^`]*`", "");
+        }
+        return PARSER_SETTING.matcher(message).find() ? "it is not valid JSON" : message;
     }
 
     private static void read(JsonParser json, Message.Builder message) throws IOException {

@@ -1,5 +1,6 @@
 package dev.seaworthy.service.http;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -125,6 +126,17 @@ class GatewayJsonTest {
         IOException refusal =
                 assertThrows(IOException.class, () -> read(inner.repeat(99_999) + "{}" + outer.repeat(99_999), form));
         assertTrue(refusal.getMessage().contains("nesting depth (151) exceeds"), refusal::getMessage);
+    }
+
+    @Test
+    void errorsDoNotMentionTheSettingsOfTheParser() {
+        RangeRequest form = RangeRequest.getDefaultInstance();
+        List<String> texts = List.of(
+                "{/* c */}", "{\"limit\":NaN}", "{\"limit\":+1}", "{\"x\":[}", "]", "{\"x\":" + "[".repeat(200));
+        for (String text : texts) {
+            String message = assertThrows(IOException.class, () -> read(text, form)).getMessage();
+            assertFalse(message.matches("(?s).*(Feature|`|Source).*"), message);
+        }
     }
 
     @Test
