@@ -81,8 +81,8 @@ public final class KvCodec {
     }
 
     /**
-     * Encodes the command that allows {@linkplain Transaction#isLarge large} transactions from now on. Its reply is that
-     * of an empty transaction. To be proposed only when every member runs a release that knows it: an earlier one
+     * Encodes the command that allows {@linkplain Transaction#isLarge large} transactions from now on. Its reply is
+     * that of an empty transaction. To be proposed only when every member runs a release that knows it: an earlier one
      * refuses large transactions, and would from then on have another state than the others.
      */
     public static byte[] encodeEnableLargeTransactions() {

@@ -1,6 +1,5 @@
 package dev.seaworthy.kv;
 
-import java.util.List;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
@@ -12,6 +11,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 
 /**
  * The replicated key-value store. Commands are encoded {@link KvCommand}s, queries encoded {@link KvQuery}s, and

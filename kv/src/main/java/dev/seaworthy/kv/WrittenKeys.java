@@ -1,9 +1,9 @@
 package dev.seaworthy.kv;
 
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**

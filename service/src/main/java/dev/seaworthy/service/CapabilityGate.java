@@ -13,6 +13,7 @@ import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.node.RaftNode;
+import dev.seaworthy.service.ops.MeteredStateMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,12 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Proposes commands that not every release knows. The leader first makes sure that every member does: release 0.1.0
- * would ignore such commands, and its data would differ. Thread-safe.
+ * Proposes commands that not every release knows. The leader first makes sure that every member does: an earlier
+ * release would ignore such commands, and its data would differ. Thread-safe.
  *
- * <p>A member that the leader has not heard from is no obstacle if it cannot be running that release on the cluster's
- * data: because the state has outgrown it, as that of a {@linkplain InitialState new cluster} has, or because the
- * member has never been started. Members refuse its connections if it is started with that release later.
+ * <p>A member that the leader has not heard from is no obstacle to leases and users if it cannot be running release
+ * 0.1.0 on the cluster's data: because the state has outgrown it, as that of a {@linkplain InitialState new cluster}
+ * has, or because the member has never been started. Members refuse its connections if it is started with that release
+ * later.
  */
 final class CapabilityGate {
     /**
@@ -36,14 +38,15 @@ final class CapabilityGate {
     static final int AUTHENTICATES_RENEWALS = 1 << 14;
 
     private static final byte[] ENABLE_LEASES = KvCodec.encode(new LeaseCommand.Enable());
+    private static final byte[] ENABLE_LARGE_TRANSACTIONS = KvCodec.encodeEnableLargeTransactions();
     private static final long PAUSE_MILLIS = 50;
     private static final int ATTEMPTS = 20;
 
     private final RaftNode node;
     private final Requests requests;
-    private final Supplier<StoreView> store;
+    private final MeteredStateMachine store;
 
-    CapabilityGate(RaftNode node, Requests requests, Supplier<StoreView> store) {
+    CapabilityGate(RaftNode node, Requests requests, MeteredStateMachine store) {
         this.node = node;
         this.requests = requests;
         this.store = store;
@@ -54,16 +57,35 @@ final class CapabilityGate {
      * leases are allowed for good.
      */
     CompletableFuture<ProposalOutcome> proposeWithLeases(byte[] command) {
-        if (store.get().hasLeases()) {
+        if (store.view().hasLeases()) {
             return requests.propose(command);
         }
         return ifAllKnow(
                 unlessOutgrown(Capabilities.STORE_LEASES),
                 ATTEMPTS,
-                () -> requests.propose(ENABLE_LEASES)
-                        .thenCompose(outcome -> outcome instanceof ProposalOutcome.Committed
-                                ? requests.propose(command)
-                                : CompletableFuture.completedFuture(outcome)));
+                () -> enable(ENABLE_LEASES, () -> requests.propose(command)));
+    }
+
+    /**
+     * Calls {@code propose} once {@linkplain dev.seaworthy.kv.Transaction#isLarge large transactions} are allowed,
+     * which they then are for good. Before that, the leader must have heard from every member that has ever been
+     * started.
+     */
+    CompletableFuture<ProposalOutcome> withLargeTransactions(Supplier<CompletableFuture<ProposalOutcome>> propose) {
+        return store.hasLargeTransactions()
+                ? propose.get()
+                : ifAllKnow(
+                        Capabilities.STORE_LARGE_TRANSACTIONS,
+                        ATTEMPTS,
+                        () -> enable(ENABLE_LARGE_TRANSACTIONS, propose));
+    }
+
+    private CompletableFuture<ProposalOutcome> enable(
+            byte[] command, Supplier<CompletableFuture<ProposalOutcome>> then) {
+        return requests.propose(command)
+                .thenCompose(outcome -> outcome instanceof ProposalOutcome.Committed
+                        ? then.get()
+                        : CompletableFuture.completedFuture(outcome));
     }
 
     /**
@@ -79,7 +101,7 @@ final class CapabilityGate {
 
     /** Leases and users came with the same release, which every member must run once there were either. */
     private boolean hasOutgrownFirstRelease() {
-        StoreView state = store.get();
+        StoreView state = store.view();
         return state.hasLeases() || state.auth().hasEverChanged();
     }
 
@@ -146,7 +168,7 @@ final class CapabilityGate {
                 return then.get();
             }
             if (attempts == 0) {
-                return requireNoneOfFirstRelease(unheard).thenCompose(none -> then.get());
+                return requireNoneMayLack(capability, unheard).thenCompose(none -> then.get());
             }
             // A new leader hears from its followers within a moment.
             Executor later = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
@@ -155,8 +177,8 @@ final class CapabilityGate {
         });
     }
 
-    private CompletableFuture<Void> requireNoneOfFirstRelease(List<Member> unheard) {
-        if (hasOutgrownFirstRelease()) {
+    private CompletableFuture<Void> requireNoneMayLack(int capability, List<Member> unheard) {
+        if (capability != Capabilities.STORE_LARGE_TRANSACTIONS && hasOutgrownFirstRelease()) {
             return CompletableFuture.completedFuture(null);
         }
         return requests.readMembers(false).thenAccept(records -> {

@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
 import dev.seaworthy.client.Login;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
@@ -8,6 +9,8 @@ import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.http.HttpDoor;
 import dev.seaworthy.service.ops.RefusedConnections;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
@@ -21,12 +24,6 @@ import java.util.concurrent.TimeUnit;
 public final class Doors {
     /** The largest response, as in etcd's own client. A range can be as large as the store. */
     private static final int RESPONSE_BYTES_MAX = Integer.MAX_VALUE;
-
-    /**
-     * As in etcd. Requests that are only slightly too large get through, so that the service can refuse them with
-     * etcd's message.
-     */
-    private static final int MESSAGE_BYTES_MAX = KvService.REQUEST_BYTES_MAX + (512 << 10);
 
     /** The number of concurrent calls per connection. Further calls wait in the client, as HTTP/2 requires. */
     static final int CALLS_PER_CONNECTION_MAX = 1024;
@@ -67,6 +64,18 @@ public final class Doors {
                 .channelType(Sockets.client())
                 .directExecutor()
                 .build();
+    }
+
+    /**
+     * Converts gRPC's refusal of an oversized message to {@link EtcdErrors#TOO_LARGE}, and returns other failures as
+     * they are. The channels of this class accept responses of any size, so it was the request, and it was not
+     * executed.
+     */
+    static StatusRuntimeException translateOversized(StatusRuntimeException failure) {
+        Status status = failure.getStatus();
+        boolean oversized = status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                && String.valueOf(status.getDescription()).contains("exceeds maximum size");
+        return oversized ? Certainty.notExecuted(EtcdErrors.TOO_LARGE) : failure;
     }
 
     /** @param tls null for plaintext */
@@ -124,7 +133,7 @@ public final class Doors {
                 .workerEventLoopGroup(threads)
                 // Services only decode requests and pass them on, without blocking. A thread per call would cost more.
                 .directExecutor()
-                .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                .maxInboundMessageSize(http.limits().bytesMax())
                 .maxInboundMetadataSize(HttpDoor.HEADERS_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .handshakeTimeout(GREETING_SECONDS, TimeUnit.SECONDS)

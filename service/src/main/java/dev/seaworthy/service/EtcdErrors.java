@@ -112,7 +112,7 @@ final class EtcdErrors {
 
     static Status memberUnheard(long nodeId) {
         return Status.UNAVAILABLE.withDescription(UNHEARD + nodeId + ", and must know its release before the first "
-                + "lease, user or command for a state machine: start that member, or remove it");
+                + "lease, user, large transaction or command for a state machine: start that member, or remove it");
     }
 
     /** Whether this is a {@link #memberUnheard}. */

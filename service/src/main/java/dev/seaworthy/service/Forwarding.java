@@ -184,13 +184,21 @@ final class Forwarding implements AutoCloseable {
     }
 
     private StatusRuntimeException judge(Throwable failure, Certainty certainty, long leaderId, HostPort address) {
-        if (!(failure instanceof StatusRuntimeException status) || !certainty.isNotExecuted(status)) {
+        StatusRuntimeException status =
+                failure instanceof StatusRuntimeException received ? Doors.translateOversized(received) : null;
+        if (status == null || !certainty.isNotExecuted(status)) {
             return EtcdErrors.OUTCOME_UNKNOWN.withCause(failure).asRuntimeException();
         }
         String text = String.valueOf(status.getStatus().getDescription());
         String explained = EtcdErrors.noLeader("").getDescription();
         if (text.startsWith(explained)) {
             complain(text.substring(explained.length()));
+        }
+        // The client gets etcd's text, which cannot say that this member has accepted the request.
+        if (EtcdErrors.says(status.getStatus(), EtcdErrors.TOO_LARGE)) {
+            complain("node " + leaderId + " leads, and has a lower --max-request-bytes than this node");
+        } else if (EtcdErrors.says(status.getStatus(), EtcdErrors.TOO_MANY_OPERATIONS)) {
+            complain("node " + leaderId + " leads, and has a lower --max-txn-ops than this node");
         }
         Throwable innermost = failure;
         while (innermost.getCause() != null) {

@@ -100,28 +100,52 @@ final class FromEtcd {
         return new Compact(request.getRevision());
     }
 
-    /** @param compacted the revision at which the store is compacted, as far as this member knows */
-    static Transaction transaction(TxnRequest request, long compacted) {
-        // Inside a transaction, etcd compares a negative revision with the compacted one. Commands have no negative
-        // revisions, so it becomes the one just below, which every replica refuses if that branch is chosen.
-        long ifNegative = Math.max(0, compacted - 1);
-        // Checks size and depth, which the client chooses, before anything is allocated.
-        return transaction(request, 1, ifNegative);
-    }
-
-    private static Transaction transaction(TxnRequest request, int depth, long ifNegative) {
-        if (depth > KvLimits.DEPTH_MAX
-                || request.getCompareCount() > KvLimits.OPERATIONS_MAX
-                || request.getSuccessCount() > KvLimits.OPERATIONS_MAX
-                || request.getFailureCount() > KvLimits.OPERATIONS_MAX) {
+    /**
+     * @param compacted the revision at which the store is compacted, as far as this member knows
+     * @param operationsMax {@link ApiOptions#maxTxnOps}
+     */
+    static Transaction transaction(TxnRequest request, long compacted, int operationsMax) {
+        boolean fits = fits(request, operationsMax);
+        if (!fits && (operationsMax < KvLimits.OPERATIONS_MAX || longestList(request) > KvLimits.OPERATIONS_MAX)) {
             throw refused(EtcdErrors.TOO_MANY_OPERATIONS);
         }
+        // Inside a transaction, etcd compares a negative revision with the compacted one. Commands have no negative
+        // revisions, so it becomes the one just below, which every replica refuses if that branch is chosen.
+        Transaction transaction = transaction(request, Math.max(0, compacted - 1));
+        // Unless the option is lowered, what earlier releases accept is accepted, although etcd refuses some of it.
+        if (!fits && transaction.isLarge()) {
+            throw refused(EtcdErrors.TOO_MANY_OPERATIONS);
+        }
+        return transaction;
+    }
+
+    /** etcd's rule: the longest list of a transaction counts against the limit of those nested in it. */
+    private static boolean fits(TxnRequest request, int operationsMax) {
+        int left = operationsMax - longestList(request);
+        return left >= 0 && nestedFit(request.getSuccessList(), left) && nestedFit(request.getFailureList(), left);
+    }
+
+    private static boolean nestedFit(List<RequestOp> operations, int operationsMax) {
+        for (RequestOp operation : operations) {
+            if (operation.hasRequestTxn() && !fits(operation.getRequestTxn(), operationsMax)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static int longestList(TxnRequest request) {
+        return Math.max(request.getCompareCount(), Math.max(request.getSuccessCount(), request.getFailureCount()));
+    }
+
+    /** The parsers of requests bound the depth of this recursion. */
+    private static Transaction transaction(TxnRequest request, long ifNegative) {
         List<Compare> conditions = new ArrayList<>();
         for (dev.seaworthy.etcd.Compare compare : request.getCompareList()) {
             conditions.add(condition(compare));
         }
-        List<KvOperation> then = operations(request.getSuccessList(), depth, ifNegative);
-        List<KvOperation> otherwise = operations(request.getFailureList(), depth, ifNegative);
+        List<KvOperation> then = operations(request.getSuccessList(), ifNegative);
+        List<KvOperation> otherwise = operations(request.getFailureList(), ifNegative);
         try {
             return new Transaction(conditions, then, otherwise);
         } catch (IllegalArgumentException tooLarge) {
@@ -143,7 +167,7 @@ final class FromEtcd {
                 .flatMap(it -> it.hasRequestTxn() ? ranges(it.getRequestTxn()) : Stream.of(it.getRequestRange()));
     }
 
-    private static List<KvOperation> operations(List<RequestOp> requests, int depth, long ifNegative) {
+    private static List<KvOperation> operations(List<RequestOp> requests, long ifNegative) {
         List<KvOperation> operations = new ArrayList<>();
         for (RequestOp request : requests) {
             operations.add(
@@ -151,7 +175,7 @@ final class FromEtcd {
                         case REQUEST_RANGE -> range(request.getRequestRange(), ifNegative);
                         case REQUEST_PUT -> put(request.getRequestPut());
                         case REQUEST_DELETE_RANGE -> delete(request.getRequestDeleteRange());
-                        case REQUEST_TXN -> transaction(request.getRequestTxn(), depth + 1, ifNegative);
+                        case REQUEST_TXN -> transaction(request.getRequestTxn(), ifNegative);
                         case REQUEST_NOT_SET -> throw refused(EtcdErrors.KEY_NOT_FOUND);
                     });
         }

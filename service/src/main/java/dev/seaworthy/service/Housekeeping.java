@@ -64,7 +64,7 @@ final class Housekeeping {
     }
 
     private void look() {
-        // Release 0.1.0 refuses to start with such a snapshot, whereas it would skip the same commands in the log.
+        // An earlier release refuses to start with such a snapshot, whereas it would skip the commands in the log.
         boolean outgrown = store.takeJustOutgrown();
         // After a restart, the snapshot alone says whether calls need a user, until the member has found a leader.
         boolean authToggled = store.takeAuthJustToggled();

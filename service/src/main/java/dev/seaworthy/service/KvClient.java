@@ -119,7 +119,8 @@ public final class KvClient implements AutoCloseable {
                         endpoint, Math.min(Math.min(CONNECT_NANOS, memberNanos), deadline - System.nanoTime()));
                 connected = true;
                 return call(endpoint, method, request, certainty, Math.min(memberNanos, deadline - System.nanoTime()));
-            } catch (StatusRuntimeException failure) {
+            } catch (StatusRuntimeException received) {
+                StatusRuntimeException failure = Doors.translateOversized(received);
                 boolean notExecuted = certainty.isNotExecuted(failure);
                 // An earlier answer from this member explains more than a later timeout.
                 if (failure.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED) {

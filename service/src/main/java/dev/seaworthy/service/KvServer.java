@@ -11,6 +11,7 @@ import dev.seaworthy.node.RaftNodeBuilder;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.http.HttpDoor;
+import dev.seaworthy.service.http.MessageLimits;
 import dev.seaworthy.service.ops.MeteredStateMachine;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.Ops;
@@ -70,7 +71,11 @@ public final class KvServer implements AutoCloseable {
         return start(options, ServiceTuning.DEFAULT);
     }
 
-    /** Like {@link #start(ServiceOptions)}, with tuning. */
+    /**
+     * Like {@link #start(ServiceOptions)}, with tuning.
+     *
+     * @throws IllegalArgumentException if the heap is too small for the limits in {@link ServiceTuning#api}
+     */
     public static KvServer start(ServiceOptions options, ServiceTuning tuning) throws IOException {
         return new KvServer(options, tuning, null);
     }
@@ -90,6 +95,8 @@ public final class KvServer implements AutoCloseable {
 
     /** @param application null if there is none */
     private KvServer(ServiceOptions options, ServiceTuning tuning, StateMachine application) throws IOException {
+        ApiOptions api = tuning.api();
+        api.requireHeap(Runtime.getRuntime().maxMemory());
         StoreIdentity identity = DataDirectory.identityOf(options.data());
         long self = identity.member().nodeId();
         threads = new ServerThreads(self);
@@ -107,7 +114,7 @@ public final class KvServer implements AutoCloseable {
             AppliedRevisions applied =
                     new AppliedRevisions(store::view, threads.clients().next());
             store.follow((before, now) -> applied.moved(now));
-            Watching watching = new Watching(store.view(), threads.watchers());
+            Watching watching = new Watching(store.view(), threads.watchers(), api.maxRequestBytes());
             store.follow(watching::moved);
             node = node(options, tuning, identity, addresses, store, meters);
             ends.push(node::stopNow);
@@ -117,7 +124,7 @@ public final class KvServer implements AutoCloseable {
                     address -> Doors.connect(address, tls, threads.clients()),
                     call -> Callers.forwardingToken(call, store.view().auth(), store.clusterNanos()));
             ends.push(forwarding::close);
-            RequestLimits limits = RequestLimits.of(options.requestTimeout());
+            RequestLimits limits = RequestLimits.of(options.requestTimeout(), api);
             requests = new Requests(node, forwarding, applied, threads::near, limits, meters);
             UnreadAnswers unread = new UnreadAnswers(answers);
             Headers headers = new Headers(identity.clusterId(), self, leadership);
@@ -140,7 +147,7 @@ public final class KvServer implements AutoCloseable {
                     meters);
             CaughtUp caughtUp = new CaughtUp(queries, () -> MeteredStateMachine.isFull(store.view()));
             LeaderRequirement hasLeader =
-                    new LeaderRequirement(leadership, caughtUp::isReached, tuning.electionTimeout());
+                    new LeaderRequirement(leadership, caughtUp::isReached, tuning.effectiveElectionTimeout());
             // A call passes them from the last to the first.
             List<ServerInterceptor> interceptors = List.of(
                     unread,
@@ -156,7 +163,8 @@ public final class KvServer implements AutoCloseable {
                     services.all().stream()
                             .map(service -> ServerInterceptors.intercept(service, interceptors))
                             .toList(),
-                    List.of(unread));
+                    List.of(unread),
+                    MessageLimits.admitting(api.maxRequestBytes(), api.maxTxnOps()));
             NettyServerBuilder building = Doors.listen(
                             options.listenClient(),
                             tls,
@@ -219,15 +227,16 @@ public final class KvServer implements AutoCloseable {
             MeteredStateMachine store,
             Meters meters)
             throws IOException {
-        int ofStore = Capabilities.STORE_LEASES | Capabilities.STORE_USERS;
         RaftNodeBuilder builder = RaftNode.builder()
                 .identity(identity.clusterId(), identity.member())
                 .directory(options.data())
                 .stateMachine(store)
-                .announcing(ofStore
+                .announcing(Capabilities.STORE_LEASES
+                        | Capabilities.STORE_USERS
+                        | Capabilities.STORE_LARGE_TRANSACTIONS
                         | CapabilityGate.AUTHENTICATES_RENEWALS
                         | (store.hasApplication() ? Capabilities.STATE_MACHINE : 0))
-                .requiring(() -> store.hasOutgrownFirstRelease() ? ofStore : Capabilities.NONE)
+                .requiring(store::requiredCapabilities)
                 .observer(meters.replica())
                 .syncObserver(meters.log())
                 .listen(options.listenPeer())

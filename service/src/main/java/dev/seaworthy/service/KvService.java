@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import com.google.protobuf.Message;
 import dev.seaworthy.client.Certainty;
+import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.CompactionResponse;
 import dev.seaworthy.etcd.DeleteRangeRequest;
@@ -27,20 +28,21 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** etcd's KV service. */
 final class KvService extends KVGrpc.KVImplBase {
-    /** The maximum request size, as in etcd. */
-    static final int REQUEST_BYTES_MAX = 3 << 19;
-
     private final Requests requests;
     private final Queries queries;
     private final RangeReader ranges;
     private final CapabilityGate gate;
     private final StoreRoom room;
     private final Headers headers;
+    private final ApiOptions api;
 
-    KvService(Requests requests, Queries queries, CapabilityGate gate, StoreRoom room, Headers headers) {
+    KvService(
+            Requests requests, Queries queries, CapabilityGate gate, StoreRoom room, Headers headers, ApiOptions api) {
+        this.api = api;
         this.requests = requests;
         this.queries = queries;
         ranges = new RangeReader(queries, headers);
@@ -104,7 +106,7 @@ final class KvService extends KVGrpc.KVImplBase {
     }
 
     private Transaction transaction(TxnRequest request) {
-        return FromEtcd.transaction(checked(request), queries.latest().compacted());
+        return FromEtcd.transaction(checked(request), queries.latest().compacted(), api.maxTxnOps());
     }
 
     /** Executes a transaction that writes. */
@@ -138,11 +140,14 @@ final class KvService extends KVGrpc.KVImplBase {
         room.require(command);
         byte[] bytes = KvCodec.encode(Callers.signed(command));
         boolean leases = LeaseCommand.isMentionedIn(command);
+        boolean large = command instanceof Transaction transaction && transaction.isLarge();
+        Supplier<CompletableFuture<ProposalOutcome>> propose =
+                () -> leases ? gate.proposeWithLeases(bytes) : requests.propose(bytes);
         Function<KvReply, R> answer = answer(form);
         return requests.carryOut(new Mutation<>(
                 method,
                 request,
-                () -> queries.aside(leases ? gate.proposeWithLeases(bytes) : requests.propose(bytes)),
+                () -> queries.aside(large ? gate.withLargeTransactions(propose) : propose.get()),
                 result -> answer.apply(KvCodec.decodeReply(result)),
                 CallMarks.isForwarded(),
                 () -> command instanceof KvOperation operation
@@ -154,8 +159,8 @@ final class KvService extends KVGrpc.KVImplBase {
         return reply -> form.apply(reply, headers.at(reply.revision()));
     }
 
-    private static <Q extends Message> Q checked(Q request) {
-        if (request.getSerializedSize() > REQUEST_BYTES_MAX) {
+    private <Q extends Message> Q checked(Q request) {
+        if (request.getSerializedSize() > api.maxRequestBytes()) {
             throw Certainty.notExecuted(EtcdErrors.TOO_LARGE);
         }
         return request;

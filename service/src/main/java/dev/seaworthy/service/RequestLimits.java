@@ -13,11 +13,10 @@ record RequestLimits(Duration timeout, int waitingMax, long waitingBytesMax) {
     /** How many mutations, and as many reads, may wait in one member. */
     static final int WAITING_MAX = 8192;
 
-    /** A sixteenth of the heap, but enough for a few requests of the maximum size. */
-    static final long WAITING_BYTES_MAX =
-            Math.max(4L * KvService.REQUEST_BYTES_MAX, Runtime.getRuntime().maxMemory() / 16);
-
-    static RequestLimits of(Duration timeout) {
-        return new RequestLimits(timeout, WAITING_MAX, WAITING_BYTES_MAX);
+    /** Waiting requests get a sixteenth of the heap, but enough for one of the maximum size and a few others. */
+    static RequestLimits of(Duration timeout, ApiOptions api) {
+        long least = api.maxRequestBytes() + 3L * ApiOptions.DEFAULT.maxRequestBytes();
+        return new RequestLimits(
+                timeout, WAITING_MAX, Math.max(least, Runtime.getRuntime().maxMemory() / 16));
     }
 }

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.kv.KvLimits;
 import dev.seaworthy.node.transport.HostPort;
 import java.time.Duration;
 import java.util.Map;
@@ -14,7 +15,8 @@ import java.util.Objects;
  * @param clientRoutes the same for the client addresses, to which requests are forwarded
  * @param snapshotEntries how many entries are applied between two snapshots; at least 1
  * @param electionTimeout the shortest silence after which a follower suspects its leader. The longest is twice that,
- *     and the heartbeat interval a third. At least 10 ms; should be the same on all members
+ *     and the heartbeat interval a third. At least 10 ms; should be the same on all members. With a raised
+ *     {@link ApiOptions#maxRequestBytes}, a member uses at least 64 ms per MiB of that
  * @param snapshotsByCost whether snapshots are spaced by their cost, as a node does by default, instead of by
  *     {@code snapshotEntries}
  * @param api options of the client API
@@ -35,11 +37,18 @@ public record ServiceTuning(
      */
     public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
 
-    /** The largest request that a member accepts, plus the overhead of a command. */
-    private static final int ENTRY_BYTES_MAX = KvService.REQUEST_BYTES_MAX + (512 << 10);
+    /**
+     * The largest request that any member accepts, plus what the most operations add to it as a command. The options of
+     * a member apply earlier, when it admits a request.
+     */
+    private static final int ENTRY_BYTES_MAX =
+            ApiOptions.REQUEST_BYTES_CEILING + 64 * KvLimits.LARGE_OPERATIONS_IN_ALL_MAX;
 
     /** Watchers at followers wait for it. Under load, the next entries leave earlier and tell of the commit, too. */
     private static final long COMMIT_DELAY_NANOS = 1_000;
+
+    /** Heartbeats wait while an entry is encoded, sent and applied, so the largest one must not cause an election. */
+    private static final Duration ELECTION_TIMEOUT_PER_MIB = Duration.ofMillis(64);
 
     private static final Duration ELECTION_TIMEOUT_LEAST = Duration.ofMillis(10);
 
@@ -84,9 +93,17 @@ public record ServiceTuning(
         return new ServiceTuning(peerRoutes, clientRoutes, snapshotEntries, electionTimeout, snapshotsByCost, options);
     }
 
+    /** The election timeout, extended if the largest request needs that. */
+    Duration effectiveElectionTimeout() {
+        Duration forRequests =
+                ELECTION_TIMEOUT_PER_MIB.multipliedBy(api.maxRequestBytes()).dividedBy(1 << 20);
+        boolean raised = api.maxRequestBytes() > ApiOptions.DEFAULT.maxRequestBytes();
+        return raised && forRequests.compareTo(electionTimeout) > 0 ? forRequests : electionTimeout;
+    }
+
     /** The replica's limits. The log keeps at most as many entries behind a snapshot as lie between two snapshots. */
     Limits limits() {
-        long silence = electionTimeout.toNanos();
+        long silence = effectiveElectionTimeout().toNanos();
         return Limits.DEFAULT
                 .withTimeoutsNanos(silence / 3, silence, 2 * silence)
                 .withEntryBytesMax(ENTRY_BYTES_MAX)

@@ -33,8 +33,8 @@ final class Services {
             Meters meters) {
         api = tuning.api();
         StoreRoom room = new StoreRoom(store::view, MeteredStateMachine.FOOTPRINT_MAX);
-        CapabilityGate gate = new CapabilityGate(node, requests, store::view);
-        KvService kv = new KvService(requests, queries, gate, room, headers);
+        CapabilityGate gate = new CapabilityGate(node, requests, store);
+        KvService kv = new KvService(requests, queries, gate, room, headers, api);
         leases = new LeaseService(requests, queries, gate, room, headers, store, threads.timer(), meters);
         tokens = new TokenLeases(store, leases, api.authTokenTtl());
         WaitingLine line = new WaitingLine(kv::transact, leases::grant, queries, watching);

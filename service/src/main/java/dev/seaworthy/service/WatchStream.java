@@ -249,14 +249,14 @@ final class WatchStream {
 
     /** Splits a response that exceeds the size of a request, as etcd does. */
     private void sendFragments(WatchResponse whole) {
-        if (whole.getSerializedSize() < KvService.REQUEST_BYTES_MAX || whole.getEventsCount() == 1) {
+        if (whole.getSerializedSize() < watching.fragmentBytes() || whole.getEventsCount() == 1) {
             outbox.add(whole);
             return;
         }
         WatchResponse.Builder part = whole.toBuilder().clearEvents();
         long bytes = 0;
         for (dev.seaworthy.etcd.mvccpb.Event event : whole.getEventsList()) {
-            if (part.getEventsCount() > 0 && bytes + event.getSerializedSize() >= KvService.REQUEST_BYTES_MAX) {
+            if (part.getEventsCount() > 0 && bytes + event.getSerializedSize() >= watching.fragmentBytes()) {
                 outbox.add(part.setFragment(true).build());
                 part.clearEvents();
                 bytes = 0;

@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class Watching {
     private static final int CONVERTED_MAX = 16;
 
+    private final int fragmentBytes;
     private final Executor thread;
     private final AtomicBoolean called = new AtomicBoolean();
     /** The last states before compactions and changes of permissions, which watchers have to see. */
@@ -56,7 +57,8 @@ final class Watching {
      * @param store the state before the first call of {@link #moved}
      * @param thread runs work one after another
      */
-    Watching(StoreView store, Executor thread) {
+    Watching(StoreView store, Executor thread, int fragmentBytes) {
+        this.fragmentBytes = fragmentBytes;
         this.store = store;
         this.thread = thread;
     }
@@ -191,6 +193,11 @@ final class Watching {
     /** Number of watches, for the watchers' thread. */
     int watches() {
         return watchers == null ? 0 : watchers.size();
+    }
+
+    /** The size from which a response is split, for watches that ask for fragments. */
+    int fragmentBytes() {
+        return fragmentBytes;
     }
 
     /** Takes a watcher's next events; see {@link Watchers#take}. For the watchers' thread. */

@@ -208,12 +208,12 @@ class HostileClientTest {
         try (Servers servers = alone(Optional.empty())) {
             long before = servers.kv(1).put(put(1)).getHeader().getRevision();
             StatusRuntimeException larger = assertThrows(
-                    StatusRuntimeException.class, () -> servers.kv(1).put(put(KvService.REQUEST_BYTES_MAX)));
+                    StatusRuntimeException.class, () -> servers.kv(1).put(put(ApiOptions.DEFAULT.maxRequestBytes())));
             assertEquals(
                     EtcdErrors.TOO_LARGE.getDescription(), larger.getStatus().getDescription());
             try (KvClient client =
                     new KvClient(List.of(servers.address(1)), Optional.empty(), Duration.ofSeconds(30))) {
-                PutRequest large = put(KvService.REQUEST_BYTES_MAX);
+                PutRequest large = put(ApiOptions.DEFAULT.maxRequestBytes());
                 KvClientException told =
                         assertThrows(KvClientException.class, () -> client.change(KVGrpc.getPutMethod(), large));
                 assertEquals(KvClientException.Kind.REFUSED, told.kind());

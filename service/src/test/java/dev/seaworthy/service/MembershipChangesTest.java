@@ -54,7 +54,7 @@ class MembershipChangesTest {
                         .stateMachine(new ServedStateMachine(addresses::on))
                         .start();
                 Forwarding forwarding = new Forwarding(Servers.CLUSTER, id -> null, address -> null, call -> null)) {
-            RequestLimits limits = RequestLimits.of(options.requestTimeout());
+            RequestLimits limits = RequestLimits.of(options.requestTimeout(), ApiOptions.DEFAULT);
             AppliedRevisions applied = new AppliedRevisions(new KvStateMachine()::view, Runnable::run);
             Requests requests = new Requests(node, forwarding, applied, threads::near, limits, new Meters());
             ScheduledExecutorService ended = Executors.newSingleThreadScheduledExecutor();

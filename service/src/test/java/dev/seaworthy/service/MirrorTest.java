@@ -247,7 +247,7 @@ class MirrorTest {
     @Test
     void aRevisionTooLargeForItsGuardOvertakesNothing() throws Exception {
         clusters.put("slow", "1", 0);
-        clusters.put("fast", "x".repeat(KvService.REQUEST_BYTES_MAX - 20), 0);
+        clusters.put("fast", "x".repeat(ApiOptions.DEFAULT.maxRequestBytes() - 20), 0);
         assertEquals(6, follow(overtaking()));
         assertTrue(pairs(source, 0).equals(pairs(target, 0)), "the same pairs");
     }

@@ -40,7 +40,7 @@ class WatchingTest {
     private final KvStateMachine machine = new KvStateMachine();
     private StoreView published = machine.view();
     private final ArrayDeque<Runnable> work = new ArrayDeque<>();
-    private final Watching watching = new Watching(published, work::add);
+    private final Watching watching = new Watching(published, work::add, ApiOptions.DEFAULT.maxRequestBytes());
 
     /** A client that takes one message, and then none until it has {@link #room} again. */
     private static final class Slow extends ServerCallStreamObserver<WatchResponse> {
@@ -255,8 +255,12 @@ class WatchingTest {
         ArrayDeque<Runnable> work = new ArrayDeque<>();
         Slow client = new Slow();
         Headers headers = new Headers(1, 1, new Leadership(leader -> {}));
-        WatchStream stream =
-                new WatchStream(new Watching(of.view(), work::add), client, Runnable::run, headers, new Meters());
+        WatchStream stream = new WatchStream(
+                new Watching(of.view(), work::add, ApiOptions.DEFAULT.maxRequestBytes()),
+                client,
+                Runnable::run,
+                headers,
+                new Meters());
         WatchCreateRequest create = WatchCreateRequest.newBuilder()
                 .setRangeEnd(ByteString.copyFrom(new byte[1]))
                 .setStartRevision(revision)

@@ -14,6 +14,7 @@ import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.service.ApiOptions;
 import dev.seaworthy.service.InitialState;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.MemberData;
@@ -37,7 +38,7 @@ final class StateTransfer {
             "the snapshot that was sent does not match its checksum: try again, or name another member first";
 
     /** The default of {@code --max-request-bytes}, here and in etcd. */
-    private static final int REQUEST_BYTES_DEFAULT = 3 << 19;
+    private static final int REQUEST_BYTES_DEFAULT = ApiOptions.DEFAULT.maxRequestBytes();
 
     private static final int KEYS_NAMED_MAX = 100;
 

@@ -21,10 +21,28 @@ final class ApiFlags {
                     + "members; default: 3600.")
     private long authTokenTtlSeconds = ApiOptions.DEFAULT.authTokenTtl().toSeconds();
 
+    @Option(
+            names = "--max-request-bytes",
+            paramLabel = "N",
+            description = "The size of the largest request for keys, up to 33554432 (32 MiB). If raised, every member "
+                    + "needs a heap of 32 times this size, and the election timeout is at least 64 ms per MiB. "
+                    + "Should be the same on all members; default: 1572864.")
+    private int maxRequestBytes = ApiOptions.DEFAULT.maxRequestBytes();
+
+    @Option(
+            names = "--max-txn-ops",
+            paramLabel = "N",
+            description = "The maximum number of comparisons, and of operations in either branch, of a transaction, up "
+                    + "to 65536. If raised, every member needs 8 KiB of heap for each. Should be the same on all "
+                    + "members; default: 128.")
+    private int maxTxnOps = ApiOptions.DEFAULT.maxTxnOps();
+
     /** @throws IllegalArgumentException if a value is out of range */
     ApiOptions toOptions() {
         return ApiOptions.DEFAULT
                 .withWatchProgressNotifyInterval(watchProgressNotifyInterval)
-                .withAuthTokenTtl(Duration.ofSeconds(authTokenTtlSeconds));
+                .withAuthTokenTtl(Duration.ofSeconds(authTokenTtlSeconds))
+                .withMaxRequestBytes(maxRequestBytes)
+                .withMaxTxnOps(maxTxnOps);
     }
 }

@@ -9,13 +9,16 @@ import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.Nodes;
 import dev.seaworthy.etcd.KVGrpc;
+import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
+import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +49,33 @@ class ImportCommandTest {
                 etcd.run("del", "--prefix", "k");
             });
             assertEquals(pairs(etcd.endpoint(), 9), pairs(nodes.endpoints(), 9));
+        }
+    }
+
+    @Test
+    void anEtcdWithRaisedLimitsIsFollowedByAClusterWithTheSameLimits() throws Exception {
+        requireEtcd();
+        TxnRequest.Builder many = TxnRequest.newBuilder();
+        for (int i = 0; i < 2000; i++) {
+            many.addSuccessBuilder().getRequestPutBuilder().setKey(ByteString.copyFromUtf8("k" + i));
+        }
+        PutRequest large = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("large"))
+                .setValue(ByteString.copyFrom(new byte[6_000_000]))
+                .build();
+        try (OwnEtcd etcd = new OwnEtcd(home, null, "--max-request-bytes=10485760", "--max-txn-ops=2000");
+                KvClient source = new KvClient(
+                        List.of(HostPort.parse(etcd.endpoint())), Optional.empty(), Duration.ofSeconds(60));
+                Nodes nodes = new Nodes()) {
+            source.change(KVGrpc.getPutMethod(), large);
+            isMoved(etcd.endpoint(), nodes, () -> {
+                source.change(KVGrpc.getTxnMethod(), many.build());
+                source.change(KVGrpc.getPutMethod(), large);
+                Files.writeString(
+                        home.resolve("new/node-1/node.properties"),
+                        "max-request-bytes=10485760\nmax-txn-ops=2000\n",
+                        StandardOpenOption.APPEND);
+            });
         }
     }
 

@@ -28,8 +28,11 @@ final class OwnEtcd implements AutoCloseable {
     private final Process process;
     private final String endpoint;
 
-    /** @param snapshot what it begins with; null for nothing */
-    OwnEtcd(Path home, Path snapshot) throws Exception {
+    /**
+     * @param snapshot what it begins with; null for nothing
+     * @param flags further flags of etcd
+     */
+    OwnEtcd(Path home, Path snapshot, String... flags) throws Exception {
         this.home = home;
         String name = "test-" + UUID.randomUUID();
         List<String> free = Nodes.freeAddresses(2);
@@ -49,6 +52,7 @@ final class OwnEtcd implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of("etcd", "--data-dir", data, "--listen-peer-urls", peer));
         command.addAll(List.of("--listen-client-urls", client, "--advertise-client-urls", client));
         command.addAll(member);
+        command.addAll(List.of(flags));
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())

@@ -30,6 +30,22 @@ class ApiFlagsTest {
         assertThrows(IllegalArgumentException.class, () -> parse("--auth-token-ttl=0"));
     }
 
+    @Test
+    void requestLimitsHaveTheNamesOfEtcd() {
+        assertEquals(
+                ApiOptions.DEFAULT.withMaxRequestBytes(32 << 20).withMaxTxnOps(10_000),
+                parse("--max-request-bytes=33554432", "--max-txn-ops=10000"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"max-request-bytes,0,33554432", "max-request-bytes,33554433,33554432", "max-txn-ops,65537,65536"})
+    void requestLimitOutOfRangeIsRejectedWithTheRange(String option, int value, int max) {
+        assertEquals(
+                option + " must be from 1 to " + max + ", not " + value,
+                assertThrows(IllegalArgumentException.class, () -> parse("--" + option + "=" + value))
+                        .getMessage());
+    }
+
     @ParameterizedTest
     @CsvSource({"5s,PT5S", "10m0s,PT10M", "1h2m3s,PT1H2M3S", "1.5m,PT90S", ".5s,PT0.5S", "100ms,PT0.1S"})
     void durationsHaveTheSyntaxOfGo(String text, Duration expected) {

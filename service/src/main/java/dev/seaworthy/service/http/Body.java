@@ -10,9 +10,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * no room, is read to its end without being kept, so that the client can read why it is refused. Not thread-safe.
  */
 final class Body {
-    /** The largest message that gRPC takes, in base64, and some room for the names around it. */
-    static final int BYTES_MAX = 3 << 20;
-
     /** A body up to this size needs no room, so that small requests never wait for large ones. */
     static final int FREE_BYTES = 4 << 10;
 
@@ -38,6 +35,7 @@ final class Body {
     }
 
     private final Room room;
+    private final long bytesMax;
     private ByteBuf content = Unpooled.EMPTY_BUFFER;
     private int taken;
     private Status refusal;
@@ -49,8 +47,13 @@ final class Body {
     /** How many bytes of the content belong to messages that are known to be complete. */
     private int completeBytes;
 
-    Body(Room room) {
+    Body(Room room, long bytesMax) {
+        this.bytesMax = bytesMax;
         this.room = room;
+    }
+
+    boolean admits(long bytes) {
+        return bytes <= bytesMax;
     }
 
     /** Keeps the next part. */
@@ -59,7 +62,7 @@ final class Body {
         if (refusal != null || !part.isReadable()) {
             return;
         }
-        if (size > BYTES_MAX) {
+        if (!admits(size)) {
             refuse(TOO_LARGE);
         } else if (size > FREE_BYTES && !room.take(size - taken)) {
             refuse(TOO_MANY);

@@ -94,7 +94,7 @@ final class Dispatch {
     }
 
     private <Q extends Message, R> JsonCall<Q, R> call(Routes.Method<Q, R> method, HttpRequest request, Body body) {
-        JsonCall<Q, R> call = new JsonCall<>(exchange, method, attributes, body);
+        JsonCall<Q, R> call = new JsonCall<>(exchange, method, attributes, body, door.parsers());
         call.start(metadata(request));
         return call;
     }

@@ -80,14 +80,14 @@ final class Exchange {
     Exchange(HttpDoor door, Transport transport, HttpRequest request, Attributes attributes) {
         this.transport = transport;
         this.request = request;
-        body = new Body(door.room());
+        body = new Body(door.room(), door.limits().jsonBytesMax());
         dispatch = new Dispatch(this, door, attributes);
     }
 
     /** Handles the head of the request. */
     void begin() {
         if (HttpUtil.is100ContinueExpected(request)) {
-            if (HttpUtil.getContentLength(request, 0L) > Body.BYTES_MAX) {
+            if (!body.admits(HttpUtil.getContentLength(request, 0L))) {
                 // The client has not sent it yet, and now will not.
                 closesConnection = true;
                 body.refuse();

@@ -1,6 +1,5 @@
 package dev.seaworthy.service.http;
 
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.Base64Variant;
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.core.JsonFactory;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -41,9 +41,6 @@ final class GatewayJson {
     /** A transaction in a transaction takes three levels, and gRPC takes 50 of them. */
     private static final int DEPTH_MAX = 150;
 
-    /** The largest transaction has a third of them. Empty messages take far more memory than text. */
-    private static final int TOKENS_MAX = 100_000;
-
     private static final int OVERHEAD_BYTES = 256;
 
     private static final Base64Variant BASE64 = Base64Variants.MIME_NO_LINEFEEDS.withPaddingAllowed();
@@ -55,16 +52,22 @@ final class GatewayJson {
 
     private static final Pattern PARSER_SETTING = Pattern.compile("Feature[ .]|\\[Source:");
 
-    private static final JsonFactory FACTORY = JsonFactory.builder()
-            // Clients must not fill the JVM's table of names.
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(DEPTH_MAX)
-                    .maxTokenCount(TOKENS_MAX)
-                    .build())
-            .build();
+    private static final JsonFactory FACTORY = factory(MessageLimits.DEFAULT);
 
     private GatewayJson() {}
+
+    /** Creates the factory for the parsers of requests. Strings are limited only by the size of the body. */
+    static JsonFactory factory(MessageLimits limits) {
+        return JsonFactory.builder()
+                // Clients must not fill the JVM's table of names.
+                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(DEPTH_MAX)
+                        .maxTokenCount(limits.jsonTokensMax())
+                        .maxStringLength(Integer.MAX_VALUE)
+                        .build())
+                .build();
+    }
 
     /** Writes a value. */
     @FunctionalInterface
@@ -178,13 +181,14 @@ final class GatewayJson {
     /**
      * Reads messages that follow each other.
      *
+     * @param parsers from {@link #factory}
      * @param form any message of their type
      * @throws IOException if they cannot be read; its message says why and where
      */
     @SuppressWarnings("unchecked") // A builder of M builds an M.
-    static <M extends Message> List<M> read(InputStream text, M form) throws IOException {
+    static <M extends Message> List<M> read(JsonFactory parsers, InputStream text, M form) throws IOException {
         List<M> messages = new ArrayList<>();
-        try (JsonParser json = FACTORY.createParser(text)) {
+        try (JsonParser json = parsers.createParser(text)) {
             while (json.nextToken() != null) {
                 Message.Builder message = form.newBuilderForType();
                 read(json, message);

@@ -1,5 +1,6 @@
 package dev.seaworthy.service.http;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import dev.seaworthy.service.ops.Pages;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
@@ -27,8 +28,9 @@ public final class HttpDoor {
     private final Pages pages;
     private final Routes routes;
     private final List<ServerTransportFilter> filters;
-    private final Body.Room room = new Body.Room(
-            Math.min(MEMORY_MOST, Math.max(MEMORY_LEAST, Runtime.getRuntime().maxMemory() / 32)));
+    private final MessageLimits limits;
+    private final JsonFactory parsers;
+    private final Body.Room room;
     private final Semaphore pagesAtOnce = new Semaphore(PAGES_AT_ONCE_MAX);
 
     /**
@@ -38,6 +40,20 @@ public final class HttpDoor {
      * @param filters complete the attributes of a connection after its handshake
      */
     public HttpDoor(Pages pages, List<ServerServiceDefinition> services, List<ServerTransportFilter> filters) {
+        this(pages, services, filters, MessageLimits.DEFAULT);
+    }
+
+    /** The same with other limits than {@link MessageLimits#DEFAULT}. */
+    public HttpDoor(
+            Pages pages,
+            List<ServerServiceDefinition> services,
+            List<ServerTransportFilter> filters,
+            MessageLimits limits) {
+        this.limits = limits;
+        parsers = GatewayJson.factory(limits);
+        long memory = Math.min(
+                MEMORY_MOST, Math.max(MEMORY_LEAST, Runtime.getRuntime().maxMemory() / 32));
+        room = new Body.Room(Math.max(memory, limits.jsonBytesMax() + MessageLimits.DEFAULT.jsonBytesMax()));
         this.pages = pages;
         this.routes = new Routes(services);
         this.filters = List.copyOf(filters);
@@ -53,6 +69,15 @@ public final class HttpDoor {
         List<ServerTransportFilter> all = new ArrayList<>(filters);
         all.add(handshakes);
         return InternalNettyServerCredentials.create(new ProtocolChoice(this, tls, all));
+    }
+
+    /** The limits on messages, which the gRPC server on the same port has to share. */
+    public MessageLimits limits() {
+        return limits;
+    }
+
+    JsonFactory parsers() {
+        return parsers;
     }
 
     Pages pages() {

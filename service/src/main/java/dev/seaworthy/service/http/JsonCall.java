@@ -1,5 +1,6 @@
 package dev.seaworthy.service.http;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.google.protobuf.Message;
 import io.grpc.Attributes;
 import io.grpc.Context;
@@ -30,6 +31,7 @@ final class JsonCall<Q extends Message, R> extends ServerCall<Q, R> {
     private static final int READY_BYTES = 32 << 10;
 
     private final Exchange exchange;
+    private final JsonFactory parsers;
     private final Routes.Method<Q, R> route;
     private final MethodDescriptor<Q, R> method;
     private final Attributes attributes;
@@ -51,7 +53,8 @@ final class JsonCall<Q extends Message, R> extends ServerCall<Q, R> {
     private boolean answered;
     private boolean over;
 
-    JsonCall(Exchange exchange, Routes.Method<Q, R> route, Attributes attributes, Body body) {
+    JsonCall(Exchange exchange, Routes.Method<Q, R> route, Attributes attributes, Body body, JsonFactory parsers) {
+        this.parsers = parsers;
         this.exchange = exchange;
         this.route = route;
         this.body = body;
@@ -113,7 +116,7 @@ final class JsonCall<Q extends Message, R> extends ServerCall<Q, R> {
         ByteBuf text = body.removeMessages();
         try {
             if (text.isReadable()) {
-                requests.addAll(GatewayJson.read(new ByteBufInputStream(text), route.form()));
+                requests.addAll(GatewayJson.read(parsers, new ByteBufInputStream(text), route.form()));
             }
         } catch (IOException e) {
             refuse(Status.INVALID_ARGUMENT.withDescription("seaworthy: the request cannot be read: " + e.getMessage()));

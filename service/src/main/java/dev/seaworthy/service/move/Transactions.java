@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
+import dev.seaworthy.service.ApiOptions;
 import dev.seaworthy.service.KvClientException;
 import io.grpc.Status;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class Transactions {
     private static final int OPERATIONS_MAX = 128;
     private static final int PAGE_KEYS = 10_000;
     /** What a member accepts by default, as etcd does. */
-    private static final int REQUEST_BYTES_MAX = 3 << 19;
+    private static final int REQUEST_BYTES_MAX = ApiOptions.DEFAULT.maxRequestBytes();
 
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
     private static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
@@ -158,11 +159,8 @@ final class Transactions {
 
     /** The option of a node, with the least value, that a failure of this request points to; empty if there is none. */
     static Optional<String> exceededLimit(TxnRequest request, KvClientException failure) {
-        Status status = Status.fromThrowable(failure);
-        String reason = String.valueOf(status.getDescription());
-        // Far above the limit, gRPC itself refuses the message.
-        if (reason.startsWith("etcdserver: request is too large")
-                || status.getCode() == Status.Code.RESOURCE_EXHAUSTED && reason.contains("exceeds maximum size")) {
+        String reason = String.valueOf(Status.fromThrowable(failure).getDescription());
+        if (reason.startsWith("etcdserver: request is too large")) {
             return Optional.of("--max-request-bytes " + request.getSerializedSize());
         }
         return reason.startsWith("etcdserver: too many operations")

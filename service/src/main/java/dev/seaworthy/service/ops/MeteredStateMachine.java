@@ -1,5 +1,6 @@
 package dev.seaworthy.service.ops;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.StoreView;
@@ -28,6 +29,7 @@ public final class MeteredStateMachine implements StateMachine {
     private volatile StoreView view;
     private volatile boolean hasApplicationState;
     private volatile boolean hasOutgrownFirstRelease;
+    private volatile boolean hasLargeTransactions;
     private final AtomicBoolean justOutgrown = new AtomicBoolean();
     private final AtomicBoolean authJustToggled = new AtomicBoolean();
     /** What has to be added to {@link System#nanoTime} to get about the cluster time of now. */
@@ -88,7 +90,18 @@ public final class MeteredStateMachine implements StateMachine {
         return hasOutgrownFirstRelease;
     }
 
-    /** Returns true once after a command, and not a snapshot, has made {@link #hasOutgrownFirstRelease} true. */
+    /** Whether large transactions are enabled, which release 0.2.0 skips. */
+    public boolean hasLargeTransactions() {
+        return hasLargeTransactions;
+    }
+
+    /** The {@link Capabilities} that a member needs to apply the commands that have led to this state. */
+    public int requiredCapabilities() {
+        return (hasOutgrownFirstRelease ? Capabilities.STORE_LEASES | Capabilities.STORE_USERS : Capabilities.NONE)
+                | (hasLargeTransactions ? Capabilities.STORE_LARGE_TRANSACTIONS : Capabilities.NONE);
+    }
+
+    /** Returns true once after a command, and not a snapshot, has added to the {@link #requiredCapabilities}. */
     public boolean takeJustOutgrown() {
         return justOutgrown.getAndSet(false);
     }
@@ -105,13 +118,13 @@ public final class MeteredStateMachine implements StateMachine {
         applied.accept((System.nanoTime() - begun) / NANOS);
         clockNanos = timeNanos - begun;
         appliedNanos = begun;
-        boolean hadOutgrown = hasOutgrownFirstRelease;
+        int required = requiredCapabilities();
         boolean hadAuth = view.auth().enabled();
         look();
         if (view.auth().enabled() != hadAuth) {
             authJustToggled.set(true);
         }
-        if (hasOutgrownFirstRelease && !hadOutgrown) {
+        if (requiredCapabilities() != required) {
             justOutgrown.set(true);
         }
         return answer;
@@ -151,6 +164,7 @@ public final class MeteredStateMachine implements StateMachine {
         view = store.store().view();
         hasApplicationState = store.hasApplicationState();
         hasOutgrownFirstRelease = view.hasLeases() || view.auth().hasEverChanged() || hasApplicationState;
+        hasLargeTransactions = store.store().hasLargeTransactions();
         for (Listener listener : listeners) {
             listener.moved(before, view);
         }

@@ -1,11 +1,12 @@
 package dev.seaworthy.service.http;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -25,8 +26,10 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class GatewayJsonTest {
+    private static final JsonFactory PARSERS = GatewayJson.factory(MessageLimits.DEFAULT);
+
     private static <M extends Message> List<M> read(String text, M form) throws IOException {
-        return GatewayJson.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), form);
+        return GatewayJson.read(PARSERS, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), form);
     }
 
     @Property
@@ -37,7 +40,7 @@ class GatewayJsonTest {
         ByteBufInputStream text = new ByteBufInputStream(GatewayJson.of(message));
         assertEquals(
                 List.of(message),
-                GatewayJson.read(text, DynamicMessage.getDefaultInstance(message.getDescriptorForType())));
+                GatewayJson.read(PARSERS, text, DynamicMessage.getDefaultInstance(message.getDescriptorForType())));
     }
 
     @Property
@@ -48,7 +51,7 @@ class GatewayJsonTest {
             text[random.nextInt(text.length)] = (byte) "{}[],:\"0x\\".charAt(random.nextInt(10));
         }
         try {
-            GatewayJson.read(new ByteArrayInputStream(text), TxnRequest.getDefaultInstance());
+            GatewayJson.read(PARSERS, new ByteArrayInputStream(text), TxnRequest.getDefaultInstance());
         } catch (IOException refusal) {
             assertNotNull(refusal.getMessage());
         }
@@ -134,7 +137,8 @@ class GatewayJsonTest {
         List<String> texts = List.of(
                 "{/* c */}", "{\"limit\":NaN}", "{\"limit\":+1}", "{\"x\":[}", "]", "{\"x\":" + "[".repeat(200));
         for (String text : texts) {
-            String message = assertThrows(IOException.class, () -> read(text, form)).getMessage();
+            String message =
+                    assertThrows(IOException.class, () -> read(text, form)).getMessage();
             assertFalse(message.matches("(?s).*(Feature|`|Source).*"), message);
         }
     }

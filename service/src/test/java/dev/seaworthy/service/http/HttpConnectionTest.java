@@ -153,8 +153,8 @@ class HttpConnectionTest {
     @Test
     void theBodiesOfAllConnectionsHaveOneRoom() {
         Body.Room room = new Body.Room(10_000);
-        Body first = new Body(room);
-        Body second = new Body(room);
+        Body first = new Body(room, 10_000);
+        Body second = new Body(room, 10_000);
         first.add(Unpooled.wrappedBuffer(new byte[5_000]));
         first.add(Unpooled.wrappedBuffer(new byte[2_000]));
         second.add(Unpooled.wrappedBuffer(new byte[Body.FREE_BYTES]));
