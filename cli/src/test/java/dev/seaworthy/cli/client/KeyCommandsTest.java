@@ -7,6 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.node.LocalCluster;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +39,7 @@ class KeyCommandsTest {
             endpoints = cluster.clients().get(1L).toString();
             transactionsAndRangesAsPeopleTypeThem();
             commandsWriteReadAndTellHowItIs();
+            putReadsStandardInputOnlyIfAsked();
             run("put", "k", "v").expect(0);
             cluster.kill(1);
             assertEquals(1, cluster.fallen());
@@ -45,6 +49,25 @@ class KeyCommandsTest {
         }
         List<String> log = Files.readAllLines(home.resolve("c/node-1/node.log"));
         assertTrue(log.get(log.size() - 1).contains("node 1 has stopped"), "orderly: " + log.get(log.size() - 1));
+    }
+
+    private void putReadsStandardInputOnlyIfAsked() {
+        String value = "line\n".repeat(100_000);
+        InputStream before = System.in;
+        try {
+            System.setIn(new ByteArrayInputStream(value.getBytes(StandardCharsets.UTF_8)));
+            assertTrue(run("put", "piped").expect(ExitCode.BAD_INPUT).err().contains("--stdin"));
+            run("put", "piped", "v", "--stdin").expect(ExitCode.BAD_INPUT);
+            run("put", "piped", "--stdin").expect(0);
+            assertEquals(value + "\n", run("get", "piped").expect(0).out());
+
+            System.setIn(new ByteArrayInputStream(new byte[3 << 20]));
+            String refusal =
+                    run("put", "piped", "--stdin").expect(ExitCode.BAD_INPUT).err();
+            assertTrue(refusal.contains("--max-request-bytes"), refusal);
+        } finally {
+            System.setIn(before);
+        }
     }
 
     private void transactionsAndRangesAsPeopleTypeThem() throws Exception {
