@@ -44,9 +44,10 @@ class ScenarioGeneratorTest {
         Limits limits = scenario.limits();
         assertTrue(limits.heartbeatNanos() * 2 < limits.electionTimeoutMinNanos(), () -> "heartbeat of " + seed);
         NetworkSpec network = scenario.network();
-        assertTrue(
-                network.delayMinNanos() + network.delayMeanNanos() <= limits.electionTimeoutMinNanos() / 6,
-                () -> "delays of " + seed);
+        boolean slow = scenario.profile().equals(Profile.SLOW.word());
+        assertEquals(slow, scenario.progressUnitNanos() > limits.electionTimeoutMaxNanos(), () -> "latency of " + seed);
+        long latencyMax = slow ? 9 * limits.electionTimeoutMaxNanos() : limits.electionTimeoutMinNanos() / 6;
+        assertTrue(network.delayMinNanos() + network.delayMeanNanos() <= latencyMax, () -> "delays of " + seed);
         assertTrue(
                 isWithin(network.lossPpm(), 0, 50_000) && isWithin(network.tailPpm(), 0, 50_000),
                 () -> "network of " + seed);
@@ -54,9 +55,7 @@ class ScenarioGeneratorTest {
                 isWithin(network.duplicationPpm(), 0, 100_000) && network.tailNanos() >= 0, () -> "network of " + seed);
         DiskSpec disk = scenario.disk();
         assertTrue(disk.syncMinNanos() > 0 && disk.syncMeanNanos() > 0, () -> "disk of " + seed);
-        assertTrue(
-                disk.syncMinNanos() + disk.syncMeanNanos() <= limits.electionTimeoutMinNanos() / 6,
-                () -> "disk of " + seed);
+        assertTrue(disk.syncMinNanos() + disk.syncMeanNanos() <= latencyMax, () -> "disk of " + seed);
         for (MachineSpec clock : scenario.machines()) {
             assertTrue(isWithin(clock.driftPpm(), -50_000, 50_000) && isWithin(clock.offsetNanos(), 0, 1_000_000_000));
             assertTrue(isWithin(clock.electionPriority(), 0, 2), () -> "priorities of " + seed);
@@ -73,7 +72,7 @@ class ScenarioGeneratorTest {
             assertTrue(action.count() == 1 || action.kind() == ActionKind.SWAP, () -> "seed " + seed + ", " + action);
         }
         WorkloadSpec workload = scenario.workload();
-        assertTrue(isWithin(workload.clients(), 2, 4) && isWithin(workload.operationsPerClient(), 110, 240));
+        assertTrue(isWithin(workload.clients(), 2, 4) && isWithin(workload.operationsPerClient(), slow ? 10 : 110, slow ? 30 : 240));
         assertTrue(isWithin(workload.keys(), 1, 4) && isWithin(workload.getPpm(), 200_000, 750_000));
         assertTrue(
                 workload.giveUpNanos() >= workload.retryNanos() && workload.retryNanos() > 0,
@@ -82,7 +81,7 @@ class ScenarioGeneratorTest {
         assertTrue(
                 isWithin(thinkingNanos, scenario.healNanos() * 4 / 10, scenario.healNanos()),
                 () -> "thinking of " + seed);
-        assertTrue(isWithin(scenario.healNanos(), 500_000_000, 27_000_000_000L), () -> "length of " + seed);
+        assertTrue(isWithin(scenario.healNanos(), 500_000_000, slow ? 200_000_000_000L : 27_000_000_000L), () -> "length of " + seed);
         assertTrue(
                 isWithin(scenario.faults().size(), 0, 120),
                 () -> scenario.faults().size() + " faults of " + seed);
@@ -225,6 +224,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("0870abc6a6823dc90a10f37425880c96", digest.hex());
+        assertEquals("ed7c9c77f5a7f0bb39be83c41f889e0f", digest.hex());
     }
 }
