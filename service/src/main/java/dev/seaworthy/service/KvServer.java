@@ -46,9 +46,6 @@ import org.slf4j.LoggerFactory;
 public final class KvServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
     private static final long DRAIN_MILLIS = 1_000;
-    /** On small heaps, the cache of recent entries must leave room for the store and its clients. */
-    private static final long LOG_CACHE_BYTES_MAX =
-            Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private final Leadership leadership;
     private final RaftNode node;
@@ -243,7 +240,6 @@ public final class KvServer implements AutoCloseable {
                 .advertised(options.peers().get(identity.member().nodeId()))
                 .addresses(addresses.others())
                 .limits(tuning.limits())
-                .logCacheBytesMax(LOG_CACHE_BYTES_MAX)
                 .listener(leadership)
                 // Callbacks run on a thread that writes responses: this saves thread switches and batches the writes.
                 .callbacks(threads.clients().next())
