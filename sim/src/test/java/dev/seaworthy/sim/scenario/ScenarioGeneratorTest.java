@@ -72,7 +72,8 @@ class ScenarioGeneratorTest {
             assertTrue(action.count() == 1 || action.kind() == ActionKind.SWAP, () -> "seed " + seed + ", " + action);
         }
         WorkloadSpec workload = scenario.workload();
-        assertTrue(isWithin(workload.clients(), 2, 4) && isWithin(workload.operationsPerClient(), slow ? 10 : 110, slow ? 30 : 240));
+        assertTrue(isWithin(workload.clients(), 2, 4)
+                && isWithin(workload.operationsPerClient(), slow ? 10 : 110, slow ? 30 : 240));
         assertTrue(isWithin(workload.keys(), 1, 4) && isWithin(workload.getPpm(), 200_000, 750_000));
         assertTrue(
                 workload.giveUpNanos() >= workload.retryNanos() && workload.retryNanos() > 0,
@@ -81,7 +82,9 @@ class ScenarioGeneratorTest {
         assertTrue(
                 isWithin(thinkingNanos, scenario.healNanos() * 4 / 10, scenario.healNanos()),
                 () -> "thinking of " + seed);
-        assertTrue(isWithin(scenario.healNanos(), 500_000_000, slow ? 200_000_000_000L : 27_000_000_000L), () -> "length of " + seed);
+        assertTrue(
+                isWithin(scenario.healNanos(), 500_000_000, slow ? 200_000_000_000L : 27_000_000_000L),
+                () -> "length of " + seed);
         assertTrue(
                 isWithin(scenario.faults().size(), 0, 120),
                 () -> scenario.faults().size() + " faults of " + seed);
