@@ -32,6 +32,15 @@ public final class InitialState {
     }
 
     /**
+     * Whether a member's data is still as {@link #format} made it.
+     *
+     * @param last the last entry that the state includes
+     */
+    public static boolean isUnused(ServedStateMachine state, EntryId last) {
+        return last.index() == 1 && state.store().view().hasLeases();
+    }
+
+    /**
      * Enables leases in the state of a cluster that is yet to start, such as a restored one.
      *
      * @param last the last entry that the state includes

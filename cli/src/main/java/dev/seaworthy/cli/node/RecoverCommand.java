@@ -9,6 +9,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.InitialState;
 import dev.seaworthy.service.MemberData;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DataReplacement;
@@ -192,7 +193,7 @@ public final class RecoverCommand implements Callable<Integer> {
         }
         ServedStateMachine state = emptyState();
         EntryId last = MemberData.replay(data, state);
-        if (last.index() == 0) {
+        if (last.index() == 0 || InitialState.isUnused(state, last)) {
             throw new BadInputException("cannot create a cluster from " + data + ": it has no entries");
         }
         bump.applyTo(state);

@@ -131,6 +131,17 @@ class RecoverCommandTest {
         assertEquals(1004, state.store().compactedRevision());
     }
 
+    @Test
+    void memberThatHasNeverRunIsNotRecovered(@TempDir Path fresh) {
+        Shell.run("init", "--dir", fresh.toString(), "--peers", "1=127.0.0.1:2380", "--clients", "1=127.0.0.1:2379")
+                .expect(0);
+        config = fresh.resolve("node-1/node.properties").toString();
+
+        Shell.Outcome refused = recover().expect(2);
+
+        assertTrue(refused.err().contains("it has no entries"), refused::err);
+    }
+
     private void damageTheSecondKey() throws IOException {
         try (Stream<Path> files = Files.walk(data)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
