@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 final class ScannedEntries {
     /** About what a loaded entry takes beyond its payload. */
-    private static final int ENTRY_OVERHEAD_BYTES = 64;
+    private static final long ENTRY_OVERHEAD_BYTES = 64;
 
     private final long loadedBytesMax;
     private final ArrayDeque<LogEntry> loaded = new ArrayDeque<>();

@@ -14,7 +14,7 @@ final class SnapshotSchedule {
     private static final int EXPANSION = 2;
 
     /** About what an entry takes beyond its payload, on disk and in memory. */
-    static final int ENTRY_OVERHEAD_BYTES = 64;
+    static final long ENTRY_OVERHEAD_BYTES = 64;
 
     /** So much log is worth a snapshot, however few entries it has. */
     private static final long LARGE_LOG_BYTES = 256L << 20;
