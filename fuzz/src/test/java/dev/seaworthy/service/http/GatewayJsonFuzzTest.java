@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.google.protobuf.Message;
 import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.TxnRequest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Fuzzes the bodies of HTTP requests. A body is either refused with a reason, or survives writing and reading again.
  */
 class GatewayJsonFuzzTest {
+    private static final JsonFactory PARSERS = GatewayJson.factory(MessageLimits.DEFAULT);
     /** Between them, they have every type of field that requests have. */
     private static final List<Message> FORMS = List.of(
             TxnRequest.getDefaultInstance(), WatchRequest.getDefaultInstance(), MemberAddRequest.getDefaultInstance());
@@ -44,7 +46,8 @@ class GatewayJsonFuzzTest {
             Allocation.bounded(body, () -> {
                 for (Message request : read(body, form)) {
                     assertEquals(
-                            List.of(request), GatewayJson.read(new ByteBufInputStream(GatewayJson.of(request)), form));
+                            List.of(request),
+                            GatewayJson.read(PARSERS, new ByteBufInputStream(GatewayJson.of(request)), form));
                 }
             });
         }
@@ -52,7 +55,7 @@ class GatewayJsonFuzzTest {
 
     private static List<Message> read(byte[] body, Message form) {
         try {
-            return GatewayJson.read(new ByteArrayInputStream(body), form);
+            return GatewayJson.read(PARSERS, new ByteArrayInputStream(body), form);
         } catch (IOException refused) {
             assertFalse(refused.getMessage().isBlank());
             return List.of();
