@@ -19,6 +19,8 @@ final class AskedReads {
     /** The newest read that has timed out; 0 if none has. */
     private long timedOutSequence;
 
+    private long timedOutNanos;
+
     AskedReads(long boot) {
         this.boot = boot;
     }
@@ -61,6 +63,11 @@ final class AskedReads {
         return sequence <= timedOutSequence;
     }
 
+    /** The deadline of the newest read that has timed out. */
+    long timedOutNanos() {
+        return timedOutNanos;
+    }
+
     void onReply(long sequence, long readIndex, Effects effects) {
         while (!pending.isEmpty() && pending.peek().sequence() <= sequence) {
             effects.add(new Effect.ReadReady(pending.remove().sequence(), readIndex));
@@ -70,6 +77,7 @@ final class AskedReads {
     /** Fails the reads that have timed out, because their request or reply may be lost. */
     void expire(long nowNanos, Effects effects) {
         while (deadlineNanos() <= nowNanos) {
+            timedOutNanos = deadlineNanos();
             timedOutSequence = pending.remove().sequence();
             effects.add(new Effect.ReadFailed(timedOutSequence, Reason.READ_TIMED_OUT));
         }
@@ -87,6 +95,7 @@ final class AskedReads {
         out.number(boot)
                 .number(lastSequence)
                 .number(timedOutSequence)
+                .number(timedOutNanos)
                 .flag(askDue)
                 .number(pending.size());
         for (Pending read : pending) {
@@ -98,6 +107,7 @@ final class AskedReads {
         AskedReads reads = new AskedReads(in.number());
         reads.lastSequence = in.number();
         reads.timedOutSequence = in.number();
+        reads.timedOutNanos = in.number();
         reads.askDue = in.flag();
         int count = in.count();
         for (int i = 0; i < count; i++) {

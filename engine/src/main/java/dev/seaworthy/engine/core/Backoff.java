@@ -54,10 +54,10 @@ final class Backoff {
         return 1L << Math.max(0, termsWithoutCommit - FREE_TERMS);
     }
 
-    /** A read has timed out although the leader and its quorum were reachable. */
-    void onLateRead(long nowNanos) {
+    /** A read has timed out at this deadline, although the leader and its quorum were reachable. */
+    void onLateRead(long deadlineNanos, long nowNanos) {
         // Reads that were accepted before the last doubling say nothing about the current timeout.
-        if (readDoublings == 0 || nowNanos - readChangedNanos >= readTimeoutNanos()) {
+        if (readDoublings == 0 || deadlineNanos - readChangedNanos >= readTimeoutNanos()) {
             readDoublings = Math.min(readDoublings + 1, doublingsMax());
             readChangedNanos = nowNanos;
         }

@@ -100,7 +100,7 @@ final class Commitment {
             state.ignore(message, Reason.IMPOSSIBLE_INDEX);
         } else {
             if (state.askedReads.hasTimedOut(message.sequence())) {
-                state.backoff.onLateRead(state.nowNanos);
+                state.backoff.onLateRead(state.askedReads.timedOutNanos(), state.nowNanos);
             }
             state.askedReads.onReply(message.sequence(), message.readIndex(), state.effects);
         }

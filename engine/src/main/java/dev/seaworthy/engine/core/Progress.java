@@ -254,7 +254,9 @@ final class Progress {
     }
 
     private boolean isInSlowRound(long nowNanos, Limits limits) {
-        return matchIndex < catchUpIndex && nowNanos - catchUpSinceNanos > limits.diskStallNanos() / 2;
+        // The first reply waits for the sync of the term, if the member has not voted.
+        boolean awaited = matchIndex < catchUpIndex || incarnation == UNKNOWN;
+        return awaited && nowNanos - catchUpSinceNanos > limits.diskStallNanos() / 2;
     }
 
     /** Probes again from {@code index}, because the member lacks the entry before nextIndex. */

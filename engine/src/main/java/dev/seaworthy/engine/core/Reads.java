@@ -149,7 +149,7 @@ final class Reads {
         int done = 0;
         while (done < pending.size() && pending.get(done).deadlineNanos() <= state.nowNanos) {
             if (pending.get(done).readIndex() != INDEX_UNKNOWN) {
-                state.backoff.onLateRead(state.nowNanos);
+                state.backoff.onLateRead(pending.get(done).deadlineNanos(), state.nowNanos);
             }
             if (pending.get(done).asker() == null) {
                 state.effects.add(new Effect.ReadFailed(pending.get(done).sequence(), Reason.READ_TIMED_OUT));

@@ -248,8 +248,8 @@ final class Replication {
             state.ignore(message, Reason.EARLIER_INCARNATION);
             return null;
         }
-        peer.speaksAs(incarnation, state.log.lastIndex());
         peer.measureLatency(state.nowNanos, state.limits());
+        peer.speaksAs(incarnation, state.log.lastIndex());
         return peer;
     }
 

@@ -3,12 +3,14 @@ package dev.seaworthy.sim.oracle;
 import static dev.seaworthy.sim.event.Sentence.node;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 
 /**
  * Checks that every request to a running replica has exactly one outcome, and that a linearizable read has it within
  * {@value #READ_WITHIN_TIMEOUTS} of the longest election timeouts, whether or not there is a leader: a client that asks
- * elsewhere after a while would hide that it never gets one. When the other requests must have theirs is up to the
- * {@link LivenessOracle}, which asks what a node {@link #owes}.
+ * elsewhere after a while would hide that it never gets one. A replica doubles its read timeout after a read that was
+ * too slow for it, so the bound grows with the longest read that the process has ended. When the other requests must
+ * have theirs is up to the {@link LivenessOracle}, which asks what a node {@link #owes}.
  *
  * <p>Machines are numbered from 1. Times are virtual nanoseconds. Not thread safe.
  */
@@ -18,12 +20,19 @@ public final class OutcomeOracle {
     /** The time within which a linearizable read must have its outcome, in longest election timeouts. */
     static final int READ_WITHIN_TIMEOUTS = 4;
 
+    private static final String READ = "a linearizable read";
+
     private final ViolationSink sink;
     private final long readWithinNanos;
     private final ArrayDeque<Request>[] reads;
     private final ArrayDeque<Request>[] others;
     /** Since when each process has been running without a pause. */
     private final long[] runsSince;
+
+    /** By node: when the oldest read arrived that has ended in this turn, and the longest time that any read took. */
+    private final long[] endedReadSince;
+
+    private final long[] longestRead;
 
     /** A request whose outcome is to be reported to it. */
     public final class Request {
@@ -44,6 +53,9 @@ public final class OutcomeOracle {
                 sink.report(OUTCOME, "TWO_OUTCOMES", node(node), " reported two outcomes of ", what);
             }
             answered = true;
+            if (what.equals(READ)) {
+                endedReadSince[node] = Math.min(endedReadSince[node], Math.max(sinceNanos, runsSince[node]));
+            }
         }
     }
 
@@ -55,6 +67,9 @@ public final class OutcomeOracle {
         reads = new ArrayDeque[nodes + 1];
         others = new ArrayDeque[nodes + 1];
         runsSince = new long[nodes + 1];
+        longestRead = new long[nodes + 1];
+        endedReadSince = new long[nodes + 1];
+        Arrays.fill(endedReadSince, Long.MAX_VALUE);
         for (int node = 1; node <= nodes; node++) {
             reads[node] = new ArrayDeque<>();
             others[node] = new ArrayDeque<>();
@@ -63,7 +78,7 @@ public final class OutcomeOracle {
 
     /** A linearizable read reaches the node's replica. */
     public Request read(int node, long now) {
-        Request request = new Request(node, "a linearizable read", now);
+        Request request = new Request(node, READ, now);
         reads[node].add(request);
         return request;
     }
@@ -79,6 +94,8 @@ public final class OutcomeOracle {
     public void ended(int node) {
         reads[node].clear();
         others[node].clear();
+        longestRead[node] = 0;
+        endedReadSince[node] = Long.MAX_VALUE;
     }
 
     /** The node's process resumes after a pause, in which nobody can expect anything of it. */
@@ -88,8 +105,11 @@ public final class OutcomeOracle {
 
     /** The node's process, which is not paused, has handled an event. */
     public void ran(int node, long now) {
+        longestRead[node] = Math.max(longestRead[node], now - Math.min(now, endedReadSince[node]));
+        endedReadSince[node] = Long.MAX_VALUE;
+        long backoffNanos = 2 * Math.max(0, longestRead[node] - readWithinNanos / READ_WITHIN_TIMEOUTS);
         Request oldest = oldest(reads[node]);
-        if (oldest != null && now - Math.max(oldest.sinceNanos, runsSince[node]) > readWithinNanos) {
+        if (oldest != null && now - Math.max(oldest.sinceNanos, runsSince[node]) > readWithinNanos + backoffNanos) {
             sink.report(
                     OUTCOME,
                     "NO_OUTCOME",
