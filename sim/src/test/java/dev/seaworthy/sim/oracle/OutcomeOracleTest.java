@@ -18,11 +18,23 @@ class OutcomeOracleTest {
     @Test
     void aReadWithoutAnOutcomeIsReportedWhenItsTimeIsOver() {
         oracle.read(1, 0).answered();
+        oracle.ran(1, 0);
         oracle.read(1, 5 * MILLI);
         oracle.ran(1, 5 * MILLI + BOUND);
         assertEquals(List.of(), violations);
         oracle.ran(1, 6 * MILLI + BOUND);
         assertEquals(List.of("Outcome: n1 has had a linearizable read for 401 ms without an outcome"), violations);
+    }
+
+    @Test
+    void boundGrowsWithTheLongestReadThatHasEnded() {
+        oracle.read(1, 0).answered();
+        oracle.ran(1, 200 * MILLI);
+        oracle.read(1, 200 * MILLI);
+        oracle.ran(1, 800 * MILLI);
+        assertEquals(List.of(), violations);
+        oracle.ran(1, 801 * MILLI);
+        assertEquals(1, violations.size());
     }
 
     @Test
