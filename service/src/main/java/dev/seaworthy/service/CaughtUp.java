@@ -14,6 +14,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthGrpc;
 import java.util.ArrayDeque;
@@ -106,15 +107,22 @@ final class CaughtUp implements ServerInterceptor {
                 reached = true;
                 context.run(() -> waiting.begin(next.startCall(call, headers)));
             } else {
-                StatusRuntimeException refusal = Certainty.notExecuted(
-                        outlastsLeaders(call, headers)
-                                ? EtcdErrors.TIMED_OUT
-                                : EtcdErrors.overloadAsTimeout(CallResults.visible(failure))
-                                        .getStatus());
+                StatusRuntimeException refusal = Certainty.notExecuted(refusal(call, headers, failure));
                 call.close(refusal.getStatus(), refusal.getTrailers());
             }
         });
         return waiting;
+    }
+
+    private static Status refusal(ServerCall<?, ?> call, Metadata headers, Throwable failure) {
+        if (outlastsLeaders(call, headers)) {
+            return EtcdErrors.TIMED_OUT;
+        }
+        StatusRuntimeException visible = CallResults.visible(failure);
+        // Only streams are given up for good after "too many requests".
+        return UnreadAnswers.isUnary(call.getMethodDescriptor())
+                ? visible.getStatus()
+                : EtcdErrors.overloadAsTimeout(visible).getStatus();
     }
 
     /** Whether this is a watch that requires no leader. Told "no leader", etcd's clients would end it for good. */
