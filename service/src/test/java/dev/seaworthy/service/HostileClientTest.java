@@ -322,6 +322,8 @@ class HostileClientTest {
         int more = 100;
         try (Servers servers = new Servers(home.resolve("c"), 3, Duration.ofMinutes(10))) {
             long survivor = servers.awaitFollower();
+            // A member that has not caught up since its start would hold the writes in its queue of reads instead.
+            assertTrue(servers.kv(survivor).put(put(1)).hasHeader());
             for (long node = 1; node <= 3; node++) {
                 if (node != survivor) {
                     servers.stop(node);
