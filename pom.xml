@@ -16,6 +16,7 @@
         <module>storage</module>
         <module>checker</module>
         <module>kv</module>
+        <module>server</module>
         <module>retry</module>
         <module>sim</module>
         <module>junit</module>

@@ -57,6 +57,11 @@
             </dependency>
             <dependency>
                 <groupId>dev.seaworthy</groupId>
+                <artifactId>seaworthy-server</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.seaworthy</groupId>
                 <artifactId>seaworthy-retry</artifactId>
                 <version>${project.version}</version>
             </dependency>

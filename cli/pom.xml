@@ -31,6 +31,10 @@
         </dependency>
         <dependency>
             <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-server</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-checker</artifactId>
         </dependency>
         <dependency>

@@ -80,6 +80,11 @@
             <destName>seaworthy-etcd-${project.version}.pom</destName>
         </file>
         <file>
+            <source>../server/pom.xml</source>
+            <outputDirectory>maven/dev/seaworthy/seaworthy-server/${project.version}</outputDirectory>
+            <destName>seaworthy-server-${project.version}.pom</destName>
+        </file>
+        <file>
             <source>../retry/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-retry/${project.version}</outputDirectory>
             <destName>seaworthy-retry-${project.version}.pom</destName>

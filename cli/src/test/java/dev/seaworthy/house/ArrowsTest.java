@@ -28,13 +28,14 @@ class ArrowsTest {
             entry("storage", Set.of("engine")),
             entry("kv", Set.of("engine")),
             entry("checker", Set.of()),
+            entry("server", Set.of("engine", "kv")),
             entry("retry", Set.of()),
-            entry("sim", Set.of("engine", "storage", "kv", "checker", "retry")),
+            entry("sim", Set.of("engine", "storage", "kv", "checker", "server", "retry")),
             entry("junit", Set.of("sim")),
             entry("node", Set.of("engine", "storage")),
             entry("etcd", Set.of()),
             entry("client", Set.of("retry", "etcd")),
-            entry("service", Set.of("engine", "storage", "kv", "node", "etcd", "client")),
+            entry("service", Set.of("engine", "storage", "kv", "server", "node", "etcd", "client")),
             entry("cli", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "client", "service")),
             entry("spark", Set.of()),
             entry("fuzz", Set.of()),
@@ -68,7 +69,12 @@ class ArrowsTest {
     private static final Set<String> ELSEWHERE = Set.of("bench", "fuzz", "spark");
 
     private static final String[] DETERMINISTIC = {
-        House.BASE + ".engine..", House.BASE + ".kv..", House.BASE + ".sim..", House.BASE + ".checker.."
+        House.BASE + ".engine..",
+        House.BASE + ".kv..",
+        House.BASE + ".server..",
+        House.BASE + ".retry..",
+        House.BASE + ".sim..",
+        House.BASE + ".checker.."
     };
 
     @Test

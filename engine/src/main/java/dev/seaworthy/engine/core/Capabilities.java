@@ -37,6 +37,12 @@ public final class Capabilities {
     /** The host's key-value store applies large transactions. The engine passes this on, and makes no use of it. */
     public static final int STORE_LARGE_TRANSACTIONS = 1 << 8;
 
+    /** The host executes writes that other members forward in frames. The engine makes no use of it. */
+    public static final int FORWARDING = 1 << 9;
+
+    /** The host authenticates the renewals that it relays to a leader's client port. The engine makes no use of it. */
+    public static final int AUTHENTICATES_RENEWALS = 1 << 14;
+
     private Capabilities() {}
 
     /** Whether {@code capabilities} includes all bits of {@code wanted}. */

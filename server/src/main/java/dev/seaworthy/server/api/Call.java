@@ -1,0 +1,29 @@
+package dev.seaworthy.server.api;
+
+/**
+ * A client's request, with what the transport knows about it.
+ *
+ * @param connection identifies the client's connection, whose responses share a budget
+ * @param bytes the size of the client's message, which is kept in memory until the call ends
+ * @param timeoutNanos how long the client waits; {@link #NO_TIMEOUT} if it has not said
+ * @param requiresLeader whether the call is to end when this member knows no leader
+ * @param relayed whether another member has sent the call through a {@link dev.seaworthy.server.port.Relay}. It is not
+ *     sent on again
+ * @param <R> the value of a successful outcome
+ */
+public record Call<R>(
+        Request<R> request,
+        Credentials credentials,
+        long connection,
+        long bytes,
+        long timeoutNanos,
+        boolean requiresLeader,
+        boolean relayed) {
+    /** The timeout of a client that waits for ever. */
+    public static final long NO_TIMEOUT = Long.MAX_VALUE;
+
+    /** A small call without timeout, such as a message on an open stream. */
+    public static <R> Call<R> of(Request<R> request, Credentials credentials, long connection) {
+        return new Call<>(request, credentials, connection, 0, NO_TIMEOUT, false, false);
+    }
+}

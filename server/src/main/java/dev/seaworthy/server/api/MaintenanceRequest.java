@@ -1,0 +1,34 @@
+package dev.seaworthy.server.api;
+
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.host.SnapshotView;
+
+/** Requests that concern the member that receives them. */
+public sealed interface MaintenanceRequest<R> extends Request<R> {
+    /** Reads the member's status, with or without a leader. */
+    record GetStatus() implements MaintenanceRequest<MemberStatus> {}
+
+    /** The state of the replica, and the last index that it has applied. */
+    record MemberStatus(Status replica, long appliedIndex) {}
+
+    /**
+     * Reads whether the disk or the store is full. A call that {@code modifies} alarms needs root, and does nothing.
+     */
+    record Alarm(boolean modifies) implements MaintenanceRequest<Boolean> {}
+
+    /** Succeeds for root and does nothing, for operations of etcd that have no counterpart here. */
+    record CheckRoot() implements MaintenanceRequest<Void> {}
+
+    /** Transfers the leadership, which this member must have. */
+    record MoveLeader(long nodeId) implements MaintenanceRequest<Void> {}
+
+    /** Takes a snapshot that includes everything acknowledged before. The value is its last index. */
+    record TakeSnapshot() implements MaintenanceRequest<Long> {}
+
+    /** Captures a state that includes everything acknowledged before. Counts as a backup until the call is closed. */
+    record Capture() implements MaintenanceRequest<Captured> {}
+
+    /** A state for a backup, which may be written by any thread, and the last entry that it includes. */
+    record Captured(EntryId last, SnapshotView view) {}
+}

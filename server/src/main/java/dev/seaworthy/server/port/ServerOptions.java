@@ -1,0 +1,19 @@
+package dev.seaworthy.server.port;
+
+import java.util.SortedMap;
+
+/**
+ * The settings of a server core.
+ *
+ * @param seed determines the ids that the core chooses; must differ between all starts of all members
+ * @param peerUrls by node id, the URLs for peers that the configuration file names
+ * @param clientUrls by node id, the URLs for clients that the configuration file names
+ * @param moved whether this member's URL in {@code peerUrls} has changed since the cluster last recorded it
+ */
+public record ServerOptions(
+        long clusterId,
+        long seed,
+        ServerLimits limits,
+        SortedMap<Long, String> peerUrls,
+        SortedMap<Long, String> clientUrls,
+        boolean moved) {}

@@ -1,0 +1,15 @@
+package dev.seaworthy.server.port;
+
+import java.util.function.UnaryOperator;
+
+/**
+ * The ports of a server core, besides its replica and the peer transport.
+ *
+ * @param parseUrl returns the {@code host:port} of a member's URL in a canonical form, or null if the URL is invalid
+ */
+public record ServerPorts(
+        Workers workers,
+        Relay relay,
+        Cryptography cryptography,
+        UnaryOperator<String> parseUrl,
+        ServerObserver observer) {}
