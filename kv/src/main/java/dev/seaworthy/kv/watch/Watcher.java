@@ -10,11 +10,6 @@ import java.util.List;
 
 /** One watch and how far it has been served. Belongs to its {@link Watchers}. */
 public final class Watcher {
-    /** How much the events may occupy that a watcher has not taken yet. Beyond that it reads from the history. */
-    static final long PENDING_BYTES_MAX = 1L << 20;
-
-    static final int PENDING_MAX = 1024;
-
     private final Watch watch;
     private final Identity by;
     private final Runnable awakened;
@@ -70,14 +65,14 @@ public final class Watcher {
     }
 
     /** Notes an event in the watched keys. */
-    void happened(Event event) {
+    void happened(Event event, Watchers.Buffer buffer) {
         if (denied || behind || event.revision() < next || !watch.sees(event)) {
             return;
         }
         boolean first = pending.isEmpty();
         pending.add(event);
         pendingBytes += event.footprint();
-        if (pendingBytes > PENDING_BYTES_MAX || pending.size() > PENDING_MAX) {
+        if (pendingBytes > buffer.bytesMax() || pending.size() > buffer.eventsMax()) {
             fallBehind(pending.peek().revision());
         }
         if (first) {

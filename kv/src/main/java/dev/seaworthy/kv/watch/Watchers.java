@@ -11,11 +11,24 @@ import java.util.List;
  */
 public final class Watchers {
     private final WatchIndex<Watcher> index = new WatchIndex<>();
+    private final Buffer buffer;
     private StoreView store;
+
+    /** How many events, and of what total size, a watcher buffers. Beyond that it reads from the store's history. */
+    public record Buffer(int eventsMax, long bytesMax) {
+        /** 1,024 events or 1 MiB. */
+        public static final Buffer DEFAULT = new Buffer(1024, 1 << 20);
+    }
 
     /** @param store the state from which on events are noted */
     public Watchers(StoreView store) {
+        this(store, Buffer.DEFAULT);
+    }
+
+    /** @param store the state from which on events are noted */
+    public Watchers(StoreView store, Buffer buffer) {
         this.store = store;
+        this.buffer = buffer;
     }
 
     /** The state up to which all events have been noted. */
@@ -78,7 +91,7 @@ public final class Watchers {
             index.forEach(watcher -> watcher.fallBehind(from));
             return;
         }
-        now.visitEvents(from, event -> index.visit(event.key(), watcher -> watcher.happened(event)));
+        now.visitEvents(from, event -> index.visit(event.key(), watcher -> watcher.happened(event, buffer)));
     }
 
     /**
