@@ -1,0 +1,57 @@
+package dev.seaworthy.server.watch;
+
+import dev.seaworthy.kv.Identity;
+import dev.seaworthy.kv.watch.Watch;
+import dev.seaworthy.kv.watch.Watcher;
+import dev.seaworthy.kv.watch.Watchers;
+
+/** The watchers of all streams. Follows the store only while there are any, so that other members pay nothing. */
+final class StoreFollower {
+    private final StoreFeed feed;
+    private final Watchers.Buffer buffer;
+    /** Null while there is no watcher, so that no old state stays in memory. */
+    private Watchers watchers;
+
+    StoreFollower(StoreFeed feed, Watchers.Buffer buffer) {
+        this.feed = feed;
+        this.buffer = buffer;
+    }
+
+    /** Passes all changes so far to the watchers. */
+    void catchUp() {
+        if (watchers != null) {
+            feed.poll().forEach(watchers::advance);
+        }
+    }
+
+    /** Adds a watcher at the store's current state; see {@link Watchers#add(Watch, Identity, Runnable)}. */
+    Watcher add(Watch watch, Identity user, Runnable onReady) {
+        if (watchers == null) {
+            watchers = new Watchers(feed.latest(), buffer);
+        }
+        catchUp();
+        return watchers.add(watch, user, onReady);
+    }
+
+    void remove(Watcher watcher) {
+        watchers.remove(watcher);
+        if (watchers.size() == 0) {
+            watchers = null;
+            feed.unsubscribe();
+        }
+    }
+
+    /** The watchers; there must be at least one. */
+    Watchers watchers() {
+        return watchers;
+    }
+
+    int size() {
+        return watchers == null ? 0 : watchers.size();
+    }
+
+    /** The revision up to which the watchers know the events. */
+    long revision() {
+        return (watchers == null ? feed.latest() : watchers.store()).revision();
+    }
+}

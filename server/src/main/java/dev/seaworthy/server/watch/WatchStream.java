@@ -1,0 +1,22 @@
+package dev.seaworthy.server.watch;
+
+/**
+ * The transport of one client's watches. The watch core identifies a stream by this object, and calls it on the core's
+ * thread until the stream has ended. No method may block or call the core.
+ */
+public interface WatchStream {
+    /** Whether flow control allows more replies. After a false result, {@link WatchCore#onCredit} must follow. */
+    boolean hasCredit();
+
+    /** Queues a reply, with or without credit. The core overdraws by at most one batch or one answer to a request. */
+    void send(WatchReply reply);
+
+    /** Passes the queued replies, if any, to the network. */
+    void flush();
+
+    /** Allows one more call of {@link WatchCore#onCommand}. */
+    void readNext();
+
+    /** Ends the stream without an error: the client has half-closed it, and it has no watch left. */
+    void complete();
+}
