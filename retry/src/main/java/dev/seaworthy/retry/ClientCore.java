@@ -1,57 +1,38 @@
 package dev.seaworthy.retry;
 
 import dev.seaworthy.retry.ClientEffect.Send;
-import dev.seaworthy.retry.PendingRequest.Kind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.OptionalLong;
 
 /**
- * Gets each command executed exactly once, by sending it again within a session (thesis §6.3) until there is an answer
- * or its deadline has come.
+ * Makes the decisions of a client, for the store and for a user's state machine: which member to ask, when to ask
+ * again, where a watch resumes, and when a lease is lost.
  *
  * <pre>
- *   execute, query ────►┌────────────┐──► Send(request, attempt, member, call)
- *   onReply, onLeader ─►│ ClientCore │
- *   onTime ────────────►└────────────┘──► Complete(request, outcome)
+ *   execute, query, call ─►┌────────────┐──► Send, Cancel
+ *   watch, lease, lock ───►│            │──► WatchStarted, WatchEvents
+ *   onReply, onLeader ────►│ ClientCore │──► LeaseGranted, LockAcquired
+ *   onTime ───────────────►└────────────┘──► Complete(request, outcome)
  * </pre>
  *
  * <ul>
- *   <li>An answer to any attempt, however late, is the answer to the request.
- *   <li>A command was certainly not executed only if that is known of every attempt.
- *   <li>Only such a command moves to a new session when its own has expired. Any other could be executed twice.
+ *   <li>Every request has a number, and ends with exactly one {@link ClientEffect.Complete}.
+ *   <li>An answer to any attempt that was not cancelled, however late, is the answer to the request.
+ *   <li>A command or write was certainly not executed only if that is known of every attempt.
  * </ul>
  *
  * <p>After each event, the caller carries out the {@linkplain #takeEffects effects}, and calls {@link #onTime} at
- * {@link #nextDeadlineNanos}. Times are nanoseconds from 0 on, and never go back. Not thread-safe.
+ * {@link #nextDeadlineNanos}. Times are nanoseconds from 0 on, and never go back; {@link Long#MAX_VALUE} is no
+ * deadline. Not thread-safe.
  */
 public final class ClientCore {
     /** How many sequences are in use at most, from the first unanswered one on. Further commands wait. */
     public static final int SEQUENCES_MAX = 64;
 
-    /** The pause after a round of failures is the time for an attempt, halved so often: at first, and at last. */
-    private static final int FIRST_PAUSE_HALVINGS = 6;
-
-    private static final int LAST_PAUSE_HALVINGS = 2;
-    private static final byte[] NOTHING = {};
-
-    private final long attemptNanos;
     private final MemberChoice choice;
-    private final TreeMap<Long, PendingRequest> pending = new TreeMap<>();
-    private final TreeSet<PendingRequest> alarms = new TreeSet<>(PendingRequest.BY_ALARM);
-    /** Commands that wait for a session, or for room in it. */
-    private final TreeMap<Long, PendingRequest> waiting = new TreeMap<>();
-
-    private List<ClientEffect> effects = new ArrayList<>();
-    /** The session for further commands; null if there is none. */
-    private ClientSession session;
-    /** The request for a session; null if there is none. */
-    private PendingRequest opening;
-
-    private long lastRequest;
+    private final RetryScheduler scheduler;
+    private final SessionCommands commands;
 
     /**
      * Creates a client without a session.
@@ -64,22 +45,21 @@ public final class ClientCore {
             throw new IllegalArgumentException(
                     "need a member and time for an attempt, got " + members + " and " + attemptNanos + " ns");
         }
-        this.attemptNanos = attemptNanos;
         choice = new MemberChoice(members, attemptNanos);
+        scheduler = new RetryScheduler(choice, attemptNanos);
+        commands = new SessionCommands(scheduler);
     }
 
     /**
-     * Takes a command. Commands that are pending together may be executed in any order.
+     * Takes a command, which is executed at most once. Commands that are pending together may be executed in any order.
      *
      * @param command must not be changed afterwards
      * @param deadlineNanos when to give up
      * @return the number of the request
      */
     public long execute(long nowNanos, byte[] command, long deadlineNanos) {
-        PendingRequest request = begin(Kind.COMMAND, command, deadlineNanos);
-        enqueue(request);
-        admit(nowNanos);
-        return request.id;
+        scheduler.advanceTo(nowNanos);
+        return commands.execute(command, deadlineNanos);
     }
 
     /**
@@ -88,9 +68,77 @@ public final class ClientCore {
      * @param stale whether the nearest member may answer from its own state as it is
      */
     public long query(long nowNanos, byte[] query, boolean stale, long deadlineNanos) {
-        PendingRequest request = begin(stale ? Kind.STALE_QUERY : Kind.QUERY, query, deadlineNanos);
-        send(nowNanos, request);
-        return request.id;
+        Operation call = new SingleCall(scheduler, new MemberCall.Query(query, stale), true);
+        return start(nowNanos, stale ? RetryPolicy.STALE_READ : RetryPolicy.READ, call, deadlineNanos);
+    }
+
+    /** Takes a call of the store, which is sent as a {@link StoreCall.Unary}. Returns the number of the request. */
+    public long call(long nowNanos, Object request, RetryPolicy policy, long deadlineNanos) {
+        return start(nowNanos, policy, new SingleCall(scheduler, new StoreCall.Unary(request), true), deadlineNanos);
+    }
+
+    /**
+     * Watches keys until the watch is cancelled, refused or compacted, or another cluster answers.
+     *
+     * @param startRevision 0 for the changes after the revision of the first member that answers
+     * @return the number of the request
+     */
+    public long watch(long nowNanos, Object keys, long startRevision) {
+        return start(nowNanos, RetryPolicy.READ, new ResumableWatch(scheduler, keys, startRevision), Long.MAX_VALUE);
+    }
+
+    /**
+     * Gets a lease and keeps it alive. The request is complete as soon as the lease may have expired.
+     *
+     * @param deadlineNanos when to give up if there is no lease yet
+     * @return the number of the request
+     */
+    public long lease(long nowNanos, long ttlSeconds, long deadlineNanos) {
+        // Retried like a read, because a lease that is granted in vain expires.
+        Operation keeper = new LeaseKeeper(scheduler, ttlSeconds, deadlineNanos, null);
+        return start(nowNanos, RetryPolicy.READ, keeper, deadlineNanos);
+    }
+
+    /**
+     * Like {@link #lease}, and acquires a lock with that lease.
+     *
+     * @param deadlineNanos when to give up if the lock is not held yet
+     */
+    public long lock(long nowNanos, Object name, long ttlSeconds, long deadlineNanos) {
+        LockAcquisition lock = new LockAcquisition(scheduler, name, deadlineNanos);
+        Operation keeper = new LeaseKeeper(scheduler, ttlSeconds, deadlineNanos, lock);
+        return start(nowNanos, RetryPolicy.READ, keeper, deadlineNanos);
+    }
+
+    private long start(long nowNanos, RetryPolicy policy, Operation operation, long deadlineNanos) {
+        scheduler.advanceTo(nowNanos);
+        return scheduler.start(policy, operation, deadlineNanos).id;
+    }
+
+    /**
+     * Ends a {@link #lease} or a {@link #lock}, held or not, and revokes its lease.
+     *
+     * @return the number of the request that revokes the lease; empty if there is no lease, or it is lost already
+     */
+    public OptionalLong release(long nowNanos, long request, long deadlineNanos) {
+        scheduler.advanceTo(nowNanos);
+        PendingRequest held = scheduler.find(request);
+        if (held != null && held.operation instanceof LeaseKeeper keeper && keeper.leaseId() != 0) {
+            return OptionalLong.of(
+                    keeper.revoke(held, new RequestOutcome.Unavailable("released"), true, deadlineNanos).id);
+        }
+        cancel(nowNanos, request);
+        return OptionalLong.empty();
+    }
+
+    /** Gives up a request as if its deadline had come. Does nothing if it is complete. A lease is left to expire. */
+    public void cancel(long nowNanos, long request) {
+        scheduler.advanceTo(nowNanos);
+        PendingRequest cancelled = scheduler.find(request);
+        if (cancelled != null) {
+            scheduler.giveUp(cancelled, RequestOutcome.Unavailable::new, "cancelled");
+            commands.admit();
+        }
     }
 
     /** Learns the position of the leader. */
@@ -98,96 +146,28 @@ public final class ClientCore {
         choice.leads(member);
     }
 
-    /** Takes the reply to an attempt. Replies may come late, twice or never. */
+    /** Takes the reply to an attempt. Replies may come late, twice or never; see also {@link StoreCall.Watch}. */
     public void onReply(long nowNanos, Send attempt, MemberReply reply) {
-        if (reply instanceof MemberReply.Failed) {
-            choice.failed(nowNanos, attempt.member());
-        } else {
-            choice.answered(attempt.member());
-        }
-        PendingRequest request = pending.get(attempt.request());
-        if (request == null || request.notExecuted.get(attempt.attempt())) {
-            return;
-        }
-        if (reply instanceof MemberReply.Answered answered) {
-            complete(request, new RequestOutcome.Done(answered.result()));
-        } else if (reply instanceof MemberReply.Opened opened) {
-            session = new ClientSession(opened.session());
-            forget(request);
-        } else if (reply instanceof MemberReply.Failed failed) {
-            request.notExecuted.set(attempt.attempt(), failed.notExecuted());
-            onFailed(nowNanos, request, attempt, failed.reason());
-        } else if (reply instanceof MemberReply.Refused refused) {
-            request.notExecuted.set(attempt.attempt());
-            onRefused(request, refused.reason());
-        } else {
-            request.notExecuted.set(attempt.attempt());
-            onExpired(request);
-        }
-        admit(nowNanos);
-    }
-
-    private void onFailed(long nowNanos, PendingRequest request, Send attempt, String reason) {
-        request.reason = reason;
-        if (request.awaited == null || request.awaited.attempt() != attempt.attempt()) {
-            return;
-        }
-        request.awaited = null;
-        int rounds = request.attempts / choice.members();
-        long pauseNanos = 1 + (attemptNanos >> Math.max(LAST_PAUSE_HALVINGS, FIRST_PAUSE_HALVINGS + 1 - rounds));
-        wakeAt(request, request.attempts % choice.members() == 0 ? nowNanos + pauseNanos : nowNanos);
-    }
-
-    private void onRefused(PendingRequest request, String reason) {
-        List<PendingRequest> refused = request.kind == Kind.OPEN ? List.copyOf(waiting.values()) : List.of(request);
-        refused.forEach(it -> giveUp(it, RequestOutcome.Refused::new, reason));
-    }
-
-    private void onExpired(PendingRequest request) {
-        if (request.session.equals(session)) {
-            session = null;
-        }
-        if (request.isInDoubt()) {
-            complete(request, new RequestOutcome.Unknown("the session ended before the answer came"));
-        } else {
-            leaveSession(request);
-            enqueue(request);
-        }
+        scheduler.advanceTo(nowNanos);
+        scheduler.onReply(attempt, reply);
+        commands.admit();
     }
 
     /** Sends again, or gives up, whatever is due. */
     public void onTime(long nowNanos) {
-        while (!alarms.isEmpty() && alarms.first().alarmNanos <= nowNanos) {
-            PendingRequest request = alarms.first();
-            if (request.awaited != null) {
-                choice.failed(nowNanos, request.awaited.member());
-            }
-            if (nowNanos < request.deadlineNanos) {
-                send(nowNanos, request);
-            } else {
-                boolean lacksSession = opening != null && waiting.containsKey(request.id);
-                giveUp(request, RequestOutcome.Unavailable::new, lacksSession ? opening.reason : request.reason);
-            }
-        }
-        admit(nowNanos);
+        scheduler.advanceTo(nowNanos);
+        scheduler.onTime();
+        commands.admit();
     }
 
     /**
-     * Gives up all requests, and the session.
+     * Gives up all requests, and the session. Leases are left to expire.
      *
      * @return the session, which the caller should end; empty if none is open
      */
     public Optional<SessionId> close() {
-        for (PendingRequest request : List.copyOf(pending.values())) {
-            if (request.kind == Kind.OPEN) {
-                forget(request);
-            } else {
-                giveUp(request, RequestOutcome.Unavailable::new, "the client was closed");
-            }
-        }
-        Optional<SessionId> open = Optional.ofNullable(session).map(ClientSession::id);
-        session = null;
-        return open;
+        scheduler.giveUpAll("the client was closed");
+        return commands.close();
     }
 
     /** The position of the member to which a command would be sent now. */
@@ -197,90 +177,11 @@ public final class ClientCore {
 
     /** When {@link #onTime} is to be called; {@link Long#MAX_VALUE} if there is nothing to wait for. */
     public long nextDeadlineNanos() {
-        return alarms.isEmpty() ? Long.MAX_VALUE : alarms.first().alarmNanos;
+        return scheduler.nextDeadlineNanos();
     }
 
     /** Returns what is to be done since the last call, in order. */
     public List<ClientEffect> takeEffects() {
-        List<ClientEffect> taken = effects;
-        effects = new ArrayList<>();
-        return taken;
-    }
-
-    private PendingRequest begin(Kind kind, byte[] bytes, long deadlineNanos) {
-        PendingRequest request = new PendingRequest(++lastRequest, kind, bytes, deadlineNanos);
-        pending.put(request.id, request);
-        return request;
-    }
-
-    private void enqueue(PendingRequest command) {
-        command.awaited = null;
-        waiting.put(command.id, command);
-        wakeAt(command, command.deadlineNanos);
-    }
-
-    /** Sends waiting commands while the session has room, and asks for a session as long as one is wanted. */
-    private void admit(long nowNanos) {
-        while (!waiting.isEmpty() && session != null && session.hasRoom()) {
-            PendingRequest command = waiting.pollFirstEntry().getValue();
-            command.session = session;
-            command.sequence = session.begin();
-            send(nowNanos, command);
-        }
-        if (!waiting.isEmpty() && session == null && opening == null) {
-            opening = begin(Kind.OPEN, NOTHING, Long.MAX_VALUE);
-            send(nowNanos, opening);
-        } else if (waiting.isEmpty() && opening != null) {
-            // Deadlines may be shorter than an attempt, and the next command must not wait for the same member.
-            if (opening.awaited != null) {
-                choice.failed(nowNanos, opening.awaited.member());
-            }
-            forget(opening);
-        }
-    }
-
-    private void send(long nowNanos, PendingRequest request) {
-        boolean stale = request.kind == Kind.STALE_QUERY;
-        MemberCall call = switch (request.kind) {
-            case OPEN -> new MemberCall.Open();
-            case COMMAND -> request.session.call(request.sequence, request.bytes);
-            case QUERY, STALE_QUERY -> new MemberCall.Query(request.bytes, stale);
-        };
-        int member = stale ? choice.nearest(nowNanos) : choice.leaderOrNearest(nowNanos);
-        request.awaited = new Send(request.id, ++request.attempts, member, call);
-        effects.add(request.awaited);
-        wakeAt(request, nowNanos + attemptNanos);
-    }
-
-    private void wakeAt(PendingRequest request, long atNanos) {
-        alarms.remove(request);
-        request.alarmNanos = Math.min(atNanos, request.deadlineNanos);
-        alarms.add(request);
-    }
-
-    private void giveUp(PendingRequest request, Function<String, RequestOutcome> ifNotExecuted, String reason) {
-        complete(request, request.isInDoubt() ? new RequestOutcome.Unknown(reason) : ifNotExecuted.apply(reason));
-    }
-
-    private void complete(PendingRequest request, RequestOutcome outcome) {
-        forget(request);
-        effects.add(new ClientEffect.Complete(request.id, outcome));
-    }
-
-    private void forget(PendingRequest request) {
-        pending.remove(request.id);
-        waiting.remove(request.id);
-        alarms.remove(request);
-        leaveSession(request);
-        if (request.kind == Kind.OPEN) {
-            opening = null;
-        }
-    }
-
-    private static void leaveSession(PendingRequest request) {
-        if (request.session != null) {
-            request.session.end(request.sequence);
-            request.session = null;
-        }
+        return scheduler.takeEffects();
     }
 }

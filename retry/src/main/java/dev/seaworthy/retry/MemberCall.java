@@ -1,7 +1,7 @@
 package dev.seaworthy.retry;
 
 /** What a client asks a member. Nobody may change the arrays. */
-public sealed interface MemberCall {
+public sealed interface MemberCall permits MemberCall.Open, MemberCall.Execute, MemberCall.Query, StoreCall {
     /** Opens a session. */
     record Open() implements MemberCall {}
 

@@ -1,7 +1,15 @@
 package dev.seaworthy.retry;
 
 /** How one attempt at a {@link MemberCall} has ended. Reasons are for people. */
-public sealed interface MemberReply {
+public sealed interface MemberReply
+        permits MemberReply.Opened,
+                MemberReply.Answered,
+                MemberReply.Expired,
+                MemberReply.Refused,
+                MemberReply.Aborted,
+                MemberReply.TokenRejected,
+                MemberReply.Failed,
+                StoreReply {
     /** The session is open. */
     record Opened(SessionId session) implements MemberReply {}
 
@@ -13,6 +21,15 @@ public sealed interface MemberReply {
 
     /** This attempt was not executed, and any member would refuse it in the same way. */
     record Refused(String reason) implements MemberReply {}
+
+    /** Another attempt would fail in the same way, but this one may have been executed. */
+    record Aborted(String reason) implements MemberReply {}
+
+    /**
+     * This attempt was not executed, because its token is not valid. The transport discards that token, and logs in
+     * before it sends the next attempt.
+     */
+    record TokenRejected(String reason) implements MemberReply {}
 
     /**
      * There is no answer, but another attempt may get one.

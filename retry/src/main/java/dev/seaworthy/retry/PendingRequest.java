@@ -1,48 +1,55 @@
 package dev.seaworthy.retry;
 
+import dev.seaworthy.retry.ClientEffect.Send;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 
 /** A request that has no outcome yet. */
 final class PendingRequest {
     static final Comparator<PendingRequest> BY_ALARM =
             Comparator.<PendingRequest>comparingLong(it -> it.alarmNanos).thenComparingLong(it -> it.id);
 
-    enum Kind {
-        OPEN,
-        COMMAND,
-        QUERY,
-        STALE_QUERY
-    }
-
     final long id;
-    final Kind kind;
-    final byte[] bytes;
-    final long deadlineNanos;
+    final RetryPolicy policy;
+    final Operation operation;
     /** The attempts that were certainly not executed. */
     final BitSet notExecuted = new BitSet();
+    /** The attempts at store calls that have neither ended nor been cancelled. */
+    final List<Send> open = new ArrayList<>();
 
-    /** The session of a command; null while it waits for one. */
-    ClientSession session;
+    long deadlineNanos;
+    /** After this time, no further attempt begins. */
+    long lastRetryNanos = Long.MAX_VALUE;
+    /** How long an attempt is awaited before the next one begins. */
+    long attemptNanos;
 
-    long sequence;
     int attempts;
-    /** The newest attempt; null once it has failed. */
-    ClientEffect.Send awaited;
+    /** The number of attempts when the backoff was last reset. */
+    int attemptsAtReset;
+    /** The newest attempt; null once it has ended. */
+    Send awaited;
+    /** Whether a member has rejected the token since the backoff was last reset. */
+    boolean tokenRejected;
     /** When to look at it again. Changed only while it is not among the alarms. */
     long alarmNanos;
     /** Why an attempt has failed last. */
     String reason = "no answer in time";
 
-    PendingRequest(long id, Kind kind, byte[] bytes, long deadlineNanos) {
+    PendingRequest(long id, RetryPolicy policy, Operation operation, long deadlineNanos) {
         this.id = id;
-        this.kind = kind;
-        this.bytes = bytes;
+        this.policy = policy;
+        this.operation = operation;
         this.deadlineNanos = deadlineNanos;
     }
 
     /** Whether it may have changed the state, or still may. */
     boolean isInDoubt() {
-        return kind == Kind.COMMAND && notExecuted.cardinality() < attempts;
+        return policy.changesState() && notExecuted.cardinality() < attempts;
+    }
+
+    boolean awaits(Send attempt) {
+        return awaited != null && awaited.attempt() == attempt.attempt();
     }
 }

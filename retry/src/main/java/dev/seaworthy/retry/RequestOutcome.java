@@ -1,9 +1,15 @@
 package dev.seaworthy.retry;
 
-/** How a command or query has ended, after all attempts. Reasons are for people. */
+/** How a request has ended, after all attempts. Reasons are for people. */
 public sealed interface RequestOutcome {
     /** A command was executed exactly once, or a query was answered. */
     record Done(byte[] result) implements RequestOutcome {}
+
+    /** A call of the store was answered with this value. */
+    record Returned(Object value) implements RequestOutcome {}
+
+    /** A watch cannot continue, because the store has only the events from this revision on. */
+    record Compacted(long compactRevision, String reason) implements RequestOutcome {}
 
     /** It was not executed, and would be refused again. */
     record Refused(String reason) implements RequestOutcome {}
@@ -11,6 +17,6 @@ public sealed interface RequestOutcome {
     /** The client has given up. It was not executed and never will be. */
     record Unavailable(String reason) implements RequestOutcome {}
 
-    /** A command may have been executed once, or may still be. */
+    /** A command or write may have been executed once, or may still be. */
     record Unknown(String reason) implements RequestOutcome {}
 }

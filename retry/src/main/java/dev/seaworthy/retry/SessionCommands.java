@@ -1,0 +1,150 @@
+package dev.seaworthy.retry;
+
+import dev.seaworthy.retry.ClientEffect.Send;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Gets each command executed exactly once, by sending it again within a session (thesis §6.3). When a session has
+ * expired, only commands that were certainly not executed move to a new one. Any other could be executed twice.
+ */
+final class SessionCommands {
+    private final RetryScheduler scheduler;
+    /** Commands that wait for a session, or for room in it. */
+    private final TreeMap<Long, PendingRequest> waiting = new TreeMap<>();
+
+    /** The session for further commands; null if there is none. */
+    private ClientSession current;
+    /** The request for a session; null if there is none. */
+    private PendingRequest opening;
+
+    SessionCommands(RetryScheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    long execute(byte[] command, long deadlineNanos) {
+        PendingRequest request =
+                scheduler.register(RetryPolicy.DEDUPLICATED_WRITE, new Command(command), deadlineNanos);
+        enqueue(request);
+        admit();
+        return request.id;
+    }
+
+    /** Forgets the session, and returns it. */
+    Optional<SessionId> close() {
+        Optional<SessionId> open = Optional.ofNullable(current).map(ClientSession::id);
+        current = null;
+        return open;
+    }
+
+    private void enqueue(PendingRequest command) {
+        command.awaited = null;
+        waiting.put(command.id, command);
+        scheduler.wakeAt(command, command.deadlineNanos);
+    }
+
+    /** Sends waiting commands while the session has room, and asks for a session as long as one is wanted. */
+    void admit() {
+        while (!waiting.isEmpty() && current != null && current.hasRoom()) {
+            PendingRequest request = waiting.pollFirstEntry().getValue();
+            ((Command) request.operation).join(current);
+            scheduler.send(request);
+        }
+        if (!waiting.isEmpty() && current == null && opening == null) {
+            opening = scheduler.start(RetryPolicy.READ, new Opening(), Long.MAX_VALUE);
+        } else if (waiting.isEmpty() && opening != null) {
+            // Deadlines may be shorter than an attempt, and the next command must not wait for the same member.
+            scheduler.avoidAwaitedMember(opening);
+            scheduler.forget(opening);
+            opening = null;
+        }
+    }
+
+    /** Asks for a session. One that is opened in vain expires. */
+    private final class Opening implements Operation {
+        @Override
+        public MemberCall nextCall(PendingRequest request) {
+            return new MemberCall.Open();
+        }
+
+        @Override
+        public void onAnswer(PendingRequest request, Send attempt, MemberReply answer) {
+            current = new ClientSession(((MemberReply.Opened) answer).session());
+            scheduler.forget(request);
+            opening = null;
+        }
+
+        @Override
+        public void onEnd(PendingRequest request, RequestOutcome outcome) {
+            opening = null;
+            if (outcome instanceof RequestOutcome.Refused refused) {
+                List.copyOf(waiting.values())
+                        .forEach(it -> scheduler.giveUp(it, RequestOutcome.Refused::new, refused.reason()));
+            }
+        }
+    }
+
+    private final class Command implements Operation {
+        private final byte[] bytes;
+        /** Null while the command waits for a session. */
+        private ClientSession session;
+
+        private long sequence;
+
+        Command(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        void join(ClientSession open) {
+            session = open;
+            sequence = open.begin();
+        }
+
+        private void leaveSession() {
+            if (session != null) {
+                session.end(sequence);
+                session = null;
+            }
+        }
+
+        @Override
+        public MemberCall nextCall(PendingRequest request) {
+            return session.call(sequence, bytes);
+        }
+
+        @Override
+        public void onAnswer(PendingRequest request, Send attempt, MemberReply answer) {
+            if (answer instanceof MemberReply.Answered answered) {
+                scheduler.end(request, new RequestOutcome.Done(answered.result()));
+            } else {
+                request.notExecuted.set(attempt.attempt());
+                onExpired(request);
+            }
+        }
+
+        private void onExpired(PendingRequest request) {
+            if (session.equals(current)) {
+                current = null;
+            }
+            if (request.isInDoubt()) {
+                scheduler.end(request, new RequestOutcome.Unknown("the session ended before the answer came"));
+            } else {
+                leaveSession();
+                enqueue(request);
+            }
+        }
+
+        @Override
+        public String timeoutReason(PendingRequest request) {
+            return opening != null && session == null ? opening.reason : request.reason;
+        }
+
+        @Override
+        public void onEnd(PendingRequest request, RequestOutcome outcome) {
+            waiting.remove(request.id);
+            leaveSession();
+            scheduler.emit(new ClientEffect.Complete(request.id, outcome));
+        }
+    }
+}
