@@ -305,6 +305,16 @@ public final class RaftCore {
         return state.role.leaderId();
     }
 
+    /** The member that leads the current term; null if unknown. */
+    public Member leader() {
+        return state.role.leader();
+    }
+
+    /** Whether this replica and another one are both known to announce all {@link Capabilities} in {@code wanted}. */
+    public boolean bothHave(Member other, int wanted) {
+        return state.bothHave(other, wanted);
+    }
+
     /** The last index known to be committed. */
     public long commitIndex() {
         return state.commitIndex;

@@ -279,6 +279,11 @@ public final class Replica {
         return core;
     }
 
+    /** The capabilities that this replica's frames announce. */
+    public int capabilities() {
+        return options.core().capabilities();
+    }
+
     /** Index of the last entry whose effect the state machine reflects. */
     public long appliedIndex() {
         return applier.appliedIndex();

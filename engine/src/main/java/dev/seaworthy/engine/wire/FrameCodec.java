@@ -38,6 +38,7 @@ public final class FrameCodec {
     static final byte TIMEOUT_NOW = 9;
     static final byte READ_INDEX = 10;
     static final byte READ_INDEX_REPLY = 11;
+    static final byte SERVICE = 12;
 
     /** Encodes "no incarnation" in {@code AppendEntries.recovered}. */
     static final long NO_INCARNATION = -1;

@@ -7,6 +7,8 @@ import java.nio.ByteBuffer;
  * losses cost more than others.
  */
 public enum FrameRank {
+    /** A {@link ServiceFrame}: its sender repeats it, and it must not displace the messages of the consensus. */
+    SERVICE,
     /** An AppendEntries without entries: the next one, at most a heartbeat later, conveys the same or more. */
     HEARTBEAT,
     /** A reply to AppendEntries or InstallSnapshot: the next one acknowledges everything that this one does. */
@@ -29,6 +31,7 @@ public enum FrameRank {
             case FrameCodec.APPEND_ENTRIES -> first.getInt(at + ENTRY_COUNT_AT) == 0 ? HEARTBEAT : DATA;
             case FrameCodec.INSTALL_SNAPSHOT -> DATA;
             case FrameCodec.APPEND_ENTRIES_REPLY, FrameCodec.INSTALL_SNAPSHOT_REPLY -> ACKNOWLEDGEMENT;
+            case FrameCodec.SERVICE -> SERVICE;
             default -> ONCE;
         };
     }

@@ -11,7 +11,7 @@
  *       8      1  version: 1
  *       9      1  type: 1 PreVote, 2 PreVoteReply, 3 RequestVote, 4 RequestVoteReply,
  *                 5 AppendEntries, 6 AppendEntriesReply, 7 InstallSnapshot, 8 InstallSnapshotReply,
- *                 9 TimeoutNow, 10 ReadIndex, 11 ReadIndexReply
+ *                 9 TimeoutNow, 10 ReadIndex, 11 ReadIndexReply, 12 Service
  *      10      2  capability bits of the sender; receivers accept and pass on unknown bits
  *      12     16  from: node id 8, disk id 8
  *      28     16  to: node id 8, disk id 8
@@ -33,6 +33,7 @@
  *  TimeoutNow            last.term 8, last.index 8
  *  ReadIndex             boot 8, sequence 8
  *  ReadIndexReply        boot 8, sequence 8, readIndex 8
+ *  Service               at least one byte that the engine does not read; see ServiceFrame
  * </pre>
  *
  * <p>Flags are 0 or 1. Disk ids, boots and digests are arbitrary 64-bit values. Configurations are encoded by

@@ -1,0 +1,61 @@
+package dev.seaworthy.engine.wire;
+
+import dev.seaworthy.engine.core.Member;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/**
+ * A frame between the services of two replicas, which the consensus core never sees. It may be sent only to a member
+ * that has announced a capability for its content: any other refuses it as malformed.
+ *
+ * @param body from its position to its limit; at least one byte
+ */
+public record ServiceFrame(Member from, Member to, long term, ByteBuffer body) {
+    /** Whether a frame, or its first buffer, says that it is of this type. It may still be damaged. */
+    public static boolean is(ByteBuffer frame) {
+        return frame.remaining() > FrameCodec.TYPE_AT
+                && frame.get(frame.position() + FrameCodec.TYPE_AT) == FrameCodec.SERVICE;
+    }
+
+    /**
+     * Decodes a frame without moving its position. The body shares its bytes.
+     *
+     * @throws FrameException if the frame is damaged or of another type
+     */
+    public static ServiceFrame decode(ByteBuffer frame) throws FrameException {
+        FrameHead head = FrameHead.decode(frame);
+        if (head.type() != FrameCodec.SERVICE) {
+            throw new FrameException(FrameCodec.TYPE_AT, "type " + FrameCodec.SERVICE, Byte.toString(head.type()));
+        }
+        int bodyAt = frame.position() + FrameCodec.HEAD_BYTES;
+        return new ServiceFrame(head.from(), head.to(), head.term(), frame.slice(bodyAt, frame.limit() - bodyAt));
+    }
+
+    /**
+     * Encodes this frame in buffers to be written in order. The body is not copied.
+     *
+     * @param capabilities the sender's capabilities
+     * @throws IllegalArgumentException if the body is empty, or the frame exceeds {@link FrameCodec#FRAME_BYTES_MAX}
+     */
+    public ByteBuffer[] encode(int capabilities) {
+        if (!body.hasRemaining() || body.remaining() > FrameCodec.FRAME_BYTES_MAX - FrameCodec.HEAD_BYTES) {
+            throw new IllegalArgumentException("no frame has a body of " + body.remaining() + " bytes");
+        }
+        ByteBuffer head = ByteBuffer.allocate(FrameCodec.HEAD_BYTES)
+                .putInt(FrameCodec.HEAD_BYTES - FrameCodec.LENGTH_BYTES + body.remaining())
+                .putInt(0)
+                .put(FrameCodec.VERSION)
+                .put(FrameCodec.SERVICE)
+                .putShort((short) capabilities)
+                .putLong(from.nodeId())
+                .putLong(from.diskId())
+                .putLong(to.nodeId())
+                .putLong(to.diskId())
+                .putLong(term);
+        CRC32C checksum = new CRC32C();
+        checksum.update(head.position(FrameCodec.CHECKED_FROM));
+        checksum.update(body.duplicate());
+        head.rewind().putInt(FrameCodec.CHECKSUM_AT, (int) checksum.getValue());
+        return new ByteBuffer[] {head, body.slice()};
+    }
+}
