@@ -65,8 +65,6 @@ public enum Cause {
     UNHEALTHY_CLUSTER,
     /** A member does not support the change. */
     CAPABILITY_MISSING,
-    /** The engine does not allow the change of the configuration. */
-    INVALID_MEMBERSHIP_CHANGE,
     BAD_TRANSFEREE,
     TRANSFER_TIMED_OUT,
 

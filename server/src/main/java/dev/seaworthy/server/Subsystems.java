@@ -1,0 +1,145 @@
+package dev.seaworthy.server;
+
+import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.server.api.Call;
+import dev.seaworthy.server.api.CallListener;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.auth.AuthHandler;
+import dev.seaworthy.server.auth.PasswordHandler;
+import dev.seaworthy.server.auth.TokenLeases;
+import dev.seaworthy.server.call.ActiveCall;
+import dev.seaworthy.server.call.SeededIds;
+import dev.seaworthy.server.forward.Forwarding;
+import dev.seaworthy.server.kv.ApplicationHandler;
+import dev.seaworthy.server.kv.KvHandler;
+import dev.seaworthy.server.leader.CommandExecution;
+import dev.seaworthy.server.leader.LeaderTask;
+import dev.seaworthy.server.leader.Proposer;
+import dev.seaworthy.server.lease.KeepAliveBatcher;
+import dev.seaworthy.server.lease.LeaseExpiry;
+import dev.seaworthy.server.lease.LeaseHandler;
+import dev.seaworthy.server.lock.KeyWaiters;
+import dev.seaworthy.server.lock.LockHandler;
+import dev.seaworthy.server.maintenance.MaintenanceHandler;
+import dev.seaworthy.server.membership.MemberChangeExecution;
+import dev.seaworthy.server.membership.MemberHandler;
+import dev.seaworthy.server.membership.MemberReconciler;
+import dev.seaworthy.server.read.QueryExecutor;
+import dev.seaworthy.server.state.ServerContext;
+import dev.seaworthy.server.write.Writer;
+import java.util.function.Consumer;
+
+/** The parts of a started core, wired together. */
+final class Subsystems {
+    private final ServerContext server;
+    private final SeededIds ids;
+    private final Proposer proposer;
+    private final Forwarding forwarding;
+    private final Writer writer;
+    private final QueryExecutor queries;
+    private final KeepAliveBatcher keepAlives;
+    private final KeyWaiters lockWaiters;
+    private final TokenLeases tokens;
+    private final PasswordHandler passwords;
+    private final MaintenanceHandler maintenance;
+    private final CallGate gate;
+    private final Router router = new Router();
+    private boolean shuttingDown;
+
+    /** Creates the parts and starts their background tasks. */
+    Subsystems(ServerContext server, Transport transport, int capabilities) {
+        this.server = server;
+        ids = new SeededIds(server.options().seed());
+        proposer = new Proposer(server);
+        forwarding = new Forwarding(server, transport, capabilities, this::executeForwarded);
+        writer = new Writer(server, this::execute, forwarding);
+        queries = new QueryExecutor(server);
+        keepAlives = new KeepAliveBatcher(server, writer);
+        lockWaiters = new KeyWaiters(server);
+        tokens = new TokenLeases(server, writer, keepAlives);
+        passwords = new PasswordHandler(server, writer, tokens);
+        maintenance = new MaintenanceHandler(server);
+        StartupBarrier startup = new StartupBarrier(server, keepAlives);
+        gate = new CallGate(server, startup, tokens);
+
+        router.addKeys(new KvHandler(server, writer, queries), queries, new ApplicationHandler(server, writer));
+        router.addLeases(new LeaseHandler(server, writer, keepAlives, ids));
+        router.addLocks(new LockHandler(server, writer, lockWaiters, ids));
+        router.addUsers(new AuthHandler(server, writer), passwords);
+        router.addMembers(new MemberHandler(server, writer));
+        router.addMaintenance(maintenance);
+        router.addStreams();
+
+        server.store().start(forwarding);
+        startup.start();
+        server.timers().every(server.taskIntervalNanos(), new LeaseExpiry(server, this::execute)::check);
+        server.timers().every(server.taskIntervalNanos(), new MemberReconciler(server, writer)::check);
+    }
+
+    private void execute(LeaderTask task, long term, Consumer<Outcome<byte[]>> listener) {
+        if (task instanceof LeaderTask.Command command) {
+            new CommandExecution(server, proposer, command, term, listener).start();
+        } else {
+            new MemberChangeExecution(server, proposer, (LeaderTask.MemberChange) task, term, listener).start(ids);
+        }
+    }
+
+    /** A leader that shuts down might not live to report the outcome. The follower tries the next leader. */
+    private void executeForwarded(LeaderTask task, long term, Consumer<Outcome<byte[]>> listener) {
+        if (shuttingDown) {
+            listener.accept(new Outcome.Rejected<>(Cause.STOPPED));
+        } else {
+            execute(task, term, listener);
+        }
+    }
+
+    <R> ActiveCall<R> start(Call<R> call, CallListener<R> listener) {
+        return gate.start(call, listener, router.of(call.request()));
+    }
+
+    void recordTokenUse(Credentials.Verified caller) {
+        tokens.recordUse(caller);
+    }
+
+    Forwarding forwarding() {
+        return forwarding;
+    }
+
+    /** Lets every part see what the replica has done. */
+    void afterRun() {
+        forwarding.afterRun();
+        writer.afterRun();
+        lockWaiters.afterRun();
+        gate.afterRun();
+        if (server.store().takeSnapshotWanted()) {
+            server.replica().takeSnapshot(index -> {});
+        }
+        forwarding.flush();
+    }
+
+    void shutDown() {
+        shuttingDown = true;
+        gate.shutDown();
+    }
+
+    int pendingProposals() {
+        return proposer.pending();
+    }
+
+    ServerUsage usage() {
+        return new ServerUsage(
+                server.scopes().count(),
+                gate.admittedCalls(),
+                gate.admittedBytes(),
+                gate.responseBytes(),
+                queries.jobs().count() + passwords.jobCount(),
+                proposer.pending(),
+                forwarding.forwardedCount() + writer.unappliedCount(),
+                forwarding.rememberedCount(),
+                keepAlives.waitingCount(),
+                lockWaiters.count(),
+                maintenance.backupCount());
+    }
+}

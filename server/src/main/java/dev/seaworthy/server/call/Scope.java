@@ -1,0 +1,73 @@
+package dev.seaworthy.server.call;
+
+import dev.seaworthy.kv.Identity;
+import dev.seaworthy.server.api.Cause;
+import java.util.function.Consumer;
+
+/**
+ * The user and the deadline of some work: a client's call, or a request of the member itself.
+ *
+ * <p>A scope is aborted at its deadline, when its client leaves, and when the member stops. Only the current step knows
+ * whether anything has been executed, so it registers the handler that turns an abort into an exact outcome.
+ */
+public final class Scope {
+    private final Scopes owner;
+    private final long deadlineNanos;
+    private final long lastRetryNanos;
+    private final Timers.Timer timer;
+    private Identity user;
+    private Consumer<Cause> handler = cause -> {};
+    private Cause aborted;
+
+    Scope(Scopes owner, Timers timers, long deadlineNanos, long lastRetryNanos) {
+        this.owner = owner;
+        this.deadlineNanos = deadlineNanos;
+        this.lastRetryNanos = lastRetryNanos;
+        timer = deadlineNanos == Long.MAX_VALUE ? null : timers.at(deadlineNanos, () -> abort(Cause.TIMED_OUT));
+    }
+
+    /** The user whose permissions apply; null if anonymous, or if authentication is disabled. */
+    public Identity user() {
+        return user;
+    }
+
+    /** Sets the user. */
+    public void authenticate(Identity caller) {
+        user = caller;
+    }
+
+    /** When the scope is aborted; {@link Long#MAX_VALUE} for never. */
+    public long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    /** The latest time for a new attempt: after it, a certain rejection is better than an unknown outcome. */
+    public long lastRetryNanos() {
+        return lastRetryNanos;
+    }
+
+    /** Why the scope was last aborted; null if it was not. */
+    public Cause aborted() {
+        return aborted;
+    }
+
+    /** Replaces the handler for aborts. A handler that does not end the work is called again at the deadline. */
+    public void onAbort(Consumer<Cause> next) {
+        handler = next;
+    }
+
+    /** Aborts the work, unless the scope is closed. */
+    public void abort(Cause cause) {
+        aborted = cause;
+        handler.accept(cause);
+    }
+
+    /** Called when the work has ended. */
+    public void close() {
+        handler = cause -> {};
+        if (timer != null) {
+            timer.cancel();
+        }
+        owner.remove(this);
+    }
+}

@@ -1,0 +1,28 @@
+package dev.seaworthy.server.forward;
+
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.engine.wire.ServiceFrame;
+import dev.seaworthy.server.state.ServerContext;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** Packs messages into frames and sends them. */
+record FrameSender(ServerContext server, Transport transport, int capabilities) {
+    /** Sends messages in order, beginning another frame when one has the size of a chunk. */
+    void send(Member to, long term, long boot, long floor, List<ForwardMessage> messages) {
+        int first = 0;
+        long bytes = 0;
+        for (int i = 0; i < messages.size(); i++) {
+            bytes += messages.get(i).bytes();
+            if (i == messages.size() - 1
+                    || bytes >= server.limits().forwarding().chunkBytes()) {
+                ByteBuffer body =
+                        ForwardCodec.encode(new ForwardMessage.Batch(boot, floor, messages.subList(first, i + 1)));
+                transport.send(to, new ServiceFrame(server.raft().self(), to, term, body).encode(capabilities));
+                first = i + 1;
+                bytes = 0;
+            }
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package dev.seaworthy.server.kv;
+
+import dev.seaworthy.engine.session.SessionCommand;
+import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.server.access.AccessRules;
+import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.call.ActiveCall;
+import dev.seaworthy.server.leader.LeaderTask;
+import dev.seaworthy.server.read.ReplicaRead;
+import dev.seaworthy.server.state.ServerContext;
+import dev.seaworthy.server.write.Write;
+import dev.seaworthy.server.write.Writer;
+import java.util.EnumSet;
+
+/** Serves the {@link ApplicationRequest}s. */
+public final class ApplicationHandler {
+    private final ServerContext server;
+    private final Writer writer;
+
+    /** Creates a handler. */
+    public ApplicationHandler(ServerContext server, Writer writer) {
+        this.server = server;
+        this.writer = writer;
+    }
+
+    /** Executes a command of a session. */
+    public void submit(ApplicationRequest.Submit request, ActiveCall<ApplicationRequest.Submitted> call) {
+        if (!admits(call)) {
+            return;
+        }
+        if (!(request.command() instanceof SessionCommand.Open)
+                && request.clusterId() != server.options().clusterId()) {
+            // A restored cluster may have another session with the same number.
+            call.end(server.done(new ApplicationRequest.Submitted(null, 0)));
+            return;
+        }
+        byte[] command = ServedStateMachine.forApplication(request.command().encode());
+        LeaderTask task = new LeaderTask.Command(command, call.user(), EnumSet.of(LeaderTask.Trait.APPLICATION));
+        Write.Decoder<ApplicationRequest.Submitted> decode = (result, leaderId) ->
+                result.map(bytes -> new ApplicationRequest.Submitted(SessionReply.decode(bytes), leaderId));
+        writer.write(
+                call.scope(),
+                new Write<>(task, request, decode, false, call.call().relayed()),
+                outcome -> {
+                    SessionReply reply = outcome instanceof Outcome.Done<ApplicationRequest.Submitted> done
+                            ? done.value().reply()
+                            : null;
+                    call.endWrite(outcome, reply == null ? 0 : reply.result().length);
+                });
+    }
+
+    /** Queries the application. */
+    public void query(ApplicationRequest.Query request, ActiveCall<byte[]> call) {
+        if (!admits(call)) {
+            return;
+        }
+        byte[] query = ServedStateMachine.forApplication(request.query());
+        ReplicaRead.query(server, call.scope(), query, request.serializable(), outcome -> {
+            if (!(outcome instanceof Outcome.Done<byte[]> done)) {
+                call.end(outcome);
+            } else if (admits(call)) {
+                // Checked again, because the state that has answered may be newer than the one that has admitted.
+                call.endRead(done, done.value().length);
+            }
+        });
+    }
+
+    private boolean admits(ActiveCall<?> call) {
+        return AccessRules.permits(
+                        call, AccessRules.requireApplicationRole(server.view().auth(), call.user()))
+                && AccessRules.permits(call, server.store().hasApplication() ? null : Cause.NO_STATE_MACHINE);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.seaworthy.server.leader;
+
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.kv.AuthState;
+import dev.seaworthy.kv.KvCodec;
+import dev.seaworthy.kv.KvCommand;
+import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.server.access.AccessRules;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.leader.LeaderTask.Trait;
+import dev.seaworthy.server.state.ServerContext;
+import java.util.function.Consumer;
+
+/**
+ * One command on the leader, from its checks to its outcome.
+ *
+ * <p>A command that not every release knows is proposed only when every member does: an earlier release would ignore
+ * it, and its data would differ. The first such command of its kind is preceded by one that enables the kind for good.
+ */
+public final class CommandExecution {
+    private final ServerContext server;
+    private final Proposer proposer;
+    private final LeaderTask.Command command;
+    private final long term;
+    private final Consumer<Outcome<byte[]>> listener;
+
+    /** Prepares an execution as {@link TaskExecutor#execute} describes it. */
+    public CommandExecution(
+            ServerContext server,
+            Proposer proposer,
+            LeaderTask.Command command,
+            long term,
+            Consumer<Outcome<byte[]>> listener) {
+        this.server = server;
+        this.proposer = proposer;
+        this.command = command;
+        this.term = term;
+        this.listener = listener;
+    }
+
+    /** Starts the execution. */
+    public void start() {
+        Cause objection = objection();
+        if (objection != null) {
+            listener.accept(new Outcome.Rejected<>(objection));
+        } else if (has(Trait.LARGE_TRANSACTION) && !server.store().hasLargeTransactions()) {
+            ifAllSupport(Capabilities.STORE_LARGE_TRANSACTIONS, () -> enable(KvCodec.encodeEnableLargeTransactions()));
+        } else if (has(Trait.MENTIONS_LEASES) && !server.view().hasLeases()) {
+            ifAllSupport(Capabilities.STORE_LEASES, () -> enable(KvCodec.encode(new LeaseCommand.Enable())));
+        } else if (has(Trait.AUTH_COMMAND)) {
+            ifAllSupport(Capabilities.STORE_USERS, this::propose);
+        } else if (has(Trait.APPLICATION) && !server.store().hasApplicationState()) {
+            // A member that is down now and comes back without the application halts at this command.
+            ifAllSupport(Capabilities.STATE_MACHINE, this::propose);
+        } else {
+            propose();
+        }
+    }
+
+    private boolean has(Trait trait) {
+        return command.traits().contains(trait);
+    }
+
+    private Cause objection() {
+        AuthState auth = server.view().auth();
+        if (has(Trait.ADDS_DATA) && server.isStoreFull()) {
+            return Cause.NO_SPACE;
+        }
+        if (has(Trait.ROOT_ONLY)) {
+            return AccessRules.requireRoot(auth, command.user());
+        }
+        if (has(Trait.APPLICATION)) {
+            Cause denied = AccessRules.requireApplicationRole(auth, command.user());
+            return denied == null && !server.store().hasApplication() ? Cause.NO_STATE_MACHINE : denied;
+        }
+        return null;
+    }
+
+    private void ifAllSupport(int capability, Runnable next) {
+        new CapabilityCheck(server, capability, term, next, listener).start();
+    }
+
+    private void enable(byte[] enabling) {
+        proposer.propose(enabling, term, outcome -> {
+            if (outcome instanceof Outcome.Done) {
+                start();
+            } else {
+                // Whatever has happened to the enabling command, the client's was not proposed.
+                listener.accept(
+                        outcome instanceof Outcome.Rejected ? outcome : new Outcome.Rejected<>(Cause.NO_LEADER));
+            }
+        });
+    }
+
+    private void propose() {
+        proposer.propose(command.bytes(), term, has(Trait.LEASE_COMMAND) ? this::onLeaseOutcome : listener);
+    }
+
+    private void onLeaseOutcome(Outcome<byte[]> outcome) {
+        if (outcome instanceof Outcome.Done<byte[]> done
+                && KvCodec.decodeReply(done.value()) instanceof KvReply.LeaseReply reply) {
+            KvCommand decoded = KvCodec.decodeCommand(command.bytes());
+            KvCommand unsigned = decoded instanceof UserCommand signed ? signed.command() : decoded;
+            server.observer().onLeaseCommand((LeaseCommand) unsigned, reply);
+        }
+        listener.accept(outcome);
+    }
+}

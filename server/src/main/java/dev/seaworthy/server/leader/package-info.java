@@ -1,0 +1,5 @@
+/**
+ * What only the leader does with a write, whether it comes from its own client or from another member: check the quota,
+ * the caller and the members' releases, and propose it.
+ */
+package dev.seaworthy.server.leader;

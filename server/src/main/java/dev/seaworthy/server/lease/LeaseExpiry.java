@@ -1,0 +1,54 @@
+package dev.seaworthy.server.lease;
+
+import dev.seaworthy.kv.Lease;
+import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.leader.LeaderTask;
+import dev.seaworthy.server.leader.TaskExecutor;
+import dev.seaworthy.server.state.ServerContext;
+
+/**
+ * Asks the cluster to end the leases that are due, while this member leads. The time of the log decides which those
+ * are, so asking too early or twice does nothing.
+ */
+public final class LeaseExpiry {
+    private final ServerContext server;
+    private final TaskExecutor executor;
+    private boolean proposing;
+
+    /** Creates an instance that does nothing until {@link #check} is called. */
+    public LeaseExpiry(ServerContext server, TaskExecutor executor) {
+        this.server = server;
+        this.executor = executor;
+    }
+
+    /** Called periodically. */
+    public void check() {
+        if (proposing
+                || !server.isLeader()
+                || !(isIdle() || server.view().hasDueLease(server.store().clusterNanos()))) {
+            return;
+        }
+        proposing = true;
+        executor.execute(
+                LeaderTask.of(new LeaseCommand.Expire(), null), server.raft().term(), outcome -> {
+                    proposing = false;
+                    if (outcome instanceof Outcome.Done) {
+                        // One command ends only so many leases.
+                        check();
+                    }
+                });
+    }
+
+    /**
+     * The next leader's time goes on from the last entry, so whatever has passed since would be added to every lease.
+     * On standby, leases are ended by the cluster that this one follows.
+     */
+    private boolean isIdle() {
+        StoreView state = server.view();
+        return state.leaseCount() > 0
+                && state.lease(Lease.STANDBY) == null
+                && server.store().idleNanos() > server.limits().leases().idleNanosMax();
+    }
+}

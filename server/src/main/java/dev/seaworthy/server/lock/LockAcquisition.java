@@ -1,0 +1,180 @@
+package dev.seaworthy.server.lock;
+
+import dev.seaworthy.kv.KeyRange;
+import dev.seaworthy.kv.KeyValue;
+import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.Transaction;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.server.api.LockRequest.QueueEntry;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.call.ActiveCall;
+import dev.seaworthy.server.call.RetryPolicy;
+import dev.seaworthy.server.call.SeededIds;
+import dev.seaworthy.server.lease.LeaseWrites;
+import dev.seaworthy.server.read.ReplicaRead;
+import dev.seaworthy.server.state.ServerContext;
+import dev.seaworthy.server.write.Write;
+import dev.seaworthy.server.write.Writer;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One call that waits for a lock or campaigns in an election.
+ *
+ * <pre>
+ *   JOINING ──► CHECKING ──► first: done
+ *                │    ▲
+ *                ▼    │ the predecessor is deleted
+ *               WAITING            after a failure or an abort: LEAVING, until the entry is deleted
+ * </pre>
+ */
+final class LockAcquisition {
+    private enum Phase {
+        /** Granting a lease if the client has named none, and writing the entry. */
+        JOINING,
+        /** Waiting for a state that is recent enough to say who is first. */
+        CHECKING,
+        WAITING,
+        LEAVING
+    }
+
+    private final ServerContext server;
+    private final Writer writer;
+    private final KeyWaiters waiters;
+    private final LockRequest.Acquire request;
+    private final ActiveCall<QueueEntry> call;
+    private Phase phase = Phase.JOINING;
+    private QueueEntry entry;
+    private long joinedRevision;
+    private KeyWaiters.Waiter waiter;
+
+    LockAcquisition(
+            ServerContext server,
+            Writer writer,
+            KeyWaiters waiters,
+            LockRequest.Acquire request,
+            ActiveCall<QueueEntry> call) {
+        this.server = server;
+        this.writer = writer;
+        this.waiters = waiters;
+        this.request = request;
+        this.call = call;
+    }
+
+    /** @param ids for a lease of its own: clients that share a lease share their entry */
+    void start(SeededIds ids) {
+        call.scope().onAbort(this::onAbort);
+        if (request.lease() != 0) {
+            join(request.lease());
+            return;
+        }
+        long lease = ids.next();
+        writer.writeDetached(
+                LeaseWrites.grant(lease, server.limits().leases().lockTtlSeconds(), call.user()), granted -> {
+                    if (granted.cause() == null) {
+                        join(lease);
+                    } else {
+                        // A lease without keys expires, and harms nobody.
+                        call.reject(granted instanceof Outcome.Unknown ? Cause.TIMED_OUT : granted.cause());
+                    }
+                });
+    }
+
+    private void join(long lease) {
+        if (call.scope().aborted() != null) {
+            call.reject(call.scope().aborted());
+            return;
+        }
+        byte[] key = LockQueue.key(request.name(), lease);
+        // A scope of its own, because the entry can only be deleted if the outcome of this write is known.
+        write(LockQueue.join(key, lease, request.value()), outcome -> onJoined(key, lease, outcome));
+    }
+
+    private void onJoined(byte[] key, long lease, Outcome<KvReply> outcome) {
+        if (!(outcome instanceof Outcome.Done<KvReply> done)) {
+            call.end(outcome.asFailure());
+            return;
+        }
+        KvReply.TransactionReply reply = (KvReply.TransactionReply) done.value();
+        joinedRevision = reply.revision();
+        long createRevision = reply.succeeded()
+                ? joinedRevision
+                : ((KvReply.RangeReply) reply.replies().get(0)).pairs().get(0).createRevision();
+        entry = new QueueEntry(request.name(), key, lease, createRevision);
+        call.leaveAdmission();
+        if (call.scope().aborted() == null) {
+            check();
+        } else {
+            leave(call.scope().aborted());
+        }
+    }
+
+    private void check() {
+        phase = Phase.CHECKING;
+        ReplicaRead.detachedBarrier(server, read -> {
+            if (phase != Phase.CHECKING) {
+                return;
+            }
+            if (read.cause() == null) {
+                onPosition(server.view().answer(call.user(), LockQueue.predecessor(entry)));
+            } else {
+                leave(read.cause());
+            }
+        });
+    }
+
+    private void onPosition(KvReply reply) {
+        if (reply instanceof KvReply.Refusal refusal) {
+            leave(Cause.of(refusal.reason()));
+            return;
+        }
+        KvReply.TransactionReply present = (KvReply.TransactionReply) reply;
+        if (!present.succeeded()) {
+            call.reject(Cause.SESSION_EXPIRED);
+            return;
+        }
+        List<KeyValue> ahead = ((KvReply.RangeReply) present.replies().get(0)).pairs();
+        if (ahead.isEmpty()) {
+            call.end(server.done(entry));
+        } else {
+            // Only for the predecessor, so that not all are woken whenever one leaves.
+            phase = Phase.WAITING;
+            waiter = waiters.await(KeyRange.single(ahead.get(0).key()), true, call.user(), this::check);
+        }
+    }
+
+    private void onAbort(Cause cause) {
+        if (phase == Phase.WAITING) {
+            waiter.cancel();
+        }
+        if (phase == Phase.WAITING || phase == Phase.CHECKING) {
+            leave(cause);
+        }
+        if (cause == Cause.TIMED_OUT || cause == Cause.CANCELLED) {
+            // The client cannot wait until the entry is deleted.
+            call.end(new Outcome.Unknown<>(cause == Cause.TIMED_OUT ? Cause.OUTCOME_UNKNOWN : cause));
+        }
+    }
+
+    /** An entry that nobody wants would block the queue for as long as its lease is kept alive, so this is retried. */
+    private void leave(Cause cause) {
+        phase = Phase.LEAVING;
+        write(LockQueue.abandon(entry, joinedRevision), outcome -> {
+            if (outcome.cause() == null) {
+                call.reject(cause);
+                return;
+            }
+            boolean isFinal = !RetryPolicy.retriesIdempotent(new Outcome.Rejected<>(cause));
+            call.end(new Outcome.Unknown<>(isFinal ? cause : Cause.OUTCOME_UNKNOWN));
+            if (RetryPolicy.retriesIdempotent(outcome)) {
+                server.timers().after(server.taskIntervalNanos(), () -> leave(cause));
+            }
+        });
+    }
+
+    private void write(Transaction transaction, Consumer<Outcome<KvReply>> listener) {
+        writer.writeDetached(Write.of(new KvRequest.Write(transaction), call.user()), listener);
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * Locks and elections, which are queues of keys: each waiter has a key under the name, attached to its lease, and the
+ * oldest key is first. All their state is in the store, so a client can go on at another member.
+ */
+package dev.seaworthy.server.lock;

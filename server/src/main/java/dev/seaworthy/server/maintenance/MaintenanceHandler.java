@@ -1,0 +1,124 @@
+package dev.seaworthy.server.maintenance;
+
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.host.TransferOutcome;
+import dev.seaworthy.server.access.AccessRules;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.call.ActiveCall;
+import dev.seaworthy.server.read.ReplicaRead;
+import dev.seaworthy.server.state.ServerContext;
+
+/** Serves the {@link MaintenanceRequest}s. */
+public final class MaintenanceHandler {
+    private final ServerContext server;
+    private int backups;
+
+    /** Creates a handler. */
+    public MaintenanceHandler(ServerContext server) {
+        this.server = server;
+    }
+
+    /** How many backups are being sent. */
+    public int backupCount() {
+        return backups;
+    }
+
+    /** Reads the status. */
+    public void getStatus(MaintenanceRequest.GetStatus request, ActiveCall<MaintenanceRequest.MemberStatus> call) {
+        call.end(server.done(new MaintenanceRequest.MemberStatus(
+                server.raft().status(), server.replica().appliedIndex())));
+    }
+
+    /** Reads the only alarm, which clears itself when there is space again. */
+    public void alarm(MaintenanceRequest.Alarm request, ActiveCall<Boolean> call) {
+        if (!request.modifies() || isRoot(call)) {
+            call.end(server.done(server.raft().status().disk() == DiskCondition.FULL || server.isStoreFull()));
+        }
+    }
+
+    /** Does nothing for root. */
+    public void checkRoot(MaintenanceRequest.CheckRoot request, ActiveCall<Void> call) {
+        if (isRoot(call)) {
+            call.end(server.done(null));
+        }
+    }
+
+    /** Transfers the leadership, and waits for the election. */
+    public void moveLeader(MaintenanceRequest.MoveLeader request, ActiveCall<Void> call) {
+        if (!isRoot(call)) {
+            return;
+        }
+        if (!server.isLeader()) {
+            call.reject(Cause.NOT_LEADER);
+        } else if (request.nodeId() == 0) {
+            call.reject(Cause.BAD_TRANSFEREE);
+        } else if (request.nodeId() == server.nodeId()) {
+            confirmLeader(request.nodeId(), call);
+        } else {
+            call.scope().onAbort(cause -> call.end(new Outcome.Unknown<>(Cause.TRANSFER_TIMED_OUT)));
+            server.replica().transferLeadership(request.nodeId(), outcome -> onTransfer(outcome, request, call));
+        }
+    }
+
+    private void onTransfer(TransferOutcome outcome, MaintenanceRequest.MoveLeader request, ActiveCall<Void> call) {
+        if (!(outcome instanceof TransferOutcome.Failed failed)) {
+            confirmLeader(request.nodeId(), call);
+        } else if (failed.reason() == Reason.NO_TARGET) {
+            call.reject(Cause.BAD_TRANSFEREE);
+        } else {
+            call.end(new Outcome.Unknown<>(Cause.TRANSFER_TIMED_OUT));
+        }
+    }
+
+    /** Having handed over does not say who has won. A read waits for the election. */
+    private void confirmLeader(long nodeId, ActiveCall<Void> call) {
+        ReplicaRead.detachedBarrier(
+                server,
+                read -> call.end(
+                        read.cause() == null && server.raft().leaderId() == nodeId
+                                ? server.done(null)
+                                : new Outcome.Unknown<>(Cause.TRANSFER_TIMED_OUT)));
+    }
+
+    /** Takes a snapshot, however long that takes. */
+    public void takeSnapshot(MaintenanceRequest.TakeSnapshot request, ActiveCall<Long> call) {
+        whenCurrent(
+                call,
+                () -> server.replica()
+                        .takeSnapshot(index -> call.end(
+                                index.isPresent()
+                                        ? server.done(index.getAsLong())
+                                        : new Outcome.Rejected<>(Cause.STOPPED))));
+    }
+
+    /** Captures the state for a backup. Captured states occupy memory, so only a few may exist. */
+    public void capture(MaintenanceRequest.Capture request, ActiveCall<MaintenanceRequest.Captured> call) {
+        whenCurrent(call, () -> {
+            if (backups >= server.limits().responses().backupsMax()) {
+                call.reject(Cause.TOO_MANY_REQUESTS);
+                return;
+            }
+            backups++;
+            call.onClose(() -> backups--);
+            EntryId last = new EntryId(server.raft().term(), server.replica().appliedIndex());
+            call.end(server.done(
+                    new MaintenanceRequest.Captured(last, server.store().snapshot())));
+        });
+    }
+
+    private void whenCurrent(ActiveCall<?> call, Runnable ifRoot) {
+        ReplicaRead.detachedBarrier(server, read -> {
+            if (!call.isEnded() && AccessRules.permits(call, read.cause()) && isRoot(call)) {
+                ifRoot.run();
+            }
+        });
+    }
+
+    private boolean isRoot(ActiveCall<?> call) {
+        return AccessRules.permits(call, AccessRules.requireRoot(server.view().auth(), call.user()));
+    }
+}

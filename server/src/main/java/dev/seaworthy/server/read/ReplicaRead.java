@@ -1,0 +1,89 @@
+package dev.seaworthy.server.read;
+
+import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.call.ActiveCall;
+import dev.seaworthy.server.call.RetryPolicy;
+import dev.seaworthy.server.call.Scope;
+import dev.seaworthy.server.state.ServerContext;
+import java.util.function.Consumer;
+
+/** One read from the replica, which is retried through changes of the leader until its scope ends. */
+public final class ReplicaRead {
+    /** The query that only waits until the state includes everything acknowledged before. */
+    public static final byte[] BARRIER = {};
+
+    private final ServerContext server;
+    private final Scope scope;
+    private final byte[] query;
+    private final boolean serializable;
+    private final Consumer<Outcome<byte[]>> listener;
+    private boolean ended;
+
+    private ReplicaRead(
+            ServerContext server, Scope scope, byte[] query, boolean serializable, Consumer<Outcome<byte[]>> listener) {
+        this.server = server;
+        this.scope = scope;
+        this.query = query;
+        this.serializable = serializable;
+        this.listener = listener;
+    }
+
+    /**
+     * Queries the state machine.
+     *
+     * @param listener called once, while the state is the one that has answered
+     */
+    public static void query(
+            ServerContext server, Scope scope, byte[] query, boolean serializable, Consumer<Outcome<byte[]>> listener) {
+        ReplicaRead read = new ReplicaRead(server, scope, query, serializable, listener);
+        scope.onAbort(cause -> read.end(new Outcome.Rejected<>(cause)));
+        read.attempt();
+    }
+
+    /** Runs {@code next} when the state includes everything acknowledged before. Ends the call if that fails. */
+    public static void barrier(ServerContext server, ActiveCall<?> call, Runnable next) {
+        query(server, call.scope(), BARRIER, false, outcome -> {
+            if (outcome.cause() == null) {
+                call.scope().onAbort(call::reject);
+                next.run();
+            } else {
+                call.reject(outcome.cause());
+            }
+        });
+    }
+
+    /** A barrier with the member's timeout, for work that has another deadline or none. */
+    public static void detachedBarrier(ServerContext server, Consumer<Outcome<byte[]>> listener) {
+        server.scopes().detached(null, (scope, done) -> query(server, scope, BARRIER, false, done), listener);
+    }
+
+    private void attempt() {
+        if (ended) {
+            return;
+        }
+        if (serializable) {
+            server.replica().readAt(query, 0, this::onOutcome);
+        } else {
+            server.replica().read(query, this::onOutcome);
+        }
+    }
+
+    private void onOutcome(ReadOutcome outcome) {
+        if (outcome instanceof ReadOutcome.Answered answered) {
+            end(server.done(answered.result()));
+            return;
+        }
+        Outcome<byte[]> failure = new Outcome.Rejected<>(RetryPolicy.causeOf(((ReadOutcome.Failed) outcome).reason()));
+        if (!RetryPolicy.retriesAny(failure) || !server.retryLater(scope, this::attempt)) {
+            end(failure);
+        }
+    }
+
+    private void end(Outcome<byte[]> outcome) {
+        if (!ended) {
+            ended = true;
+            listener.accept(outcome);
+        }
+    }
+}

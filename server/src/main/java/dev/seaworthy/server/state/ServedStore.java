@@ -1,0 +1,163 @@
+package dev.seaworthy.server.state;
+
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.members.MemberDirectory;
+import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.server.call.Timers;
+import dev.seaworthy.server.port.ServerObserver;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * The replica's state machine as the core sees it: the store, the member records and the application, with an estimate
+ * of the cluster time and the capabilities that its state requires. Only {@link #requiredCapabilities} is thread-safe.
+ */
+public final class ServedStore implements StateMachine {
+    /** Learns what the replica applies. */
+    public interface Listener {
+        /** A command was applied. */
+        void onApplied(byte[] command);
+
+        /** A snapshot has replaced the state, so commands may have been skipped. */
+        void onRestored();
+    }
+
+    private final ServedStateMachine machine;
+    private final Timers timers;
+    private final ServerObserver observer;
+    private Listener listener;
+    private StoreView view;
+
+    /** When the last command was applied, or a snapshot restored, on the core's clock. */
+    private long appliedNanos;
+
+    private volatile int requiredCapabilities;
+    private boolean snapshotWanted;
+
+    /** Wraps a state machine, which nothing else may change from now on. */
+    public ServedStore(ServedStateMachine machine, Timers timers, ServerObserver observer) {
+        this.machine = machine;
+        this.timers = timers;
+        this.observer = observer;
+        view = machine.store().view();
+    }
+
+    /** Called when the core starts, possibly after a snapshot was restored. */
+    public void start(Listener first) {
+        listener = first;
+        appliedNanos = timers.now();
+    }
+
+    /** The store after the last command applied. */
+    public StoreView view() {
+        return view;
+    }
+
+    /** The member records after the last command applied. */
+    public MemberDirectory directory() {
+        return machine.directory();
+    }
+
+    /** About the cluster time of now: too early if this member lags, too late if there was no leader for a while. */
+    public long clusterNanos() {
+        return machine.timeNanos() + idleNanos();
+    }
+
+    /** How long ago the last command was applied, or the core started. */
+    public long idleNanos() {
+        return timers.now() - appliedNanos;
+    }
+
+    /** Whether a state machine runs beside the store. */
+    public boolean hasApplication() {
+        return machine.hasApplication();
+    }
+
+    /** Whether a command was ever applied to it. */
+    public boolean hasApplicationState() {
+        return machine.hasApplicationState();
+    }
+
+    /** Whether large transactions are enabled, which release 0.2.0 skips. */
+    public boolean hasLargeTransactions() {
+        return machine.store().hasLargeTransactions();
+    }
+
+    /** Whether there ever were leases or users. They came with the same release, and 0.1.0 skips both. */
+    public boolean hasLeasesOrUsers() {
+        return view.hasLeases() || view.auth().hasEverChanged();
+    }
+
+    /** The {@link Capabilities} that a member needs to apply the commands that have led to this state. */
+    public int requiredCapabilities() {
+        return requiredCapabilities;
+    }
+
+    /**
+     * Returns true once after a command whose effect a restart must see at once. An earlier release refuses a snapshot
+     * that requires more capabilities, whereas it would skip the commands in the log. And until a member has found a
+     * leader, its snapshot alone says whether calls need a user.
+     */
+    public boolean takeSnapshotWanted() {
+        boolean wanted = snapshotWanted;
+        snapshotWanted = false;
+        return wanted;
+    }
+
+    @Override
+    public byte[] apply(long index, long timeNanos, byte[] command) {
+        int required = requiredCapabilities;
+        boolean hadAuth = view.auth().enabled();
+        byte[] result = machine.apply(index, timeNanos, command);
+        publish();
+        snapshotWanted |= requiredCapabilities != required || view.auth().enabled() != hadAuth;
+        if (listener != null) {
+            listener.onApplied(command);
+        }
+        return result;
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+        machine.restore(in);
+        // Better now than at the next command, when a majority may have been restarted without the application.
+        machine.requireApplicationIfUsed();
+        publish();
+        if (listener != null) {
+            listener.onRestored();
+        }
+    }
+
+    private void publish() {
+        StoreView before = view;
+        view = machine.store().view();
+        appliedNanos = timers.now();
+        boolean beyondFirstRelease = hasLeasesOrUsers() || hasApplicationState();
+        requiredCapabilities = (beyondFirstRelease ? Capabilities.STORE_LEASES | Capabilities.STORE_USERS : 0)
+                | (hasLargeTransactions() ? Capabilities.STORE_LARGE_TRANSACTIONS : 0);
+        observer.onStoreChanged(before, view);
+    }
+
+    @Override
+    public byte[] query(byte[] query) {
+        return machine.query(query);
+    }
+
+    @Override
+    public SnapshotView snapshot() {
+        return machine.snapshot();
+    }
+
+    @Override
+    public long lastApplied() {
+        return machine.lastApplied();
+    }
+
+    @Override
+    public boolean sharesArrays() {
+        return machine.sharesArrays();
+    }
+}

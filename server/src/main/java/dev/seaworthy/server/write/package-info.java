@@ -1,0 +1,6 @@
+/**
+ * Takes a write to the leader, wherever that is, and retries it while it was certainly not executed.
+ *
+ * <p>Start reading at {@link dev.seaworthy.server.write.WriteOperation}.
+ */
+package dev.seaworthy.server.write;
