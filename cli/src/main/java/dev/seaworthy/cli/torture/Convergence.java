@@ -26,19 +26,21 @@ public final class Convergence {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final String KEY = "after/";
 
+    private final Endpoints cluster;
     private final TreeMap<Long, HostPort> clients;
     private final long deadline;
 
     /** @param patience how long it may take in all, from now on */
-    public Convergence(TreeMap<Long, HostPort> clients, Duration patience) {
-        this.clients = clients;
+    public Convergence(Endpoints cluster, Duration patience) {
+        this.cluster = cluster;
+        clients = cluster.nodes();
         deadline = System.nanoTime() + patience.toNanos();
     }
 
     /** What is wrong, in a sentence; nothing where all is well. */
     public Optional<String> problem() throws IOException {
         for (Map.Entry<Long, HostPort> entry : clients.entrySet()) {
-            try (KvClient client = new KvClient(List.of(entry.getValue()), Optional.empty(), ATTEMPT)) {
+            try (KvClient client = cluster.connect(List.of(entry.getValue()), ATTEMPT)) {
                 while (!serves(client, entry.getKey())) {
                     if (System.nanoTime() > deadline) {
                         return Optional.of("node " + entry.getKey() + " does not serve, although no fault is active");
@@ -66,7 +68,7 @@ public final class Convergence {
 
     private Optional<String> differing() throws IOException {
         List<HostPort> endpoints = List.copyOf(clients.values());
-        try (KvClient client = new KvClient(endpoints, Optional.empty(), ATTEMPT)) {
+        try (KvClient client = cluster.connect(endpoints, ATTEMPT)) {
             // The revision of the last node asked: what was written through it came after what was through the others.
             HashKVResponse wanted = hash(client, clients.lastEntry().getValue(), 0);
             while (wanted.getHashRevision() == 0) {

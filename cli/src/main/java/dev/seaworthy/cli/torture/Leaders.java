@@ -22,10 +22,10 @@ final class Leaders implements AutoCloseable {
     private final Map<Long, KvClient> clients = new TreeMap<>();
     private long last;
 
-    Leaders(TreeMap<Long, HostPort> addresses) throws IOException {
-        this.addresses = addresses;
+    Leaders(Endpoints cluster) throws IOException {
+        addresses = cluster.nodes();
         for (Map.Entry<Long, HostPort> entry : addresses.entrySet()) {
-            clients.put(entry.getKey(), new KvClient(List.of(entry.getValue()), Optional.empty(), PATIENCE));
+            clients.put(entry.getKey(), cluster.connect(List.of(entry.getValue()), PATIENCE));
         }
     }
 

@@ -49,9 +49,10 @@ public final class Nemesis {
      * @param isOver asked now and then; once it says yes, nothing more goes wrong, and what does is ended
      * @throws IOException where the machine does not let it, which is no fault of the nodes
      */
-    public void run(BooleanSupplier isOver) throws IOException, InterruptedException {
+    public void run(Endpoints cluster, BooleanSupplier isOver) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        try (Leaders leaders = new Leaders(victims.clients())) {
+        try (Leaders leaders = new Leaders(cluster)) {
+            leaders.now(); // logs in, which needs a leader
             PriorityQueue<Step> agenda = new PriorityQueue<>(Comparator.comparingLong(Step::atMillis));
             schedule.faults().forEach(fault -> agenda.add(new Step(fault.atMillis(), true, fault)));
             for (Step step = agenda.poll(); step != null; step = agenda.poll()) {

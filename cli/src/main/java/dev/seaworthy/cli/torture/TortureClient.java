@@ -15,14 +15,10 @@ import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
-import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +28,6 @@ import java.util.function.BooleanSupplier;
 
 /** One client of the traffic: one operation after the other, values that nobody else ever writes. One thread. */
 final class TortureClient {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final int PAUSE_MILLIS_MOST = 14;
     /** After a failure, so that a node that is not there does not fill the history. */
     private static final int REST_MILLIS = 40;
@@ -53,20 +48,19 @@ final class TortureClient {
 
     TortureClient(
             int number,
-            List<HostPort> endpoints,
+            KvClient client,
             long seed,
             ContendedKeys keys,
             Recorder recorder,
             Recovery recovery,
-            AtomicLong answered)
-            throws IOException {
+            AtomicLong answered) {
         this.number = number;
         this.keys = keys;
         this.recorder = recorder;
         this.recovery = recovery;
         this.answered = answered;
         random = new Random(seed * 1_000 + number);
-        client = new KvClient(endpoints, Optional.empty(), PATIENCE);
+        this.client = client;
     }
 
     /** Goes on until it is over. */

@@ -15,6 +15,8 @@ import dev.seaworthy.cli.common.Paint;
 import dev.seaworthy.cli.common.ProgressLine;
 import dev.seaworthy.cli.common.Surroundings;
 import dev.seaworthy.cli.node.NewCluster;
+import dev.seaworthy.cli.torture.workload.WorkloadKind;
+import dev.seaworthy.cli.torture.workload.Workloads;
 import dev.seaworthy.cli.zoo.BrokenBuild;
 import dev.seaworthy.cli.zoo.ZooOption;
 import dev.seaworthy.service.ServiceTuning;
@@ -45,11 +47,11 @@ import picocli.CommandLine.Spec;
         description = {
             "Run a cluster on this machine under faults, and check its clients' history.",
             "Nodes are killed and paused, their network is partitioned and their disks are "
-                    + "filled while clients read and write."
+                    + "filled while clients read, write, watch, and use leases, locks, users and membership changes."
         },
         footerHeading = "%nExit codes: ",
-        footer = "0 clean; 1 not linearizable, or a node ended by itself, does not serve again, or "
-                + "differs from the others; 2 bad usage; 3 the checker's budget ran out.")
+        footer = "0 clean; 1 not linearizable, a workload's check failed, or a node ended by itself, does not serve "
+                + "again, or differs from the others; 2 bad usage; 3 the checker's budget ran out.")
 public final class TortureCommand implements Callable<Integer> {
     private static final int NODES_MAX = 9;
     private static final int CLIENTS_MAX = 200;
@@ -82,6 +84,14 @@ public final class TortureCommand implements Callable<Integer> {
             split = ",",
             description = "The faults to inject: kill, pause, partition, disk, or none; default: all.")
     private List<String> faults = List.of();
+
+    @Option(
+            names = "--workloads",
+            paramLabel = "NAME",
+            split = ",",
+            description = "What runs beside reads and writes: leases, watches, locks, users, members, or none; "
+                    + "default: all.")
+    private List<String> workloadNames = List.of();
 
     @Option(
             names = "--seed",
@@ -121,6 +131,7 @@ public final class TortureCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Set<FaultKind> kinds = kinds();
+        Set<WorkloadKind> workloads = workloads();
         refuseBadNumbers();
         Optional<BrokenBuild> broken = zoo.build(surroundings);
         Path folder = folder();
@@ -138,7 +149,7 @@ public final class TortureCommand implements Callable<Integer> {
         Files.writeString(folder.resolve("schedule.json"), Json.text(schedule.toJson()) + "\n");
         say("seed " + chosen + ", " + Figures.count(schedule.faults().size(), "fault") + " in "
                 + folder.resolve("schedule.json"));
-        TortureRun.Outcome outcome = torture(folder, schedule, kinds.contains(FaultKind.DISK), broken);
+        TortureRun.Outcome outcome = torture(folder, schedule, workloads, kinds.contains(FaultKind.DISK), broken);
         TortureReport report = report(folder, schedule, outcome);
         boolean kept = out != null || report.exitCode() != ExitCode.CLEAN;
         if (!kept) {
@@ -160,6 +171,14 @@ public final class TortureCommand implements Callable<Integer> {
             return faults.equals(List.of("none"))
                     ? FaultKind.named(List.of())
                     : FaultKind.named(faults.isEmpty() ? List.of("kill", "pause", "partition", "disk") : faults);
+        } catch (IllegalArgumentException unknown) {
+            throw new ParameterException(spec.commandLine(), unknown.getMessage(), unknown);
+        }
+    }
+
+    private Set<WorkloadKind> workloads() {
+        try {
+            return WorkloadKind.named(workloadNames);
         } catch (IllegalArgumentException unknown) {
             throw new ParameterException(spec.commandLine(), unknown.getMessage(), unknown);
         }
@@ -194,7 +213,8 @@ public final class TortureCommand implements Callable<Integer> {
         return out;
     }
 
-    private TortureRun.Outcome torture(Path folder, Schedule schedule, boolean tiny, Optional<BrokenBuild> broken)
+    private TortureRun.Outcome torture(
+            Path folder, Schedule schedule, Set<WorkloadKind> kinds, boolean tiny, Optional<BrokenBuild> broken)
             throws IOException, InterruptedException {
         String classPath = System.getProperty("java.class.path");
         if (broken.isPresent()) {
@@ -215,17 +235,15 @@ public final class TortureCommand implements Callable<Integer> {
             cluster.startAll();
             long leader = cluster.awaitLeader(PATIENCE);
             if (leader == 0 && broken.isEmpty()) {
-                return new TortureRun.Outcome(
-                        History.of(List.of()),
-                        Map.of(),
-                        Map.of(),
-                        0,
-                        List.of("there is no leader, although no fault is active"));
+                List<String> problems = List.of("there is no leader, although no fault is active");
+                return new TortureRun.Outcome(History.of(List.of()), Map.of(), Map.of(), Map.of(), 0, problems);
             }
-            try (Chronicle chronicle = new Chronicle(folder.resolve("chronicle.txt"))) {
+            try (Chronicle chronicle = new Chronicle(folder.resolve("chronicle.txt"));
+                    Workloads workloads = new Workloads(cluster.clients(), kinds, chronicle::say)) {
                 chronicle.say("node " + leader + " leads");
                 return new TortureRun(schedule, cluster, cluster.network(), chronicle, clients)
                         .run(
+                                workloads,
                                 cluster::fallen,
                                 json ? (millis, operations, doing) -> {} : new TortureProgress(line, time.toMillis()));
             }

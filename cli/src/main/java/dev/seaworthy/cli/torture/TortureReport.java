@@ -65,6 +65,7 @@ record TortureReport(Schedule schedule, TortureRun.Outcome run, CheckReport chec
         columns.row("  certainly not done", count(Outcome.FAIL));
         columns.row("  of unknown outcome", count(Outcome.INFO));
         columns.row("acknowledged per second", operationsPerSecond());
+        run.workloads().forEach((kind, count) -> columns.row(kind.unit(), count));
         columns.row("faults", faults());
         run.faults().forEach((form, count) -> {
             if (count > 0) {
@@ -119,6 +120,8 @@ record TortureReport(Schedule schedule, TortureRun.Outcome run, CheckReport chec
         object.put("unknown", count(Outcome.INFO));
         ObjectNode faults = object.putObject("faults");
         run.faults().forEach((form, count) -> faults.put(form.name(), count));
+        ObjectNode workloads = object.putObject("workloads");
+        run.workloads().forEach((kind, count) -> workloads.put(kind.word(), count));
         ObjectNode losses = object.putObject("leaderLosses");
         for (Map.Entry<FaultKind, Losses> entry : run.losses().entrySet()) {
             ObjectNode loss = losses.putObject(entry.getKey().word());

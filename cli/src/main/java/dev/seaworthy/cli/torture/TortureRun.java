@@ -1,6 +1,8 @@
 package dev.seaworthy.cli.torture;
 
 import dev.seaworthy.checker.History;
+import dev.seaworthy.cli.torture.workload.WorkloadKind;
+import dev.seaworthy.cli.torture.workload.Workloads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A schedule carried out on a running cluster, with clients at work: what came of it. One thread. */
@@ -29,6 +32,7 @@ public final class TortureRun {
      * @param history what the clients saw
      * @param faults how often each form was carried out
      * @param losses how long nobody could write after the leader was lost
+     * @param workloads how many observations of each workload were checked
      * @param nanos how long clients were at work
      * @param problems what must not be, each in a sentence
      */
@@ -36,6 +40,7 @@ public final class TortureRun {
             History history,
             Map<Form, Integer> faults,
             Map<FaultKind, Recovery.Losses> losses,
+            Map<WorkloadKind, Long> workloads,
             long nanos,
             List<String> problems) {}
 
@@ -59,54 +64,81 @@ public final class TortureRun {
      * @param fallen tells of a node that ended though nobody killed it; ends the run
      * @throws IOException where the machine does not let it, which is no fault of the nodes
      */
-    public Outcome run(Supplier<Optional<String>> fallen, Progress progress) throws IOException, InterruptedException {
+    public Outcome run(Workloads workloads, Supplier<Optional<String>> fallen, Progress progress)
+            throws IOException, InterruptedException {
+        workloads.prepare();
+        Endpoints cluster = new Endpoints(victims.clients(), workloads.root());
         Recovery recovery = new Recovery();
         Nemesis nemesis = new Nemesis(schedule, victims, network, recovery, chronicle);
-        Traffic traffic = new Traffic(victims.clients(), clients, schedule.seed(), recovery);
+        Traffic traffic = new Traffic(cluster, clients, schedule.seed(), recovery);
         List<String> problems = new ArrayList<>();
-        AtomicBoolean over = new AtomicBoolean();
-        AtomicReference<Exception> failure = new AtomicReference<>();
-        Thread thread = new Thread(() -> torment(nemesis, over, failure), "torture-nemesis");
-        thread.setDaemon(true);
         long start = System.nanoTime();
         traffic.start();
+        workloads.start();
+        try {
+            injectFaults(nemesis, cluster, () -> {
+                progress.at(millisSince(start), traffic.answered(), nemesis.doing());
+                fallen.get().ifPresent(problems::add);
+                return !problems.isEmpty() || !workloads.violations().isEmpty();
+            });
+        } finally {
+            traffic.stop();
+        }
+        long nanos = System.nanoTime() - start;
+        workloads.stop();
+        network.heal();
+        if (problems.isEmpty() && workloads.violations().isEmpty()) {
+            checkAfterFaults(cluster, traffic, workloads).ifPresent(problems::add);
+            fallen.get().ifPresent(problems::add);
+        }
+        problems.forEach(chronicle::say);
+        problems.addAll(workloads.violations());
+        return new Outcome(
+                traffic.history(), nemesis.done(), recovery.byKind(), workloads.counts(), nanos, List.copyOf(problems));
+    }
+
+    /** Runs the nemesis until the schedule's time is over or {@code failed}, which is polled, returns true. */
+    private void injectFaults(Nemesis nemesis, Endpoints cluster, BooleanSupplier failed)
+            throws IOException, InterruptedException {
+        AtomicBoolean over = new AtomicBoolean();
+        AtomicReference<Exception> failure = new AtomicReference<>();
+        Thread thread = new Thread(() -> torment(nemesis, cluster, over, failure), "torture-nemesis");
+        thread.setDaemon(true);
+        long start = System.nanoTime();
         thread.start();
         try {
-            for (long now = 0; now < schedule.millis() && problems.isEmpty(); now = millisSince(start)) {
-                progress.at(now, traffic.answered(), nemesis.doing());
+            while (!failed.getAsBoolean() && failure.get() == null && millisSince(start) < schedule.millis()) {
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-                fallen.get().ifPresent(problems::add);
-                if (failure.get() != null) {
-                    break;
-                }
             }
         } finally {
             over.set(true);
             thread.join();
         }
-        traffic.stop();
-        long nanos = System.nanoTime() - start;
         if (failure.get() instanceof IOException refused) {
             throw refused;
         } else if (failure.get() != null) {
             throw new IllegalStateException("the schedule could not be carried out", failure.get());
         }
-        network.heal();
-        if (problems.isEmpty()) {
-            chronicle.say("clients have stopped; all faults have ended");
-            new Convergence(victims.clients(), CONVERGENCE).problem().ifPresent(problems::add);
-            if (problems.isEmpty() && !traffic.readBack(CONVERGENCE)) {
-                problems.add("the keys cannot be read, although no fault is active");
-            }
-            fallen.get().ifPresent(problems::add);
-        }
-        problems.forEach(chronicle::say);
-        return new Outcome(traffic.history(), nemesis.done(), recovery.byKind(), nanos, List.copyOf(problems));
     }
 
-    private static void torment(Nemesis nemesis, AtomicBoolean over, AtomicReference<Exception> failure) {
+    private Optional<String> checkAfterFaults(Endpoints cluster, Traffic traffic, Workloads workloads)
+            throws IOException {
+        chronicle.say("clients have stopped; all faults have ended");
+        Optional<String> problem = new Convergence(cluster, CONVERGENCE).problem();
+        if (problem.isPresent()) {
+            return problem;
+        }
+        if (!traffic.readBack(CONVERGENCE)) {
+            return Optional.of("the keys cannot be read, although no fault is active");
+        }
+        workloads.finish(traffic.history(), CONVERGENCE);
+        return Optional.empty();
+    }
+
+    private static void torment(
+            Nemesis nemesis, Endpoints cluster, AtomicBoolean over, AtomicReference<Exception> failure) {
         try {
-            nemesis.run(over::get);
+            nemesis.run(cluster, over::get);
         } catch (IOException | RuntimeException e) {
             failure.set(e);
         } catch (InterruptedException e) {

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,7 +21,9 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class Traffic {
     private static final int KEYS = 6;
     private static final int GROUP = 4;
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+    private final Endpoints cluster;
     private final List<HostPort> endpoints;
     private final int clients;
     private final long seed;
@@ -35,12 +36,12 @@ public final class Traffic {
     private final List<Thread> threads = new ArrayList<>();
 
     /**
-     * @param endpoints where each node listens for clients
      * @param clients how many there are
      * @param seed what their choices are drawn from
      */
-    public Traffic(TreeMap<Long, HostPort> endpoints, int clients, long seed, Recovery recovery) {
-        this.endpoints = List.copyOf(endpoints.values());
+    public Traffic(Endpoints cluster, int clients, long seed, Recovery recovery) {
+        this.cluster = cluster;
+        endpoints = List.copyOf(cluster.nodes().values());
         this.clients = clients;
         this.seed = seed;
         this.recovery = recovery;
@@ -49,12 +50,16 @@ public final class Traffic {
     /** Sends them out. */
     public void start() throws IOException {
         for (int i = 0; i < clients; i++) {
-            TortureClient client = new TortureClient(i, endpointsOf(i), seed, keys, recorder, recovery, answered);
+            TortureClient client = client(i, endpointsOf(i));
             Thread thread = new Thread(() -> run(client), "torture-client-" + i);
             thread.setDaemon(true);
             thread.start();
             threads.add(thread);
         }
+    }
+
+    private TortureClient client(int number, List<HostPort> nodes) throws IOException {
+        return new TortureClient(number, cluster.connect(nodes, TIMEOUT), seed, keys, recorder, recovery, answered);
     }
 
     /** Whether a client never writes. */
@@ -104,8 +109,7 @@ public final class Traffic {
      */
     public boolean readBack(Duration patience) throws IOException {
         long deadline = System.nanoTime() + patience.toNanos();
-        return new TortureClient(clients, endpoints, seed, keys, recorder, recovery, answered)
-                .readAll(() -> System.nanoTime() - deadline > 0);
+        return client(clients, endpoints).readAll(() -> System.nanoTime() - deadline > 0);
     }
 
     /** How many operations have been answered so far. */

@@ -7,6 +7,8 @@
  * {@link dev.seaworthy.cli.torture.Network} between them. {@link dev.seaworthy.cli.torture.Traffic} are the clients,
  * whose history is judged afterwards; {@link dev.seaworthy.cli.torture.Recovery} is how long nobody was served.
  *
+ * <p>The package {@code workload} adds leases, watches, locks, users and membership changes, with their own checks.
+ *
  * <p>Nothing else here is the same in every run: processes and threads meet as they please. The same seed gives the
  * same schedule, and no more.
  */

@@ -38,7 +38,7 @@ class AfterTheFaultsTest {
 
     private volatile boolean answersReads;
     private Server node;
-    private TreeMap<Long, HostPort> address;
+    private Endpoints address;
 
     private final class Forgetful extends KVGrpc.KVImplBase {
         @Override
@@ -65,7 +65,7 @@ class AfterTheFaultsTest {
                 .addService(new Forgetful())
                 .build()
                 .start();
-        address = new TreeMap<>(Map.of(1L, new HostPort("127.0.0.1", node.getPort())));
+        address = new Endpoints(new TreeMap<>(Map.of(1L, new HostPort("127.0.0.1", node.getPort()))), Optional.empty());
     }
 
     @AfterEach

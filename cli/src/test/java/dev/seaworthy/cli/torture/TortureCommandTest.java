@@ -12,6 +12,7 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.check.CheckReport;
 import dev.seaworthy.cli.check.HistoryCheck;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.torture.workload.WorkloadKind;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,9 @@ class TortureCommandTest {
         assertEquals("LINEARIZABLE", result.get("verdict").asText());
         assertEquals(0, result.get("problems").size());
         assertTrue(result.get("acknowledged").asLong() > 50, result::toString);
+        for (WorkloadKind kind : WorkloadKind.values()) {
+            assertTrue(result.get("workloads").get(kind.word()).asLong() > 0, result::toString);
+        }
         JsonNode schedule = new ObjectMapper().readTree(Files.readString(out.resolve("schedule.json")));
         Schedule drawn = Schedule.draw(3, 3, 15_000, EnumSet.of(FaultKind.KILL, FaultKind.PARTITION));
         assertEquals(drawn.toJson().toString(), schedule.toString());
@@ -90,10 +94,11 @@ class TortureCommandTest {
         Files.writeString(bent, read.replaceFirst("$1nobody's$2"));
         CheckReport check = HistoryCheck.usual(Shell.surroundings(new RaftSimulator(), () -> 0), Duration.ofMinutes(1))
                 .of(bent, verdict -> {});
-        TortureRun.Outcome outcome = new TortureRun.Outcome(History.of(List.of()), Map.of(), Map.of(), 1, List.of());
+        TortureRun.Outcome outcome =
+                new TortureRun.Outcome(History.of(List.of()), Map.of(), Map.of(), Map.of(), 1, List.of());
         assertEquals(ExitCode.FOUND, new TortureReport(schedule, outcome, check, Optional.empty()).exitCode());
-        TortureRun.Outcome broken =
-                new TortureRun.Outcome(History.of(List.of()), Map.of(), Map.of(), 1, List.of("node 1 is gone"));
+        TortureRun.Outcome broken = new TortureRun.Outcome(
+                History.of(List.of()), Map.of(), Map.of(), Map.of(), 1, List.of("node 1 is gone"));
         CheckReport clean = HistoryCheck.usual(Shell.surroundings(new RaftSimulator(), () -> 0), Duration.ofMinutes(1))
                 .of(history, verdict -> {});
         assertEquals(ExitCode.FOUND, new TortureReport(schedule, broken, clean, Optional.empty()).exitCode());
@@ -103,6 +108,7 @@ class TortureCommandTest {
     @Test
     void whatMakesNoSenseIsRefused() throws Exception {
         refused("there is no fault 'flood'", "--faults", "kill,flood");
+        refused("there is no workload 'queues'; use any of leases, ", "--workloads", "locks,queues");
         refused("--nodes must be 3 to 9, not 2", "--nodes", "2");
         refused("--clients must be 1 to 200, not 0", "--clients", "0");
         refused("--election-timeout must be 50ms to 10s", "--election-timeout", "1ms");
