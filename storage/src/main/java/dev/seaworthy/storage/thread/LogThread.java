@@ -16,10 +16,10 @@ import java.util.function.BooleanSupplier;
 /**
  * The thread that writes a replica's log, and a second one that watches the disk.
  *
- * <p>The log thread answers the reads that are due. If there are none, it writes all waiting batches as one, with one
- * sync. The watcher checks the disk at regular intervals while requests are outstanding, because the log thread cannot
- * report anything while it is blocked on the disk. While nothing is waiting and the disk is fine, it only checks once a
- * second whether the log's work in the background has failed.
+ * <p>The log thread performs the tasks of a {@link LogScheduler}. The watcher checks the disk at regular intervals
+ * while requests are outstanding, because the log thread cannot report anything while it is blocked on the disk. While
+ * nothing is waiting and the disk is fine, it only checks once a second whether the log's work in the background has
+ * failed.
  *
  * <p>A write for which there is no space or no file descriptor stays in the queue and is retried until there is. Any
  * other failure is final.
@@ -43,13 +43,8 @@ final class LogThread implements LogStore {
     private final Condition work = lock.newCondition();
     private final Condition watching = lock.newCondition();
     // The fields below are guarded by the lock.
-    private final LogQueue queue = new LogQueue();
-    private final DiskWatch watch;
+    private final LogScheduler scheduler;
     private final Tally tally = new Tally();
-    private DiskCondition condition = DiskCondition.OK;
-    private long usableBytes;
-    private long pieceBytes;
-    private boolean refused;
     private boolean closing;
     private boolean ended;
     /** Whether the watcher sleeps until it is woken. */
@@ -70,8 +65,7 @@ final class LogThread implements LogStore {
         this.space = space;
         this.limits = limits;
         this.teller = teller;
-        watch = new DiskWatch(limits);
-        usableBytes = space.usableBytes();
+        scheduler = new LogScheduler(limits, space.usableBytes());
         writer = Daemons.daemon("storage-log", this::work);
         watcher = Daemons.daemon("storage-watch", this::watch);
     }
@@ -87,7 +81,7 @@ final class LogThread implements LogStore {
         lock.lock();
         try {
             if (!closing && !ended) {
-                queue.submit(batch, System.nanoTime());
+                scheduler.submit(batch, System.nanoTime());
                 judge();
                 wake();
             }
@@ -101,7 +95,7 @@ final class LogThread implements LogStore {
         lock.lock();
         try {
             if (!closing && !ended) {
-                queue.read(firstIndex, lastIndex);
+                scheduler.read(firstIndex, lastIndex);
                 wake();
             }
         } finally {
@@ -113,7 +107,7 @@ final class LogThread implements LogStore {
     void piecesWait(long bytes) {
         lock.lock();
         try {
-            pieceBytes += bytes;
+            scheduler.addPieceBytes(bytes);
             judge();
             wake();
         } finally {
@@ -125,7 +119,7 @@ final class LogThread implements LogStore {
         lock.lock();
         try {
             return new StorageStatistics(
-                    condition,
+                    scheduler.condition(),
                     tally.batches,
                     tally.syncs,
                     tally.bytes,
@@ -136,9 +130,9 @@ final class LogThread implements LogStore {
                     snapshotsSaved,
                     snapshotsPostponed,
                     piecesDropped,
-                    queue.batches(),
-                    queue.bytes() + pieceBytes,
-                    usableBytes);
+                    scheduler.queuedBatches(),
+                    scheduler.queuedBytes(),
+                    scheduler.usableBytes());
         } finally {
             lock.unlock();
         }
@@ -170,11 +164,11 @@ final class LogThread implements LogStore {
     private void work() {
         try {
             while (awaitWork()) {
-                LogQueue.Read read = takeDueRead();
-                if (read != null) {
+                LogScheduler.Task task = nextTask();
+                if (task instanceof LogScheduler.Read read) {
                     answer(read);
-                } else {
-                    write(nextGroup());
+                } else if (task instanceof LogScheduler.Write write) {
+                    write(write);
                     if (markWaits && System.nanoTime() - markSinceNanos >= limits.markNanos()) {
                         syncMark();
                     }
@@ -196,7 +190,7 @@ final class LogThread implements LogStore {
     private boolean awaitWork() {
         lock.lock();
         try {
-            while (queue.isEmpty() && !closing) {
+            while (!scheduler.hasWork() && !closing) {
                 if (!markWaits) {
                     work.awaitUninterruptibly();
                 } else if (isQuiet()) {
@@ -208,7 +202,7 @@ final class LogThread implements LogStore {
                     }
                 }
             }
-            return !queue.isEmpty() && !teller.isFailed();
+            return scheduler.hasWork() && !teller.isFailed();
         } finally {
             lock.unlock();
         }
@@ -216,8 +210,8 @@ final class LogThread implements LogStore {
 
     /** Waits for a while and returns whether no request arrived in the meantime. Called with the lock held. */
     private boolean isQuiet() {
-        pause(work, limits.pollNanos(), () -> closing || !queue.isEmpty());
-        return !closing && queue.isEmpty();
+        pause(work, limits.pollNanos(), () -> closing || scheduler.hasWork());
+        return !closing && !scheduler.hasWork();
     }
 
     /** Never called with the lock held, because it blocks on the disk. */
@@ -226,27 +220,16 @@ final class LogThread implements LogStore {
         markWaits = false;
     }
 
-    private LogQueue.Read takeDueRead() {
+    private LogScheduler.Task nextTask() {
         lock.lock();
         try {
-            return queue.takeDueRead();
+            return scheduler.next();
         } finally {
             lock.unlock();
         }
     }
 
-    private List<StorageBatch> nextGroup() {
-        lock.lock();
-        try {
-            // After a refusal this returns the same batches again, perhaps with more behind them. That matters because
-            // the term and vote of the last one may have been saved, and writing only the first one would revert them.
-            return queue.nextGroup(limits.mergeBytesMax());
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void answer(LogQueue.Read read) {
+    private void answer(LogScheduler.Read read) {
         List<LogEntry> entries = log.read(read.firstIndex(), read.lastIndex());
         lock.lock();
         try {
@@ -257,8 +240,9 @@ final class LogThread implements LogStore {
         teller.tell(to -> to.entriesRead(entries));
     }
 
-    private void write(List<StorageBatch> group) {
-        StorageBatch merged = BatchMerge.of(group);
+    private void write(LogScheduler.Write write) {
+        List<StorageBatch> group = write.batches();
+        StorageBatch merged = write.merge();
         long begunNanos = System.nanoTime();
         try {
             log.write(merged);
@@ -276,10 +260,9 @@ final class LogThread implements LogStore {
         long usable = space.usableBytes();
         lock.lock();
         try {
-            tally.written(group.size(), bytes, queue.oldestWaitNanos(System.nanoTime()));
-            queue.written(group.size());
-            refused = false;
-            usableBytes = usable;
+            tally.written(group.size(), bytes, scheduler.oldestWaitNanos(System.nanoTime()));
+            scheduler.onWritten(write);
+            scheduler.onSpace(usable);
             teller.tell(to -> to.persisted(merged.ioSeq()));
             judge();
         } finally {
@@ -292,10 +275,10 @@ final class LogThread implements LogStore {
         lock.lock();
         try {
             tally.refusals++;
-            refused = true;
+            scheduler.onRefused();
             judge();
             if (closing) {
-                queue.clear();
+                scheduler.clear();
                 return;
             }
             pause(work, limits.pollNanos(), () -> closing);
@@ -308,7 +291,7 @@ final class LogThread implements LogStore {
         lock.lock();
         try {
             ended = true;
-            queue.clear();
+            scheduler.clear();
             watching.signalAll();
         } finally {
             lock.unlock();
@@ -328,7 +311,7 @@ final class LogThread implements LogStore {
         lock.lock();
         try {
             while (!ended) {
-                boolean idle = queue.isEmpty() && pieceBytes == 0 && condition == DiskCondition.OK;
+                boolean idle = scheduler.isIdle();
                 watcherSleeps = idle;
                 pause(watching, idle ? IDLE_NANOS : limits.pollNanos(), () -> ended || idle && !watcherSleeps);
                 watcherSleeps = false;
@@ -355,7 +338,7 @@ final class LogThread implements LogStore {
         long usable = space.usableBytes();
         lock.lock();
         try {
-            usableBytes = usable;
+            scheduler.onSpace(usable);
             judge();
         } finally {
             lock.unlock();
@@ -367,14 +350,8 @@ final class LogThread implements LogStore {
      * are in order.
      */
     private void judge() {
-        DiskCondition now = watch.look(new DiskWatch.Sight(
-                queue.oldestWaitNanos(System.nanoTime()),
-                queue.batches(),
-                queue.bytes() + pieceBytes,
-                usableBytes,
-                refused));
-        if (now != condition && !ended) {
-            condition = now;
+        if (!ended && scheduler.updateCondition(System.nanoTime())) {
+            DiskCondition now = scheduler.condition();
             teller.tell(to -> to.diskCondition(now));
             wakeWatcher();
         }
@@ -382,7 +359,7 @@ final class LogThread implements LogStore {
 
     private void wake() {
         // A writer that waits for space need not wake up for more work.
-        if (!refused) {
+        if (!scheduler.waitsForSpace()) {
             work.signal();
         }
         wakeWatcher();
