@@ -11,6 +11,7 @@ import dev.seaworthy.sim.disk.SimDisk;
 import dev.seaworthy.sim.disk.SimStore;
 import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.kernel.Concern;
+import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.storage.DurableLogStore;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.MarkSync;
@@ -118,7 +119,9 @@ final class NodeStorage {
         store = DurableLogStore.open(
                 opened, disk.slots(), opened.verdict(), MarkSync.BEFORE_ACKNOWLEDGING, loadedBytesMax);
         Restored restored = store.restored();
-        log = new NodeLog(node, world, store, restored.lastIndex());
+        LogDevice device = new LogDevice(node, world, store, restored.lastIndex());
+        DiskSpec spec = world.scenario().disk();
+        log = spec.mergeBytesMax() == null ? new UnqueuedLog(node, device) : new QueuedLog(node, device, spec);
         archive = new SnapshotArchive(blobs.open());
         archive.keepOnly(restored.start() == null ? null : restored.start().snapshot());
         // Opening includes a sync, which takes no virtual time.

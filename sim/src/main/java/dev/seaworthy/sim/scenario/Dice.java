@@ -17,6 +17,7 @@ final class Dice {
         LIMITS(3),
         NETWORK(4),
         DISK(5),
+        LOG_QUEUE(40),
         CLOCKS(6),
         WORKLOAD(7),
         DURATION(8),

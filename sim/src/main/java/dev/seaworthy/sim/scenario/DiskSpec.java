@@ -7,14 +7,39 @@ package dev.seaworthy.sim.scenario;
  * @param syncMeanNanos mean of the exponentially distributed time added to it
  * @param readMeanNanos mean time to read old entries or a chunk of a snapshot
  * @param snapshotMeanNanos mean time to write a snapshot, before it is synced
+ * @param mergeBytesMax the size up to which waiting batches are merged, by the log queue of production. Null for a log
+ *     without a queue, which writes each batch at once
+ * @param queueBatchesMax how many batches may wait in that queue before the disk is busy; null for the default
  */
-public record DiskSpec(long syncMinNanos, long syncMeanNanos, long readMeanNanos, long snapshotMeanNanos) {
+public record DiskSpec(
+        long syncMinNanos,
+        long syncMeanNanos,
+        long readMeanNanos,
+        long snapshotMeanNanos,
+        Long mergeBytesMax,
+        Integer queueBatchesMax) {
     /** Every operation takes no time. */
     public static final DiskSpec PLAIN = new DiskSpec(0, 0, 0, 0);
 
+    /** A disk whose log has no queue. */
+    public DiskSpec(long syncMinNanos, long syncMeanNanos, long readMeanNanos, long snapshotMeanNanos) {
+        this(syncMinNanos, syncMeanNanos, readMeanNanos, snapshotMeanNanos, null, null);
+    }
+
     public DiskSpec {
+        if (mergeBytesMax != null && mergeBytesMax < 1) {
+            throw new IllegalArgumentException("mergeBytesMax is at least 1, not " + mergeBytesMax);
+        }
+        if (queueBatchesMax != null && (queueBatchesMax < 1 || mergeBytesMax == null)) {
+            throw new IllegalArgumentException("queueBatchesMax is at least 1, and requires mergeBytesMax");
+        }
         if (syncMinNanos < 0 || syncMeanNanos < 0 || readMeanNanos < 0 || snapshotMeanNanos < 0) {
             throw new IllegalArgumentException("a disk's times are not negative");
         }
+    }
+
+    /** This disk with other latencies and the same queue. */
+    public DiskSpec withTimes(long syncMin, long syncMean, long readMean, long snapshotMean) {
+        return new DiskSpec(syncMin, syncMean, readMean, snapshotMean, mergeBytesMax, queueBatchesMax);
     }
 }

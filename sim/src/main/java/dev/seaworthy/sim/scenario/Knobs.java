@@ -184,11 +184,15 @@ final class Knobs {
     DiskSpec disk(Limits limits) {
         Dice dice = dice(Dice.Part.DISK);
         long slowestNanos = limits.electionTimeoutMinNanos() / (movesSlowly(limits) ? 80 : 12);
+        Dice queue = dice(Dice.Part.LOG_QUEUE);
+        boolean queued = queue.chance(75);
         return new DiskSpec(
                 dice.logUniform(10_000L, slowestNanos / 2),
                 dice.logUniform(20_000L, slowestNanos),
                 dice.logUniform(10_000L, slowestNanos),
-                dice.logUniform(100_000L, limits.electionTimeoutMaxNanos()));
+                dice.logUniform(100_000L, limits.electionTimeoutMaxNanos()),
+                queued ? queue.logUniform(200L, 200_000L) : null,
+                queued && queue.chance(30) ? queue.logUniform(2, 50) : null);
     }
 
     List<MachineSpec> machines(int nodes) {

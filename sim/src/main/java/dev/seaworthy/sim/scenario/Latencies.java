@@ -25,7 +25,7 @@ record Latencies(NetworkSpec network, DiskSpec disk) {
                         network.duplicationPpm(),
                         network.inOrder()),
                 slowDisks
-                        ? new DiskSpec(syncNanos, syncNanos / 16, disk.readMeanNanos(), disk.snapshotMeanNanos())
+                        ? disk.withTimes(syncNanos, syncNanos / 16, disk.readMeanNanos(), disk.snapshotMeanNanos())
                         : disk);
     }
 

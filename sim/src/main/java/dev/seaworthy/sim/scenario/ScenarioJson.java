@@ -30,7 +30,8 @@ import java.nio.file.Path;
  * duplicate field, a wrong type and an unknown value are errors. Only the optional fields may be absent:
  * {@code sessions}, {@code operations} and {@code expect} of a scenario, {@code commitDelayNanos} of its limits,
  * {@code slowTurnsPpm} and {@code loadedBytesMax} of its replicas, {@code leasePpm}, {@code watchers}, {@code userPpm}
- * and {@code lockPpm} of its workload, {@code shape} and {@code trigger} of a fault.
+ * and {@code lockPpm} of its workload, {@code mergeBytesMax} and {@code queueBatchesMax} of its disk, {@code shape} and
+ * {@code trigger} of a fault.
  *
  * <p>Scenarios of older formats are read just as strictly and keep their meaning.
  */

@@ -121,10 +121,10 @@ final class Calmer {
         DiskSpec disk = scenario.disk();
         Simplification.Forms forms = new Simplification.Forms(scenario);
         forms.add(draft -> draft.disk = DiskSpec.PLAIN);
-        forms.add(draft -> draft.disk = new DiskSpec(disk.syncMinNanos(), 0, 0, 0));
-        forms.add(draft -> draft.disk = new DiskSpec(disk.syncMinNanos(), disk.syncMeanNanos(), 0, 0));
-        forms.add(
-                draft -> draft.disk = new DiskSpec(disk.syncMinNanos(), disk.syncMeanNanos(), disk.readMeanNanos(), 0));
+        forms.add(draft -> draft.disk = disk.withTimes(disk.syncMinNanos(), 0, 0, 0));
+        forms.add(draft -> draft.disk = disk.withTimes(disk.syncMinNanos(), disk.syncMeanNanos(), 0, 0));
+        forms.add(draft ->
+                draft.disk = disk.withTimes(disk.syncMinNanos(), disk.syncMeanNanos(), disk.readMeanNanos(), 0));
         return forms.all();
     }
 

@@ -227,6 +227,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("ed7c9c77f5a7f0bb39be83c41f889e0f", digest.hex());
+        assertEquals("2a5fe6f0b68a5bfc02ca88413b0200ba", digest.hex());
     }
 }

@@ -33,6 +33,8 @@ class ScenarioSchemaTest {
             "trigger",
             "slowTurnsPpm",
             "loadedBytesMax",
+            "mergeBytesMax",
+            "queueBatchesMax",
             "commitDelayNanos",
             "leasePpm",
             "watchers",

@@ -1,0 +1,125 @@
+package dev.seaworthy.sim;
+
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.sim.scenario.DiskSpec;
+import dev.seaworthy.storage.thread.LogScheduler;
+import dev.seaworthy.storage.thread.StorageLimits;
+import java.util.Objects;
+
+/**
+ * A log as in production: a {@link LogScheduler} orders and merges the requests, and one writer performs them. Batches
+ * that are still queued are lost when the process is killed. Not thread safe.
+ */
+final class QueuedLog implements NodeLog {
+    private final SimNode node;
+    private final NodeStorage storage;
+    private final LogDevice device;
+    private final LogScheduler scheduler;
+    /** Whether the writer performs a task, waits for space, or has failed. */
+    private boolean busy;
+
+    private boolean polling;
+    private DiskCondition reported = DiskCondition.OK;
+
+    QueuedLog(SimNode node, LogDevice device, DiskSpec spec) {
+        this.node = node;
+        this.device = device;
+        storage = node.storage();
+        scheduler = new LogScheduler(limits(spec), storage.usableBytes());
+    }
+
+    private static StorageLimits limits(DiskSpec spec) {
+        StorageLimits usual = StorageLimits.DEFAULT;
+        return new StorageLimits(
+                spec.mergeBytesMax(),
+                Objects.requireNonNullElse(spec.queueBatchesMax(), usual.queueBatchesMax()),
+                usual.queueBytesMax(),
+                usual.slowNanos(),
+                usual.stalledNanos(),
+                usual.fullBytes(),
+                usual.spaceAgainBytes(),
+                LogDevice.POLL_NANOS,
+                usual.markNanos(),
+                usual.closePatienceNanos());
+    }
+
+    @Override
+    public long acknowledgedIndex() {
+        return device.acknowledgedIndex();
+    }
+
+    @Override
+    public void submit(StorageBatch batch) {
+        device.traceSubmitted(batch);
+        scheduler.submit(batch, node.localNow());
+        startNext();
+        if (scheduler.updateCondition(node.localNow())) {
+            // The replica is in the middle of its turn.
+            storage.work().after(0, this::reportAndRun);
+        }
+    }
+
+    @Override
+    public void read(long firstIndex, long lastIndex) {
+        scheduler.read(firstIndex, lastIndex);
+        startNext();
+    }
+
+    @Override
+    public void look() {
+        if (!polling && (storage.usableBytes() < Long.MAX_VALUE || !scheduler.isIdle())) {
+            polling = true;
+            storage.work().after(LogDevice.POLL_NANOS, () -> {
+                polling = false;
+                reportAndRun();
+            });
+        }
+    }
+
+    private void startNext() {
+        LogScheduler.Task task = busy ? null : scheduler.next();
+        if (task instanceof LogScheduler.Read read) {
+            busy = true;
+            device.read(read.firstIndex(), read.lastIndex(), this::onTaskEnded);
+        } else if (task instanceof LogScheduler.Write write) {
+            busy = true;
+            write(write);
+        }
+    }
+
+    private void write(LogScheduler.Write write) {
+        long submittedNanos = node.localNow() - scheduler.oldestWaitNanos(node.localNow());
+        LogDevice.Attempt attempt = device.write(write.merge(), submittedNanos, () -> {
+            scheduler.onWritten(write);
+            onTaskEnded();
+        });
+        if (attempt == LogDevice.Attempt.NO_SPACE) {
+            scheduler.onRefused();
+            storage.work().after(LogDevice.POLL_NANOS, () -> {
+                onTaskEnded();
+                node.run();
+            });
+        }
+    }
+
+    private void onTaskEnded() {
+        busy = false;
+        reportCondition();
+        startNext();
+    }
+
+    private void reportAndRun() {
+        reportCondition();
+        node.run();
+    }
+
+    private void reportCondition() {
+        scheduler.onSpace(storage.usableBytes());
+        scheduler.updateCondition(node.localNow());
+        if (scheduler.condition() != reported) {
+            reported = scheduler.condition();
+            device.report(reported);
+        }
+    }
+}
