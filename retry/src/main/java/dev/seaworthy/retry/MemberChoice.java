@@ -12,7 +12,7 @@ final class MemberChoice {
 
     private final long avoidNanos;
     private final long[] avoidedUntilNanos;
-    /** Negative if none is known. */
+    /** The leader, or a member that forwards to it; negative if none is known. */
     private int leader = -1;
 
     MemberChoice(int members, long attemptNanos) {
@@ -40,6 +40,16 @@ final class MemberChoice {
 
     void leads(int member) {
         leader = member;
+    }
+
+    /**
+     * Prefers a member that has served a call of the store, unless there is a usable leader. Those answers do not name
+     * the leader, and to return to a member that has failed could cost a write its outcome.
+     */
+    void served(long nowNanos, int member) {
+        if (leader < 0 || avoidedUntilNanos[leader] > nowNanos) {
+            leader = member;
+        }
     }
 
     void answered(int member) {

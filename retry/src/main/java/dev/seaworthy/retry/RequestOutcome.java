@@ -8,15 +8,21 @@ public sealed interface RequestOutcome {
     /** A call of the store was answered with this value. */
     record Returned(Object value) implements RequestOutcome {}
 
+    /** Any other outcome. */
+    sealed interface Failure extends RequestOutcome {
+        /** Why the request has ended. */
+        String reason();
+    }
+
     /** A watch cannot continue, because the store has only the events from this revision on. */
-    record Compacted(long compactRevision, String reason) implements RequestOutcome {}
+    record Compacted(long compactRevision, String reason) implements Failure {}
 
     /** It was not executed, and would be refused again. */
-    record Refused(String reason) implements RequestOutcome {}
+    record Refused(String reason) implements Failure {}
 
     /** The client has given up. It was not executed and never will be. */
-    record Unavailable(String reason) implements RequestOutcome {}
+    record Unavailable(String reason) implements Failure {}
 
     /** A command or write may have been executed once, or may still be. */
-    record Unknown(String reason) implements RequestOutcome {}
+    record Unknown(String reason) implements Failure {}
 }

@@ -105,11 +105,7 @@ final class RetryScheduler {
         if (isCancelled) {
             return;
         }
-        if (reply instanceof MemberReply.Failed) {
-            choice.failed(nowNanos, attempt.member());
-        } else {
-            choice.answered(attempt.member());
-        }
+        rateMember(attempt, reply, request);
         if (request == null || request.notExecuted.get(attempt.attempt())) {
             return;
         }
@@ -129,6 +125,17 @@ final class RetryScheduler {
             onRefused(request, attempt, aborted.reason());
         } else {
             request.operation.onAnswer(request, attempt, reply);
+        }
+    }
+
+    private void rateMember(Send attempt, MemberReply reply, PendingRequest request) {
+        if (reply instanceof MemberReply.Failed) {
+            choice.failed(nowNanos, attempt.member());
+        } else {
+            choice.answered(attempt.member());
+        }
+        if (reply instanceof StoreReply && request.policy != RetryPolicy.STALE_READ) {
+            choice.served(nowNanos, attempt.member());
         }
     }
 

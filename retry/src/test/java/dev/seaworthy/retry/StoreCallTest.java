@@ -36,6 +36,18 @@ class StoreCallTest {
     }
 
     @Test
+    void onlyStaleReadsReturnToTheNearestMemberAfterAFailover() {
+        call(RetryPolicy.WRITE);
+        client.reply(new Failed(true, "no leader"));
+        client.reply(new Response(1, "done"));
+        client.runUntil(3600 * SECOND);
+        call(RetryPolicy.STALE_READ);
+        client.reply(new Response(1, "value"));
+        call(RetryPolicy.WRITE);
+        assertEquals(List.of(0, 1, 0, 1), membersAsked());
+    }
+
+    @Test
     void writeThatMayHaveBeenExecutedIsNotRetried() {
         long write = call(RetryPolicy.WRITE);
         client.reply(new Failed(false, "reset"));
