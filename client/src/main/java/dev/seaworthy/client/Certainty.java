@@ -21,6 +21,9 @@ public final class Certainty {
     public static final Metadata.Key<String> NOT_EXECUTED =
             Metadata.Key.of("seaworthy-not-executed", Metadata.ASCII_STRING_MARSHALLER);
 
+    /** What etcd says of a request that exceeds the member's limit. */
+    public static final Status TOO_LARGE = Status.INVALID_ARGUMENT.withDescription("etcdserver: request is too large");
+
     private static final Set<Status.Code> REFUSALS = Set.of(
             Status.Code.INVALID_ARGUMENT,
             Status.Code.OUT_OF_RANGE,
@@ -63,6 +66,17 @@ public final class Certainty {
         return !sent.get() && !(queued.get() && GIVEN_UP.contains(code))
                 || REFUSALS.contains(code)
                 || failure.getTrailers() != null && failure.getTrailers().containsKey(NOT_EXECUTED);
+    }
+
+    /**
+     * Converts gRPC's refusal of an oversized message to {@link #TOO_LARGE}, and returns other failures as they are.
+     * Only for channels that accept responses of any size: then it was the request, and it was not executed.
+     */
+    public static StatusRuntimeException translateOversized(StatusRuntimeException failure) {
+        Status status = failure.getStatus();
+        boolean oversized = status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                && String.valueOf(status.getDescription()).contains("exceeds maximum size");
+        return oversized ? notExecuted(TOO_LARGE) : failure;
     }
 
     /** A failure whose trailer says that the request was not executed. */

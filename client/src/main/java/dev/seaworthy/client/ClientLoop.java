@@ -2,22 +2,38 @@ package dev.seaworthy.client;
 
 import dev.seaworthy.retry.ClientCore;
 import dev.seaworthy.retry.ClientEffect;
+import dev.seaworthy.retry.ClientEffect.Send;
+import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.SessionId;
+import dev.seaworthy.retry.StoreCall;
+import dev.seaworthy.retry.StoreReply;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
-/** Runs a {@link ClientCore} on a thread of its own, with the real clock and real connections. Thread-safe. */
-final class ClientLoop {
+/**
+ * Runs a {@link ClientCore} on a thread of its own, with the real clock and real connections. Public for the service,
+ * not for applications. Thread-safe.
+ */
+public final class ClientLoop {
+    /** The timeout of a request that may take any time. */
+    public static final Duration NO_TIMEOUT = Duration.ofNanos(Long.MAX_VALUE);
+
+    /** Runs each task at once, however many others block: for listeners of watches, and for the loss of a lease. */
+    public static final Executor LISTENER_THREADS = Executors.newCachedThreadPool(daemons("seaworthy-client-listener"));
+
     /** Long enough for an election, during which members let requests wait. */
     private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -25,56 +41,100 @@ final class ClientLoop {
     private static final long IDENTIFY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final long originNanos = System.nanoTime();
-    private final List<MemberChannel> members = new ArrayList<>();
-    private final ScheduledThreadPoolExecutor thread;
+    private final List<MemberChannel> members;
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, daemons("seaworthy-client"));
     /** Null until {@link #close} is called. Guarded by this object's lock. */
     private CompletableFuture<Void> closed;
 
+    private volatile int preferredMember;
+
     // Only the thread uses what follows.
     private final ClientCore core;
-    private final Map<Long, Consumer<RequestOutcome>> listeners = new HashMap<>();
+    private final Map<Long, RequestListener> listeners = new HashMap<>();
+    /** The attempts at calls of the store whose replies the core still wants. */
+    private final IdentityHashMap<Send, StoreAttempt> attempts = new IdentityHashMap<>();
+
     private ScheduledFuture<?> alarm;
     private long alarmNanos = Long.MAX_VALUE;
     private long nextIdentifyNanos;
 
     /** Hands a request to the core, and returns its number. */
-    interface Submission {
+    public interface Submission {
         long submit(ClientCore core, long nowNanos, long deadlineNanos);
     }
 
-    ClientLoop(ConnectOptions options) {
-        Optional<Login> login = options.user().map(Login::new);
-        try {
-            options.members().forEach(address -> members.add(new MemberChannel(address, options.security(), login)));
-        } catch (RuntimeException e) {
-            members.forEach(MemberChannel::close);
-            throw e;
+    /** A request that was submitted. */
+    public final class Request {
+        /** Only the loop's thread uses it. */
+        private long number;
+
+        private Request() {}
+
+        /** See {@link ClientCore#cancel}. */
+        public void cancel() {
+            post(() -> core.cancel(now(), number));
         }
+
+        /**
+         * See {@link ClientCore#release}.
+         *
+         * @return completed on the loop's thread, when the revocation has an outcome or there is nothing to revoke
+         */
+        public CompletableFuture<Void> release(Duration timeout) {
+            CompletableFuture<Void> ended = new CompletableFuture<>();
+            boolean posted = post(() -> core.release(now(), number, deadlineAfter(timeout))
+                    .ifPresentOrElse(
+                            revocation -> listeners.put(revocation, outcome -> ended.complete(null)),
+                            () -> ended.complete(null)));
+            return posted ? ended : CompletableFuture.completedFuture(null);
+        }
+    }
+
+    /** Creates a loop for these members, the nearest one first. The caller closes their channels. */
+    public ClientLoop(List<MemberChannel> members) {
+        this.members = List.copyOf(members);
         core = new ClientCore(members.size(), ATTEMPT_NANOS);
-        thread = new ScheduledThreadPoolExecutor(1, work -> {
-            Thread own = new Thread(work, "seaworthy-client");
-            own.setDaemon(true);
-            return own;
-        });
         thread.setRemoveOnCancelPolicy(true);
     }
 
-    /**
-     * Begins a request.
-     *
-     * @param listener called once, on the loop's thread
-     * @return false if the loop is closed; the listener is not called then
-     */
-    boolean submit(Submission request, Duration timeout, Consumer<RequestOutcome> listener) {
-        long deadlineNanos = now() + Math.min(Long.MAX_VALUE / 2, TimeUnit.NANOSECONDS.convert(timeout));
-        return post(() -> listeners.put(request.submit(core, now(), deadlineNanos), listener));
+    private static ThreadFactory daemons(String name) {
+        return work -> {
+            Thread daemon = new Thread(work, name);
+            daemon.setDaemon(true);
+            return daemon;
+        };
+    }
+
+    /** Begins a request. If the loop is closed, the listener gets the refusal on the calling thread. */
+    public Request submit(Submission submission, Duration timeout, RequestListener listener) {
+        long deadlineNanos = deadlineAfter(timeout);
+        Request request = new Request();
+        boolean posted = post(() -> {
+            request.number = submission.submit(core, now(), deadlineNanos);
+            listeners.put(request.number, listener);
+        });
+        if (!posted) {
+            listener.onNotification(new ClientEffect.Complete(0, new RequestOutcome.Refused("the client is closed")));
+        }
+        return request;
+    }
+
+    /** The position of the member that the core preferred after its last event. */
+    public int preferredMember() {
+        return preferredMember;
+    }
+
+    private long deadlineAfter(Duration timeout) {
+        long nanos = TimeUnit.NANOSECONDS.convert(timeout);
+        return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : now() + nanos;
     }
 
     private long now() {
         return System.nanoTime() - originNanos;
     }
 
-    private synchronized boolean post(Runnable event) {
+    /** Runs an event on the loop's thread, and carries out its effects. Returns false if the loop is closed. */
+    synchronized boolean post(Runnable event) {
         if (closed != null) {
             return false;
         }
@@ -85,14 +145,22 @@ final class ClientLoop {
         return true;
     }
 
+    /** Called on the loop's thread. */
+    void postAfter(long delayNanos, Runnable event) {
+        ScheduledFuture<?> unused = thread.schedule(() -> post(event), delayNanos, TimeUnit.NANOSECONDS);
+    }
+
     private void carryOut() {
+        preferredMember = core.preferredMember(now());
         for (ClientEffect effect : core.takeEffects()) {
-            if (effect instanceof ClientEffect.Send send) {
-                CompletableFuture<Void> unused = members.get(send.member())
-                        .send(send.call())
-                        .thenAccept(response -> post(() -> onResponse(send, response)));
+            if (effect instanceof Send send) {
+                send(send);
+            } else if (effect instanceof ClientEffect.Cancel cancel) {
+                attempts.remove(cancel.attempt()).cancelOnLoop();
             } else if (effect instanceof ClientEffect.Complete complete) {
-                listeners.remove(complete.request()).accept(complete.outcome());
+                listeners.remove(complete.request()).onNotification(complete);
+            } else if (effect instanceof ClientEffect.Notification news) {
+                listeners.get(news.request()).onNotification(news);
             }
         }
         if (core.nextDeadlineNanos() < alarmNanos) {
@@ -104,13 +172,52 @@ final class ClientLoop {
         }
     }
 
+    private void send(Send send) {
+        MemberChannel member = members.get(send.member());
+        if (send.call() instanceof StoreCall) {
+            StoreAttempt attempt = new StoreAttempt(send, member, this);
+            attempts.put(send, attempt);
+            listenerOf(send).ifPresent(listener -> listener.onAttempt(send.member()));
+            attempt.start();
+        } else {
+            CompletableFuture<Void> unused =
+                    member.send(send.call()).thenAccept(response -> post(() -> onResponse(send, response)));
+        }
+    }
+
+    /** Empty for a request that the core has begun by itself. */
+    private Optional<RequestListener> listenerOf(Send attempt) {
+        return Optional.ofNullable(listeners.get(attempt.request()));
+    }
+
     private void onAlarm() {
         alarmNanos = Long.MAX_VALUE;
         core.onTime(now());
         carryOut();
     }
 
-    private void onResponse(ClientEffect.Send attempt, MemberChannel.Response response) {
+    /** Whether the core still wants a reply to this attempt at a call of the store. Called on the loop's thread. */
+    boolean isOpen(Send attempt) {
+        return attempts.containsKey(attempt);
+    }
+
+    /** Called on the loop's thread. */
+    void onFailure(Send attempt, StatusRuntimeException failure, MemberReply reply) {
+        if (isOpen(attempt)) {
+            listenerOf(attempt).ifPresent(listener -> listener.onAttemptFailed(attempt.member(), failure));
+            onReply(attempt, reply);
+        }
+    }
+
+    /** Called on the loop's thread. */
+    void onReply(Send attempt, MemberReply reply) {
+        if (!(reply instanceof StoreReply.WatchUpdate)) {
+            attempts.remove(attempt);
+        }
+        core.onReply(now(), attempt, reply);
+    }
+
+    private void onResponse(Send attempt, MemberChannel.Response response) {
         if (response.leaderId() != 0) {
             follow(response.leaderId());
         }
@@ -131,8 +238,8 @@ final class ClientLoop {
         }
     }
 
-    /** Ends all requests, then the session, the connections and the thread. */
-    synchronized CompletableFuture<Void> close() {
+    /** Ends all requests, then the session and the thread. */
+    public synchronized CompletableFuture<Void> close() {
         if (closed == null) {
             closed = CompletableFuture.runAsync(this::end, thread);
         }
@@ -143,7 +250,6 @@ final class ClientLoop {
         Optional<SessionId> session = core.close();
         carryOut();
         session.ifPresent(members.get(core.preferredMember(now()))::end);
-        members.forEach(MemberChannel::close);
         thread.shutdownNow();
     }
 }

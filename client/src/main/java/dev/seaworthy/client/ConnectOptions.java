@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param members the addresses on which members listen for clients, as {@code host:port}, the nearest one first. No
  *     other address is ever called
- * @param timeout how long a command or query may take in total, unless it has a timeout of its own
+ * @param timeout how long a request may take in total, unless it has a timeout of its own
  * @param security certificates, or none
  * @param user the user as whom to log in, if the cluster has enabled authentication
  */
@@ -80,7 +80,9 @@ public record ConnectOptions(
                 members, timeout, tls.trustManager(authorities.toFile()).build(), user);
     }
 
-    /** The same with a user, who needs the role {@code state-machine} or {@code root}. */
+    /**
+     * The same with a user. For commands and queries, the user needs the role {@code state-machine} or {@code root}.
+     */
     public ConnectOptions withUser(String name, String password) {
         return new ConnectOptions(members, timeout, security, Optional.of(new Credentials(name, password)));
     }

@@ -22,29 +22,23 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import io.netty.handler.ssl.NotSslRecordException;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Carries calls to one member over gRPC. Thread-safe; futures are completed on threads that must not block. */
-final class MemberChannel {
+/**
+ * The connection to one member, and the calls of a user's state machine over it. Public for the service, not for
+ * applications. Thread-safe; futures are completed on threads that must not block.
+ */
+public final class MemberChannel {
     /** Longer than a member takes to say that an outcome is unknown. */
     private static final long CALL_SECONDS = 10;
 
     private static final long CLOSE_SECONDS = 1;
     private static final int PING_SECONDS = 10;
-    private static final int RESPONSE_BYTES_MAX = 96 << 20;
-
-    /** The status codes of what any member would refuse in the same way. */
-    private static final Set<Status.Code> FINAL = Set.of(
-            Status.Code.INVALID_ARGUMENT,
-            Status.Code.UNIMPLEMENTED,
-            Status.Code.UNAUTHENTICATED,
-            Status.Code.PERMISSION_DENIED);
+    /** A range can be as large as the store. */
+    private static final int RESPONSE_BYTES_MAX = Integer.MAX_VALUE;
 
     private final String address;
     private final ManagedChannel channel;
@@ -53,8 +47,18 @@ final class MemberChannel {
     /** @param leaderId the node that has executed the call as the leader; 0 if there is none */
     record Response(MemberReply reply, long leaderId) {}
 
-    MemberChannel(String address, ChannelCredentials security, Optional<Login> login) {
+    /**
+     * Uses a channel that does not retry, and accepts responses of any size.
+     *
+     * @param address names the member in the reasons of failures
+     */
+    public MemberChannel(String address, ManagedChannel channel) {
         this.address = address;
+        this.channel = channel;
+    }
+
+    /** Creates a channel, which connects when it is first used. */
+    static MemberChannel connect(String address, ChannelCredentials security, Optional<Login> login) {
         int colon = address.lastIndexOf(':');
         int port = Integer.parseInt(address.substring(colon + 1));
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.substring(0, colon), port, security)
@@ -64,7 +68,15 @@ final class MemberChannel {
                 .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
                 .disableRetry();
         login.ifPresent(builder::intercept);
-        channel = builder.build();
+        return new MemberChannel(address, builder.build());
+    }
+
+    String address() {
+        return address;
+    }
+
+    ManagedChannel channel() {
+        return channel;
     }
 
     /** The node that has last answered at this address; 0 if none has. */
@@ -79,7 +91,7 @@ final class MemberChannel {
                 .thenAccept(list -> nodeId = list.getHeader().getMemberId());
     }
 
-    /** Sends a call. The future never fails. */
+    /** Sends a call of the state machine. The future never fails. */
     CompletableFuture<Response> send(MemberCall call) {
         if (call instanceof MemberCall.Execute execute) {
             ExecuteRequest request = ExecuteRequest.newBuilder()
@@ -89,16 +101,16 @@ final class MemberChannel {
                     .setFirstUnanswered(execute.firstUnanswered())
                     .setCommand(UnsafeByteOperations.unsafeWrap(execute.command()))
                     .build();
-            return attempt(StateMachineGrpc.getExecuteMethod(), request, this::executed);
+            return attempt(call, StateMachineGrpc.getExecuteMethod(), request, this::executed);
         }
         if (call instanceof MemberCall.Query query) {
             QueryRequest request = QueryRequest.newBuilder()
                     .setQuery(UnsafeByteOperations.unsafeWrap(query.query()))
                     .setSerializable(query.stale())
                     .build();
-            return attempt(StateMachineGrpc.getQueryMethod(), request, MemberChannel::answered);
+            return attempt(call, StateMachineGrpc.getQueryMethod(), request, MemberChannel::answered);
         }
-        return attempt(StateMachineGrpc.getOpenMethod(), OpenRequest.getDefaultInstance(), this::opened);
+        return attempt(call, StateMachineGrpc.getOpenMethod(), OpenRequest.getDefaultInstance(), this::opened);
     }
 
     private Response opened(OpenResponse response) {
@@ -124,30 +136,16 @@ final class MemberChannel {
     }
 
     private <Q, R> CompletableFuture<Response> attempt(
-            MethodDescriptor<Q, R> method, Q request, Function<R, Response> read) {
+            MemberCall call, MethodDescriptor<Q, R> method, Q request, Function<R, Response> read) {
         Certainty certainty = new Certainty();
         return unary(method, request, certainty.watching(within(CALL_SECONDS)))
                 .handle((response, failure) ->
-                        failure == null ? read.apply(response) : new Response(failed(failure, certainty), 0));
+                        failure == null ? read.apply(response) : new Response(failed(call, failure, certainty), 0));
     }
 
-    private MemberReply failed(Throwable failure, Certainty certainty) {
-        Status status = Status.fromThrowable(failure);
-        String reason = address + ": " + words(status);
-        boolean notExecuted = failure instanceof StatusRuntimeException told && certainty.isNotExecuted(told);
-        return notExecuted && FINAL.contains(status.getCode()) && !Login.isOutdated(status)
-                ? new MemberReply.Refused(reason)
-                : new MemberReply.Failed(notExecuted, reason);
-    }
-
-    private static String words(Status status) {
-        if (status.getCause() instanceof NotSslRecordException) {
-            return "this client uses TLS, and the member does not";
-        }
-        String description = Objects.requireNonNullElse(status.getDescription(), "");
-        // Further lines are gRPC's inner state.
-        return description.lines().findFirst().orElse(status.getCode().name())
-                + (status.getCause() == null ? "" : ": " + status.getCause().getMessage());
+    private MemberReply failed(MemberCall call, Throwable failure, Certainty certainty) {
+        boolean notExecuted = failure instanceof StatusRuntimeException received && certainty.isNotExecuted(received);
+        return StatusTable.replyTo(call, address, Status.fromThrowable(failure), notExecuted);
     }
 
     /** Ends a session, and waits briefly for that. If it fails, the session expires by itself. */

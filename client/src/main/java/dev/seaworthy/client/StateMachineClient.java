@@ -1,12 +1,7 @@
 package dev.seaworthy.client;
 
-import dev.seaworthy.client.StateMachineException.Kind;
-import dev.seaworthy.retry.RequestOutcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 
 /**
  * Sends commands and queries to your state machine in a cluster. Finds the leader and follows it, and sends a command
@@ -16,22 +11,14 @@ import java.util.concurrent.Semaphore;
  * are copied. Every future is completed, with the state machine's answer or with a {@link StateMachineException};
  * cancelling it does not withdraw the request. Callbacks run on a pool of this client, and may wait for other futures.
  *
- * <p>Thread-safe. One client is enough for a process.
+ * <p>Thread-safe. One client is enough for a process. {@link SeaworthyClient} can do the same, and use the store.
  */
 public final class StateMachineClient implements AutoCloseable {
     /** The size of the largest command or query: 1.5 MiB. */
     public static final int REQUEST_BYTES_MAX = 3 << 19;
 
-    /** How much pending requests may occupy. */
-    private static final int PENDING_BYTES_MAX = 64 << 20;
-
-    /** What a request counts as at least, which bounds their number, too. */
-    private static final int COUNTED_BYTES_MIN = 4 << 10;
-
     private final Duration defaultTimeout;
-    private final ClientLoop loop;
-    private final Semaphore room = new Semaphore(PENDING_BYTES_MAX);
-    private final ExecutorService callbacks = Executors.newWorkStealingPool();
+    private final ClientRuntime runtime;
 
     /**
      * Creates a client, which connects when it is first used.
@@ -40,7 +27,7 @@ public final class StateMachineClient implements AutoCloseable {
      */
     public StateMachineClient(ConnectOptions options) {
         defaultTimeout = options.timeout();
-        loop = new ClientLoop(options);
+        runtime = new ClientRuntime(options, StateMachineException::new);
     }
 
     /** Executes a command: exactly once if the future succeeds, and at most once if it fails. */
@@ -50,8 +37,7 @@ public final class StateMachineClient implements AutoCloseable {
 
     /** Like {@link #execute(byte[])}, with a timeout of its own, which must be positive. */
     public CompletableFuture<byte[]> execute(byte[] command, Duration timeout) {
-        byte[] copy = command.clone();
-        return submit(copy.length, timeout, (core, now, deadline) -> core.execute(now, copy, deadline));
+        return runtime.execute(command, timeout);
     }
 
     /** Reads linearizably: the answer reflects every command that was answered before, to any client. */
@@ -61,7 +47,7 @@ public final class StateMachineClient implements AutoCloseable {
 
     /** Like {@link #query(byte[])}, with a timeout of its own, which must be positive. */
     public CompletableFuture<byte[]> query(byte[] query, Duration timeout) {
-        return read(query.clone(), false, timeout);
+        return runtime.query(query, false, timeout);
     }
 
     /**
@@ -74,48 +60,7 @@ public final class StateMachineClient implements AutoCloseable {
 
     /** Like {@link #queryNearest(byte[])}, with a timeout of its own, which must be positive. */
     public CompletableFuture<byte[]> queryNearest(byte[] query, Duration timeout) {
-        return read(query.clone(), true, timeout);
-    }
-
-    private CompletableFuture<byte[]> read(byte[] query, boolean stale, Duration timeout) {
-        return submit(query.length, timeout, (core, now, deadline) -> core.query(now, query, stale, deadline));
-    }
-
-    private CompletableFuture<byte[]> submit(int bytes, Duration timeout, ClientLoop.Submission request) {
-        ConnectOptions.requirePositive(timeout);
-        if (bytes > REQUEST_BYTES_MAX) {
-            return failed(Kind.REFUSED, "a request has at most " + REQUEST_BYTES_MAX + " bytes, not " + bytes);
-        }
-        int counted = Math.max(bytes, COUNTED_BYTES_MIN);
-        if (!room.tryAcquire(counted)) {
-            return failed(Kind.UNAVAILABLE, "too many requests are pending in this client: wait for answers");
-        }
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        boolean taken = loop.submit(request, timeout, outcome -> {
-            room.release(counted);
-            callbacks.execute(() -> complete(answer, outcome));
-        });
-        if (!taken) {
-            room.release(counted);
-            return failed(Kind.REFUSED, "the client is closed");
-        }
-        return answer;
-    }
-
-    private static CompletableFuture<byte[]> failed(Kind kind, String reason) {
-        return CompletableFuture.failedFuture(new StateMachineException(kind, reason));
-    }
-
-    private static void complete(CompletableFuture<byte[]> answer, RequestOutcome outcome) {
-        if (outcome instanceof RequestOutcome.Done done) {
-            answer.complete(done.result());
-        } else if (outcome instanceof RequestOutcome.Refused refused) {
-            answer.completeExceptionally(new StateMachineException(Kind.REFUSED, refused.reason()));
-        } else if (outcome instanceof RequestOutcome.Unavailable unavailable) {
-            answer.completeExceptionally(new StateMachineException(Kind.UNAVAILABLE, unavailable.reason()));
-        } else if (outcome instanceof RequestOutcome.Unknown unknown) {
-            answer.completeExceptionally(new StateMachineException(Kind.UNKNOWN, unknown.reason()));
-        }
+        return runtime.query(query, true, timeout);
     }
 
     /**
@@ -124,7 +69,6 @@ public final class StateMachineClient implements AutoCloseable {
      */
     @Override
     public void close() {
-        loop.close().join();
-        callbacks.shutdown();
+        runtime.close();
     }
 }

@@ -1,5 +1,7 @@
 package dev.seaworthy.client;
 
+import dev.seaworthy.retry.RequestOutcome;
+
 /** A command or query has failed. */
 public final class StateMachineException extends Exception {
     /** What is known about the request. */
@@ -16,9 +18,9 @@ public final class StateMachineException extends Exception {
 
     private final Kind kind;
 
-    StateMachineException(Kind kind, String reason) {
-        super((kind == Kind.UNKNOWN ? "it is unknown whether the command was executed: " : "") + reason);
-        this.kind = kind;
+    StateMachineException(RequestOutcome.Failure failure) {
+        super(SeaworthyException.messageOf(failure, "command"));
+        kind = Kind.valueOf(SeaworthyException.kindOf(failure).name());
     }
 
     /** What is known about the request. */

@@ -1,13 +1,15 @@
 /**
- * A client for your own state machine in a cluster.
+ * The Java client: for the store, and for your own state machine.
  *
  * <pre>{@code
- * try (StateMachineClient client = new StateMachineClient(ConnectOptions.of("10.0.0.1:2379", "10.0.0.2:2379"))) {
- *     byte[] result = client.execute(command).get();
+ * try (SeaworthyClient client = new SeaworthyClient(ConnectOptions.of("10.0.0.1:2379", "10.0.0.2:2379"))) {
+ *     client.put("colour", "blue").get();
  * }
  * }</pre>
  *
- * <p>Start reading at {@link dev.seaworthy.client.StateMachineClient}. {@code Certainty}, {@code Login} and
- * {@code UnaryCall} are shared with the client of the store.
+ * <p>Start reading at {@link dev.seaworthy.client.SeaworthyClient}. Retries, failover and deadlines are decided by the
+ * deterministic {@link dev.seaworthy.retry.ClientCore}, which {@code ClientLoop} runs on one thread.
+ * {@code MemberChannel} and {@code StoreAttempt} carry its attempts over gRPC, and {@code StatusTable} classifies their
+ * failures.
  */
 package dev.seaworthy.client;

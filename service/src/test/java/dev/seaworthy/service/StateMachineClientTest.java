@@ -267,7 +267,7 @@ class StateMachineClientTest {
     }
 
     /** Gives each command the next number. The only valid query is the empty one. */
-    private static final class Tickets implements StateMachine {
+    static final class Tickets implements StateMachine {
         private long last;
 
         @Override
