@@ -41,6 +41,10 @@
             <artifactId>seaworthy-client</artifactId>
         </dependency>
         <dependency>
+            <groupId>dev.seaworthy</groupId>
+            <artifactId>seaworthy-retry</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.grpc</groupId>
             <artifactId>grpc-netty</artifactId>
         </dependency>

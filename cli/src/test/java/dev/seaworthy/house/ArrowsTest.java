@@ -35,7 +35,7 @@ class ArrowsTest {
             entry("node", Set.of("engine", "storage")),
             entry("etcd", Set.of()),
             entry("client", Set.of("retry", "etcd")),
-            entry("service", Set.of("engine", "storage", "kv", "server", "node", "etcd", "client")),
+            entry("service", Set.of("engine", "storage", "kv", "server", "node", "etcd", "retry", "client")),
             entry("cli", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "client", "service")),
             entry("spark", Set.of()),
             entry("fuzz", Set.of()),

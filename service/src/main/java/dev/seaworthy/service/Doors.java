@@ -9,7 +9,6 @@ import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.http.HttpDoor;
 import dev.seaworthy.service.ops.RefusedConnections;
 import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -66,16 +65,9 @@ public final class Doors {
                 .build();
     }
 
-    /**
-     * Converts gRPC's refusal of an oversized message to {@link EtcdErrors#TOO_LARGE}, and returns other failures as
-     * they are. The channels of this class accept responses of any size, so it was the request, and it was not
-     * executed.
-     */
+    /** See {@link Certainty#translateOversized}; the channels of this class accept responses of any size. */
     static StatusRuntimeException translateOversized(StatusRuntimeException failure) {
-        Status status = failure.getStatus();
-        boolean oversized = status.getCode() == Status.Code.RESOURCE_EXHAUSTED
-                && String.valueOf(status.getDescription()).contains("exceeds maximum size");
-        return oversized ? Certainty.notExecuted(EtcdErrors.TOO_LARGE) : failure;
+        return Certainty.translateOversized(failure);
     }
 
     /** @param tls null for plaintext */

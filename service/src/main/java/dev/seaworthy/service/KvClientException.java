@@ -36,7 +36,7 @@ public final class KvClientException extends RuntimeException {
         this.kind = kind;
     }
 
-    /** Something that was held with a session is held no longer. */
+    /** A session, something that was held with it, or a watch has ended. */
     static KvClientException lost(String what) {
         return new KvClientException(Kind.REFUSED, what, null);
     }

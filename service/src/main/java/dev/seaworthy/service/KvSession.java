@@ -2,27 +2,26 @@ package dev.seaworthy.service;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.seaworthy.client.ClientLoop;
+import dev.seaworthy.client.Rpc;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.LeaseGrantRequest;
-import dev.seaworthy.etcd.LeaseGrantResponse;
-import dev.seaworthy.etcd.LeaseGrpc;
-import dev.seaworthy.etcd.LeaseRevokeRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.ResponseHeader;
-import dev.seaworthy.etcd.SeaworthyRenewRequest;
 import dev.seaworthy.etcd.election.CampaignRequest;
 import dev.seaworthy.etcd.election.ElectionGrpc;
 import dev.seaworthy.etcd.election.LeaderKey;
 import dev.seaworthy.etcd.election.ResignRequest;
 import dev.seaworthy.etcd.lock.LockGrpc;
 import dev.seaworthy.etcd.lock.LockRequest;
+import dev.seaworthy.retry.ClientEffect;
+import dev.seaworthy.retry.RequestOutcome;
+import dev.seaworthy.retry.RetryPolicy;
 import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A lease that is kept alive in the background, and what is held with it: locks and leaderships. All of them end when
@@ -32,44 +31,30 @@ import java.util.concurrent.locks.LockSupport;
  * <p>Made by {@link KvClient#session}. Thread-safe.
  */
 public final class KvSession implements AutoCloseable {
-    /** How often the lease is renewed within its time to live. */
-    private static final int RENEWALS = 3;
-
-    /** How long a member has for the grant at least, before the next one is asked. */
-    private static final long GRANT_NANOS_MIN = TimeUnit.SECONDS.toNanos(2);
-
     private final KvClient client;
-    private final LeaseGrantResponse granted;
+    private final BlockingRequest keepAlive;
+    private final Duration timeout;
+    private final ClientEffect.LeaseGranted granted;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
-    /**
-     * When the last successful renewal was sent, or else the request for the lease: its time to live counts from then.
-     */
-    private volatile long renewedNanos = System.nanoTime();
 
-    KvSession(KvClient client, Duration ttl) {
+    /** Waits for the grant. */
+    KvSession(KvClient client, BlockingRequest keepAlive, Duration timeout) {
         this.client = client;
-        // A lease that is granted in vain expires.
-        granted = client.ask(
-                LeaseGrpc.getLeaseGrantMethod(),
-                LeaseGrantRequest.newBuilder()
-                        .setTTL(ttl.plusNanos(999_999_999).toSeconds())
-                        .build(),
-                Math.max(TimeUnit.NANOSECONDS.convert(ttl) / RENEWALS, GRANT_NANOS_MIN));
-        start(this::keepAlive, "renews");
+        this.keepAlive = keepAlive;
+        this.timeout = timeout;
+        granted = (ClientEffect.LeaseGranted) keepAlive.await(LeaseGrantRequest.getDefaultInstance(), true);
         // Not on a shared pool, which the application may keep busy just then.
-        start(this::endInTime, "ends");
-    }
-
-    private void start(Runnable work, String what) {
-        Thread thread = new Thread(work, "seaworthy-session-" + Long.toHexString(lease()) + "-" + what);
-        thread.setDaemon(true);
-        thread.start();
-        CompletableFuture<Void> unused = end.whenComplete((closed, failure) -> LockSupport.unpark(thread));
+        CompletableFuture<Void> unused = keepAlive
+                .outcome()
+                .thenAcceptAsync(
+                        lost -> end.completeExceptionally(
+                                KvClientException.lost(((RequestOutcome.Failure) lost).reason())),
+                        ClientLoop.LISTENER_THREADS);
     }
 
     /** The id of the lease, to attach other keys to it. */
     public long lease() {
-        return granted.getID();
+        return granted.leaseId();
     }
 
     /**
@@ -78,51 +63,6 @@ public final class KvSession implements AutoCloseable {
      */
     public CompletableFuture<Void> end() {
         return end;
-    }
-
-    private long ttlNanos() {
-        return TimeUnit.SECONDS.toNanos(granted.getTTL());
-    }
-
-    /** Ends the session when its time is over, even while a renewal still waits for an answer. */
-    private void endInTime() {
-        while (lastsUntil(renewedNanos + ttlNanos())) {
-            if (renewedNanos + ttlNanos() - System.nanoTime() <= 0) {
-                end.completeExceptionally(
-                        KvClientException.lost("the session's lease could not be renewed for its time to live"));
-            }
-        }
-    }
-
-    /** Waits until that time, or the end of the session. */
-    private boolean lastsUntil(long nanos) {
-        while (!end.isDone() && nanos - System.nanoTime() > 0) {
-            LockSupport.parkNanos(nanos - System.nanoTime());
-        }
-        return !end.isDone();
-    }
-
-    private void keepAlive() {
-        long sentNanos = renewedNanos;
-        while (lastsUntil(sentNanos + ttlNanos() / RENEWALS)) {
-            sentNanos = System.nanoTime();
-            try {
-                if (!renew()) {
-                    end.completeExceptionally(KvClientException.lost("the session's lease has ended"));
-                }
-                renewedNanos = sentNanos;
-            } catch (KvClientException unreachable) {
-                // There may be time for another attempt.
-            }
-        }
-    }
-
-    private boolean renew() {
-        SeaworthyRenewRequest request =
-                SeaworthyRenewRequest.newBuilder().addIDs(lease()).build();
-        // A member that is silent must leave time to ask another.
-        var renewed = client.ask(LeaseGrpc.getSeaworthyRenewMethod(), request, ttlNanos() / RENEWALS);
-        return fromSameCluster(renewed).getTTLs(0) > 0;
     }
 
     /**
@@ -134,11 +74,12 @@ public final class KvSession implements AutoCloseable {
     private <R extends Message> R fromSameCluster(R response) {
         var header = (ResponseHeader)
                 response.getField(response.getDescriptorForType().findFieldByName("header"));
-        long own = granted.getHeader().getClusterId();
+        long own = granted.clusterId();
         if (header.getClusterId() != 0 && header.getClusterId() != own) {
             KvClientException lost = KvClientException.lost(
                     KvClientException.clusterReplaced(own, header.getClusterId()) + ", so the session has ended");
             end.completeExceptionally(lost);
+            keepAlive.request().cancel();
             throw lost;
         }
         return response;
@@ -154,7 +95,7 @@ public final class KvSession implements AutoCloseable {
         LockRequest request =
                 LockRequest.newBuilder().setName(name).setLease(lease()).build();
         ByteString key = await(LockGrpc.getLockMethod(), request).getKey();
-        RangeResponse own = fromSameCluster(read(key));
+        RangeResponse own = read(key);
         if (own.getKvsCount() == 0) {
             throw KvClientException.lost("the lock was lost again at once");
         }
@@ -167,21 +108,12 @@ public final class KvSession implements AutoCloseable {
      */
     private RangeResponse read(ByteString key) {
         Context lasting = Context.current().fork();
-        while (true) {
-            Context before = lasting.attach();
-            try {
-                return client.ask(
-                        KVGrpc.getRangeMethod(),
-                        RangeRequest.newBuilder().setKey(key).build());
-            } catch (KvClientException failure) {
-                if (failure.kind() == KvClientException.Kind.REFUSED
-                        || end.isDone()
-                        || Thread.currentThread().isInterrupted()) {
-                    throw failure;
-                }
-            } finally {
-                lasting.detach(before);
-            }
+        Context before = lasting.attach();
+        try {
+            RangeRequest request = RangeRequest.newBuilder().setKey(key).build();
+            return whileOpen(Rpc.unary(KVGrpc.getRangeMethod(), request), RetryPolicy.READ);
+        } finally {
+            lasting.detach(before);
         }
     }
 
@@ -203,22 +135,20 @@ public final class KvSession implements AutoCloseable {
     }
 
     private <Q extends Message, R extends Message> R await(MethodDescriptor<Q, R> method, Q request) {
-        Context.CancellableContext waiting = Context.current().withCancellation();
+        return whileOpen(Rpc.unary(method, request).requiringLeader(), RetryPolicy.WAIT);
+    }
+
+    private <Q extends Message, R extends Message> R whileOpen(Rpc<Q, R> rpc, RetryPolicy policy) {
+        BlockingRequest call = client.submit(rpc, policy, ClientLoop.NO_TIMEOUT);
         // Unlike a stage of its own, this one is removed from the session when there is an answer.
-        CompletableFuture<Void> answered = new CompletableFuture<>();
         CompletableFuture<Object> unused =
-                CompletableFuture.anyOf(end, answered).whenComplete((closed, failure) -> waiting.cancel(failure));
+                CompletableFuture.anyOf(end, call.outcome()).whenComplete((closed, failure) -> call.cancel());
         try {
-            return fromSameCluster(
-                    waiting.wrap(() -> client.await(method, request)).call());
+            return fromSameCluster(call.awaitResponse(rpc.method(), rpc.request(), true));
         } catch (KvClientException e) {
             // The end of the session cancels the call, and is the reason to report.
             Throwable lost = end.handle((closed, failure) -> failure).getNow(null);
             throw lost instanceof KvClientException reason ? reason : e;
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        } finally {
-            answered.complete(null);
         }
     }
 
@@ -247,15 +177,8 @@ public final class KvSession implements AutoCloseable {
     /** Ends the session and everything held with it, at once if a member can be reached. */
     @Override
     public synchronized void close() {
-        if (!end.complete(null)) {
-            return;
-        }
-        try {
-            client.ask(
-                    LeaseGrpc.getLeaseRevokeMethod(),
-                    LeaseRevokeRequest.newBuilder().setID(lease()).build());
-        } catch (KvClientException gone) {
-            // The lease has ended already, or will do so by itself.
+        if (end.complete(null)) {
+            keepAlive.request().release(timeout).join();
         }
     }
 }
