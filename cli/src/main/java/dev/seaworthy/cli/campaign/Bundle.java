@@ -26,8 +26,13 @@ import java.util.zip.ZipOutputStream;
  * @param classPath names in the bundle, in order
  */
 record Bundle(SortedMap<String, Path> files, List<String> classPath) {
-    private static final List<String> SOURCES =
-            List.of("zoo", "engine/src/main/java", "storage/src/main/java", "kv/src/main/java");
+    private static final List<String> SOURCES = List.of(
+            "zoo",
+            "engine/src/main/java",
+            "storage/src/main/java",
+            "kv/src/main/java",
+            "server/src/main/java",
+            "retry/src/main/java");
 
     /** The second compiler is kept to the hottest methods, as the launcher does for {@code sim}. */
     private static final String JVM_OPTIONS = """

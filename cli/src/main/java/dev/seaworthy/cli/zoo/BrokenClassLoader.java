@@ -18,8 +18,13 @@ import java.util.ServiceLoader;
  * speaks in are the originals. Assertions are on.
  */
 final class BrokenClassLoader extends ClassLoader {
-    private static final List<String> OWN_PACKAGES =
-            List.of("dev.seaworthy.engine.", "dev.seaworthy.storage.", "dev.seaworthy.kv.", "dev.seaworthy.sim.");
+    private static final List<String> OWN_PACKAGES = List.of(
+            "dev.seaworthy.engine.",
+            "dev.seaworthy.storage.",
+            "dev.seaworthy.kv.",
+            "dev.seaworthy.server.",
+            "dev.seaworthy.retry.",
+            "dev.seaworthy.sim.");
     private static final List<String> SHARED =
             List.of(ScenarioRunner.class.getName(), ScenarioVerdict.class.getName(), RunSink.class.getName());
     /** The package of the events, which are data that both simulators understand. */

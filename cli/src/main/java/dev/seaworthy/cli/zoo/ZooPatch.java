@@ -38,7 +38,8 @@ public record ZooPatch(Path file, String name, String breaks, String source, Str
     private static final Pattern FILE_NAME = Pattern.compile("(?:\\d+-)?(.+)\\.patch");
     private static final Pattern HEADER = Pattern.compile("#?\\s*([A-Za-z]+):\\s*(\\S.*)");
     private static final Pattern CONTINUATION = Pattern.compile("#\\s{2,}(\\S.*)");
-    private static final Pattern TARGET = Pattern.compile("(engine|kv|storage)/src/main/java/[\\w/]+\\.java");
+    private static final Pattern TARGET =
+            Pattern.compile("(engine|kv|retry|server|storage)/src/main/java/[\\w/]+\\.java");
     /** The library logs what it also throws. Kept here, as loggers nobody keeps forget their level. */
     private static final Logger LIBRARY_LOG = Logger.getLogger(UnifiedDiffReader.class.getName());
 
@@ -113,7 +114,7 @@ public record ZooPatch(Path file, String name, String breaks, String source, Str
             String path = change.getFromFile();
             if (path == null || !TARGET.matcher(path).matches() || !path.equals(change.getToFile())) {
                 throw new ZooPatchException(file + ": it changes '" + path
-                        + "'; expected a source of engine, kv or storage that stays where it is");
+                        + "'; expected a source of engine, kv, retry, server or storage that stays where it is");
             }
             if (change.getPatch().getDeltas().isEmpty()) {
                 throw new ZooPatchException(file + ": " + path + ": there is no hunk");
