@@ -18,8 +18,16 @@ final class CalmMonitor {
         oracle = new CalmOracle(world.scenario(), world);
     }
 
+    /** Whether a fault is active, or work that one has delayed is still under way. */
+    boolean hasFault() {
+        return activeFaults > 0 && world.now() <= world.scenario().healNanos() || world.now() <= aftermathNanos;
+    }
+
     void faultBegins() {
         activeFaults++;
+        if (world.served() != null) {
+            world.served().disturb();
+        }
         oracle.disturbed();
     }
 
@@ -37,7 +45,8 @@ final class CalmMonitor {
 
     /** Something that later work may have to wait for is done at this time. */
     void busyUntil(long atNanos) {
-        if (activeFaults > 0) {
+        if (activeFaults > 0
+                && (world.served() == null || world.now() <= world.scenario().healNanos())) {
             aftermathNanos = Math.max(aftermathNanos, atNanos);
         }
     }

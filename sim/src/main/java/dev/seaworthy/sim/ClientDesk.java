@@ -58,9 +58,7 @@ final class ClientDesk implements ClientWorld {
 
     @Override
     public void ended(ClientOperation operation, int recorded, Supplier<String> outcome, long index) {
-        if (operation.isWrite()) {
-            world.leases().answered(index, clients.client(operation.client()).waitsSince());
-        }
+
         world.tell(() -> new ClientEvent.OperationEnded(
                 operation.client(), operation.number(), operation.words(), outcome.get(), index));
     }

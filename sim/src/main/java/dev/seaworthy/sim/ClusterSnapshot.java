@@ -30,12 +30,14 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
 
     @Override
     public long waitsSince(int client) {
-        return clients.client(client).waitsSince();
+        return world.served() == null
+                ? clients.client(client).waitsSince()
+                : world.served().clients().waitsSince(client);
     }
 
     @Override
     public boolean clientsDone() {
-        return clients.areDone();
+        return world.served() == null ? clients.areDone() : world.served().finishClients();
     }
 
     @Override

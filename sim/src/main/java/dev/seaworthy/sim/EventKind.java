@@ -32,12 +32,12 @@ final class EventKind {
     static final int HEAL = 13;
     /** The liveness oracle checks the cluster. Not an event of the simulated world, and not counted as one. */
     static final int LOOK = 14;
-    /** A watcher's request reaches a node. */
-    static final int WATCH = 15;
-    /** A node's message reaches a watcher. */
-    static final int WATCH_MESSAGE = 16;
-    /** A watcher's wake-up is due. */
-    static final int WATCHER_WAKE = 17;
+    /** A task of a server's runtime is due: a message on a connection, a job, a turn of the watch core. */
+    static final int SERVER_TASK = 15;
+    /** A task of a server's client is due. */
+    static final int CLIENT_TASK = 16;
+    /** The oracles of a served run check its progress. Not counted, like {@link #LOOK}. */
+    static final int SERVED_LOOK = 17;
 
     /** The oracle of calm periods checks the cluster. Not counted, like {@link #LOOK}. */
     static final int CALM_LOOK = 18;
@@ -60,10 +60,9 @@ final class EventKind {
             case FAULT_BEGIN -> "fault begins";
             case FAULT_END -> "fault ends";
             case HEAL -> "heal";
-            case LOOK, CALM_LOOK -> "look";
-            case WATCH -> "watcher's request";
-            case WATCH_MESSAGE -> "message to a watcher";
-            case WATCHER_WAKE -> "watcher wakes";
+            case LOOK, CALM_LOOK, SERVED_LOOK -> "look";
+            case SERVER_TASK -> "server";
+            case CLIENT_TASK -> "client";
             default -> throw new IllegalArgumentException("no event is of kind " + kind);
         };
     }

@@ -129,6 +129,12 @@ final class FaultInjector {
 
     /** Whether the engine must be able to tolerate the fault now. */
     private boolean isLegal(FaultKind kind, int node) {
+        if (kind == FaultKind.WIPE
+                && world.served() != null
+                && world.served().spec().memberPpm() > 0) {
+            // A server that promotes or removes a member cannot know that another has just lost its disk.
+            return false;
+        }
         if (kind.losesData()) {
             return guard.allows(world.node(node).member());
         }

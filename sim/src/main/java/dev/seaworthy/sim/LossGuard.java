@@ -3,6 +3,7 @@ package dev.seaworthy.sim;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -30,7 +31,10 @@ final class LossGuard {
                 return false;
             }
         }
-        List<MembershipChange> asked = world.desk().asked();
+        List<MembershipChange> asked = new ArrayList<>(world.desk().asked());
+        if (world.served() != null) {
+            asked.addAll(world.served().asked());
+        }
         for (int i = 0; i < asked.size(); i++) {
             MembershipChange change = asked.get(i);
             if (change.expectedIndex() >= committed && !areSafe(change.target(), victim)) {

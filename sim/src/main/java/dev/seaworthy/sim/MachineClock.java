@@ -61,7 +61,9 @@ final class MachineClock {
         long nanos = world.draws()
                 .logUniform(LEAP_MIN_NANOS, Math.max(LEAP_MIN_NANOS, mostNanos), Concern.CLOCK, node, cause, LEAP);
         world.tell(() -> new MachineEvent.ClockJumped(node, nanos));
-        world.leases().leapt(world.now());
+        if (world.served() != null) {
+            world.served().oracles().leases().leapt(world.now());
+        }
         clock = clock.stepped(nanos);
     }
 

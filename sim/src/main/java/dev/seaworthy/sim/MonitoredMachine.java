@@ -27,11 +27,18 @@ final class MonitoredMachine implements StateMachine, Digested {
     static final String SHARED_ARRAYS = "SharedArrays";
 
     private final StateMachine inner;
+    private final Digested digested;
     private final String place;
     private final ViolationSink sink;
     private long lastExecuted;
 
     MonitoredMachine(StateMachine inner, String place, ViolationSink sink) {
+        this(inner, inner instanceof Digested digested ? digested : null, place, sink);
+    }
+
+    /** @param digested digests the state in constant time; null if only a snapshot can be digested */
+    MonitoredMachine(StateMachine inner, Digested digested, String place, ViolationSink sink) {
+        this.digested = digested;
         this.inner = inner;
         this.place = place;
         this.sink = sink;
@@ -128,7 +135,7 @@ final class MonitoredMachine implements StateMachine, Digested {
     /** Takes constant time if the state machine is {@link Digested}; otherwise digests a whole snapshot. */
     @Override
     public StateDigest digest() {
-        if (inner instanceof Digested digested) {
+        if (digested != null) {
             return digested.digest();
         }
         try {

@@ -20,6 +20,7 @@ import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.oracle.Conduct;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.server.oracle.ServerOracles;
 import java.util.ArrayDeque;
 
 /** Observes one node's replica: informs the oracles, fires the triggers of faults, and tells the listener. */
@@ -168,9 +169,6 @@ final class NodeMonitor implements ReplicaObserver {
         world.states().state(snapshot.last().index(), node.process().machine());
         world.oracles().onRestored(node.id(), snapshot, state.high(), state.low());
         tellSessions();
-        if (node.process().service() != null) {
-            node.process().service().applied(snapshot.timeNanos());
-        }
     }
 
     @Override
@@ -180,11 +178,19 @@ final class NodeMonitor implements ReplicaObserver {
         boolean first = world.oracles().onApplied(node.id(), entry, result, state.high(), state.low());
         world.tell(() -> new ProtocolEvent.Applied(node.id(), entry.index()));
         tellSessions();
-        if (node.process().service() != null) {
-            node.process().service().applied(entry.timeNanos());
-        }
-        if (first && result != null) {
+        if (first && world.served() != null) {
+            firstServed(entry, result);
+        } else if (first && result != null) {
             firstApplied(entry, result);
+        }
+    }
+
+    private void firstServed(LogEntry entry, byte[] result) {
+        ServerOracles oracles = world.served().oracles();
+        if (result != null) {
+            oracles.executed(entry, result, node.process().server().store());
+        } else if (entry.kind() == EntryKind.CONFIGURATION) {
+            oracles.configured(entry.index(), world.oracles().configurationAt(entry.index()));
         }
     }
 
@@ -207,7 +213,7 @@ final class NodeMonitor implements ReplicaObserver {
             tellExecuted(request.client(), request.operation(), entry.index());
             world.history().timed(entry.index(), entry.timeNanos());
             world.history().executed(entry.index(), request, result);
-            executed(entry.index(), request.body());
+
         } else if (node.process().machine().lastExecuted() == entry.index()
                 && SessionCommand.decode(entry.payload()) instanceof SessionCommand.Execute command) {
             world.oracles().onExecuted(entry.index(), command.clientId(), command.sequence());
@@ -215,13 +221,6 @@ final class NodeMonitor implements ReplicaObserver {
             tellExecuted(client, world.history().operationOf(command.clientId(), command.sequence()), entry.index());
             world.history().timed(entry.index(), entry.timeNanos());
             world.history().carriedOut(entry.index(), command, result);
-            executed(entry.index(), command.command());
-        }
-    }
-
-    private void executed(long index, byte[] command) {
-        if (node.process().service() != null) {
-            node.process().service().firstExecuted(index, command);
         }
     }
 

@@ -1,16 +1,19 @@
 package dev.seaworthy.sim;
 
+import dev.seaworthy.engine.host.Pace;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
-import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.MessageEvent;
+import dev.seaworthy.sim.kernel.Concern;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.server.SimServer;
 import java.nio.ByteBuffer;
 
 /**
@@ -18,14 +21,19 @@ import java.nio.ByteBuffer;
  * loop that runs them when frames arrive and timers fire. Not thread safe.
  */
 final class NodeProcess {
+    private static final int ORDERLY_EXIT_PPM = 500_000;
+
     private final SimNode node;
     private final World world;
     private final int id;
     private final int incarnation;
     private final MonitoredMachine machine;
     private final SessionedStateMachine stateMachine;
-    private final StoreService service;
+    /** Null if clients drive the replica directly. */
+    private final SimServer server;
+
     private final SlowTurns turns;
+    private final NodeTransport transport;
     private Replica replica;
     private boolean paused;
     private boolean leased;
@@ -41,12 +49,14 @@ final class NodeProcess {
         this.world = world;
         this.incarnation = incarnation;
         id = node.id();
+        transport = new NodeTransport(id, world, node.monitor());
         Integer slowPpm = world.scenario().replica().slowTurnsPpm();
         turns = new SlowTurns(id, slowPpm == null ? 0 : slowPpm, world.draws());
-        StateMachine tested = world.subject().stateMachine();
-        machine = new MonitoredMachine(tested, node.place(), world);
-        service = StoreService.of(node, tested, world);
-        SessionLimits sessions = world.scenario().sessions();
+        server = world.served() == null ? null : new SimServer(world.served(), id, incarnation);
+        machine = server == null
+                ? new MonitoredMachine(world.subject().stateMachine(), node.place(), world)
+                : new MonitoredMachine(server.core().stateMachine(), server::digest, node.place(), world);
+        SessionLimits sessions = server == null ? world.scenario().sessions() : null;
         stateMachine = sessions == null ? null : new SessionedStateMachine(machine, sessions);
     }
 
@@ -57,15 +67,35 @@ final class NodeProcess {
      */
     void restore(Restored restored) {
         world.oracles().onStarted(id, node.storage().withAllPayloads(restored), node.capabilities());
-        ReplicaOptions options = world.options(node.member(), incarnation, node.capabilities());
+        int capabilities = server != null && node.isNewest() ? server.capabilities() : node.capabilities();
+        ReplicaOptions options = world.options(node.member(), incarnation, capabilities);
         node.monitor().started(restored, options.core());
         Ports ports = new Ports(
                 node.storage().logStore(),
                 node.storage().snapshotStore(),
-                new NodeTransport(id, world, node.monitor()),
+                transport,
                 stateMachine == null ? machine : stateMachine,
                 node.monitor());
         replica = new Replica(options, ports, restored);
+    }
+
+    /** Starts the restored replica, and its server. */
+    void start() {
+        replica.start(node.localNow());
+        if (server != null) {
+            server.core().start(replica, transport, node.localNow());
+        }
+    }
+
+    /** Lets the server, if there is one, end its calls in an orderly way before the process exits. */
+    void shutDown() {
+        if (server != null && !paused && world.draws().chance(ORDERLY_EXIT_PPM, Concern.SERVER, -id, incarnation, 0)) {
+            server.core().beginShutdown();
+            run();
+            if (node.process() == this) {
+                server.stop();
+            }
+        }
     }
 
     /** The replica; null until it is restored. */
@@ -82,9 +112,17 @@ final class NodeProcess {
         return stateMachine;
     }
 
-    /** What the process does around the key-value store; null if the scenario has neither leases nor watchers. */
-    StoreService service() {
-        return service;
+    /** The server around the replica; null if there is none. */
+    SimServer server() {
+        return server;
+    }
+
+    boolean isPaused() {
+        return paused;
+    }
+
+    private long nextDeadlineNanos() {
+        return server == null ? replica.nextDeadlineNanos() : server.core().nextDeadlineNanos();
     }
 
     /** The state machine under test, without the sessions around it. */
@@ -116,8 +154,14 @@ final class NodeProcess {
             world.network().counts().metDamage();
             world.tell(() -> new MessageEvent.DamageReceived(id));
         }
-        node.monitor().arrives(number);
-        replica.receive(frame);
+        if (!ServiceFrame.is(frame)) {
+            node.monitor().arrives(number);
+        }
+        if (server == null) {
+            replica.receive(frame);
+        } else {
+            server.core().receive(frame);
+        }
         run();
         if (replica.refusedFrames() > damagedFrames) {
             world.report("WireFormat", "SOUND_FRAME_REFUSED", node.place(), " refused an undamaged frame");
@@ -132,7 +176,7 @@ final class NodeProcess {
             return false;
         }
         timerAtNanos = Long.MAX_VALUE;
-        boolean due = node.localNow() >= replica.nextDeadlineNanos();
+        boolean due = node.localNow() >= nextDeadlineNanos();
         if (due && !paused) {
             world.tell(() -> new MachineEvent.TimerFired(id));
             run();
@@ -147,14 +191,18 @@ final class NodeProcess {
         if (!paused) {
             long localNanos = node.localNow();
             node.monitor().turnBegins(localNanos);
-            replica.run(localNanos, turns.begin(replica.appliedIndex()));
+            Pace pace = turns.begin(replica.appliedIndex());
+            if (server == null) {
+                replica.run(localNanos, pace);
+            } else {
+                server.core().run(localNanos, pace);
+                server.ran(localNanos);
+            }
             node.monitor().turnEnded();
             world.outcomes().ran(id, world.now());
             node.noteConfiguration();
             noteLease();
-            if (service != null) {
-                service.ran();
-            }
+
             scheduleTimer();
             if (node.storage().errors().lostRead()) {
                 world.faults().lostRead(node);
@@ -172,7 +220,7 @@ final class NodeProcess {
 
     /** Makes sure that a timer fires when the replica has something due, unless the process is paused. */
     void scheduleTimer() {
-        long deadline = replica.nextDeadlineNanos();
+        long deadline = nextDeadlineNanos();
         if (paused || deadline == Long.MAX_VALUE) {
             return;
         }

@@ -2,6 +2,8 @@ package dev.seaworthy.sim;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.engine.wire.ServiceFrame;
+import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.MessageEvent.Fate;
 import dev.seaworthy.sim.event.MessageEvent.Routed;
 import dev.seaworthy.sim.network.SimNetwork;
@@ -24,7 +26,17 @@ final class NodeTransport implements Transport {
     @Override
     public void send(Member to, ByteBuffer[] frame) {
         ByteBuffer whole = frame.length == 1 ? frame[0] : joined(frame);
-        sendFrame((int) to.nodeId(), whole, monitor.lastSentIdentity());
+        if (to.nodeId() > world.scenario().nodes()) {
+            // A server has added a member for which there is no machine.
+            return;
+        }
+        if (ServiceFrame.is(whole)) {
+            world.tell(() -> new MessageEvent.Sent(
+                    node, Packets.ofService(world.node(node).member(), to, whole), null));
+            sendFrame((int) to.nodeId(), whole, whole.getInt(whole.position() + Integer.BYTES), true);
+        } else {
+            sendFrame((int) to.nodeId(), whole, monitor.lastSentIdentity(), monitor.wasRare());
+        }
     }
 
     private static ByteBuffer joined(ByteBuffer[] parts) {
@@ -40,8 +52,8 @@ final class NodeTransport implements Transport {
     }
 
     /** Hands a frame to the network. */
-    private void sendFrame(int to, ByteBuffer frame, long identity) {
-        int copies = network.route(world.now(), node, to, identity, frame.remaining(), monitor.wasRare());
+    private void sendFrame(int to, ByteBuffer frame, long identity, boolean rare) {
+        int copies = network.route(world.now(), node, to, identity, frame.remaining(), rare);
         world.calm().busyUntil(network.lastInOrderNanos(node, to));
         long number = world.nextFrame();
         if (world.isTraced()) {

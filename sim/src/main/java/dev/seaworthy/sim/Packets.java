@@ -1,10 +1,12 @@
 package dev.seaworthy.sim;
 
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.oracle.LastEntry;
 import dev.seaworthy.sim.oracle.MemberName;
+import java.nio.ByteBuffer;
 
 /** Describes messages for events. For one message. */
 final class Packets implements Message.Handler {
@@ -17,6 +19,12 @@ final class Packets implements Message.Handler {
         Packets packets = new Packets();
         message.deliverTo(packets);
         return packets.packet;
+    }
+
+    /** A frame between two servers, which forwards writes or answers them. */
+    static Packet ofService(Member from, Member to, ByteBuffer frame) {
+        String size = frame.remaining() + " bytes";
+        return new Packet("Forwarding", MemberName.in(from), MemberName.in(to), 0, false, 0, 0, 0, size);
     }
 
     @Override

@@ -18,8 +18,6 @@ import dev.seaworthy.sim.operator.OperatorReply;
 import dev.seaworthy.sim.operator.OperatorRequest;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.scenario.Scenario;
-import dev.seaworthy.sim.watch.WatchMessage;
-import dev.seaworthy.sim.watch.WatchRequest;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -124,8 +122,12 @@ public final class ScenarioRun {
         }
         world.faults().start();
         world.desk().start();
-        world.watching().start();
-        clients.start(0);
+        if (world.served() == null) {
+            clients.start(0);
+        } else {
+            world.served().clients().start();
+            world.served().checkProgress();
+        }
         world.queue().schedule(scenario.healNanos(), EventKind.LOOK, 0, 0, null);
         if (world.judgesCauses()) {
             checkProgress();
@@ -166,11 +168,15 @@ public final class ScenarioRun {
             checkProgress();
             return;
         }
+        if (kind == EventKind.SERVED_LOOK) {
+            world.served().checkProgress();
+            return;
+        }
         int target = queue.target();
         if (dispatch(kind, target, queue.argument(), queue.payload())) {
             events++;
             world.hash().add(queue.atNanos()).add((long) kind << 32 | target).add(identity(kind, queue));
-            if (kind <= EventKind.NODES_LAST) {
+            if (kind <= EventKind.NODES_LAST || kind == EventKind.SERVER_TASK) {
                 observe(world.node(target));
             }
             if (sink != null) {
@@ -203,11 +209,7 @@ public final class ScenarioRun {
             case EventKind.OPERATOR_WAKE -> {
                 return world.desk().onWake(argument);
             }
-            case EventKind.WATCH -> world.watching().onRequest(world.node(target), (WatchRequest) payload);
-            case EventKind.WATCH_MESSAGE -> {
-                return world.watching().onMessage(target, (int) argument, (WatchMessage) payload);
-            }
-            case EventKind.WATCHER_WAKE -> world.watching().onWake(target);
+            case EventKind.SERVER_TASK, EventKind.CLIENT_TASK -> ((Runnable) payload).run();
             case EventKind.ACTION -> world.desk().begin((int) argument, target);
             case EventKind.FAULT_BEGIN -> {
                 return world.faults().begin((int) argument, target);
@@ -268,8 +270,7 @@ public final class ScenarioRun {
 
     private void checkSettled() {
         settled = liveness.isSettled(world.now(), snapshot)
-                && world.leases().haveEnded(world.now(), world.oracles().elections())
-                && world.watching().haveSeenAll();
+                && (world.served() == null || world.served().isIdle());
         if (!settled) {
             world.queue().schedule(world.now() + LOOK_EVERY_NANOS, EventKind.LOOK, 0, 0, null);
         }
@@ -297,7 +298,9 @@ public final class ScenarioRun {
                 world.now(),
                 world.oracles().elections(),
                 world.oracles().committedIndex(),
-                judgement.operations(),
+                world.served() == null
+                        ? judgement.operations()
+                        : world.served().clients().operations(),
                 judgement.unknownOperations(),
                 world.faults().counts(),
                 Optional.ofNullable(world.violation()));

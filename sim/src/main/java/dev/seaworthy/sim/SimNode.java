@@ -161,7 +161,7 @@ final class SimNode {
         if (world.isTraced()) {
             world.tell(StoredEntries.started(id, storage.withAllPayloads(restored), world.history()::words));
         }
-        replica().start(localNow());
+        process.start();
         noteConfiguration();
         storage.look();
         if (restored.hardState().recovering()) {
@@ -210,6 +210,9 @@ final class SimNode {
 
     /** The process is killed. The machine keeps what the process wrote, but nobody waits for its syncs any more. */
     void kill() {
+        if (isUp()) {
+            process.shutDown();
+        }
         if (!isUp()) {
             return;
         }
@@ -281,6 +284,10 @@ final class SimNode {
     private void end() {
         world.oracles().onCrashed(id);
         world.outcomes().ended(id);
+        if (process.server() != null) {
+            process.server().end();
+            world.served().disturb();
+        }
         process = null;
         clock.forgetSleep();
     }

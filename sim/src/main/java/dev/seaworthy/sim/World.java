@@ -9,9 +9,8 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.ReplicaOptions;
-import dev.seaworthy.kv.KvReference;
 import dev.seaworthy.sim.client.HistoryRecorder;
-import dev.seaworthy.sim.client.Specification;
+import dev.seaworthy.sim.client.Store;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.disk.DiskTimes;
 import dev.seaworthy.sim.disk.Platters;
@@ -23,14 +22,13 @@ import dev.seaworthy.sim.kernel.EventQueue;
 import dev.seaworthy.sim.network.SimNetwork;
 import dev.seaworthy.sim.oracle.Conduct;
 import dev.seaworthy.sim.oracle.DurableView;
-import dev.seaworthy.sim.oracle.FencingOracle;
-import dev.seaworthy.sim.oracle.HeldLeaseOracle;
 import dev.seaworthy.sim.oracle.MemberName;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.oracle.ViolationSink;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,17 +49,14 @@ final class World implements ViolationSink {
     private final Oracles oracles;
     private final OutcomeOracle outcomes;
     private final HistoryRecorder history;
-    private final Specification specification;
-    /** Null if another state machine is tested. */
-    private final KvReference store;
 
-    private final HeldLeaseOracle leases;
-    private final FencingOracle fencing = new FencingOracle(this);
     private final Proposals proposals;
     private final FaultInjector faults;
     private final CalmMonitor calm;
     private final OperatorDesk desk;
-    private final WatchDesk watching;
+    /** Null if clients drive the replicas directly. */
+    private final ServedCluster served;
+
     private final List<SimNode> nodes = new ArrayList<>();
     private final Digest hash = new Digest();
     private final SeenStates states;
@@ -81,14 +76,13 @@ final class World implements ViolationSink {
         long electionTimeoutMaxNanos = scenario.limits().electionTimeoutMaxNanos();
         oracles = new Oracles(new Disks(), initialConfiguration(), electionTimeoutMaxNanos, this);
         outcomes = new OutcomeOracle(scenario.nodes(), scenario.progressUnitNanos(), this);
-        specification = subject.specification(this);
-        store = specification.store();
-        leases = new HeldLeaseOracle(scenario, this);
-        history = new HistoryRecorder(specification, draws, Budget.SMALL, this);
+
+        history = new HistoryRecorder(subject.specification(this), draws, Budget.SMALL, this);
         faults = new FaultInjector(this);
         calm = new CalmMonitor(this);
         desk = new OperatorDesk(this);
-        watching = new WatchDesk(this);
+        ServerSpec server = subject instanceof Store ? scenario.effectiveServer() : null;
+        served = server == null ? null : new ServedCluster(this, server);
         for (int id = 1; id <= scenario.nodes(); id++) {
             SimNode node = new SimNode(id, this);
             nodes.add(node);
@@ -161,24 +155,6 @@ final class World implements ViolationSink {
         return history;
     }
 
-    /** What the key-value store must be like after the committed commands; null if another state machine is tested. */
-    KvReference store() {
-        return store;
-    }
-
-    /** The correct answers. */
-    Specification specification() {
-        return specification;
-    }
-
-    FencingOracle fencing() {
-        return fencing;
-    }
-
-    HeldLeaseOracle leases() {
-        return leases;
-    }
-
     Proposals proposals() {
         return proposals;
     }
@@ -201,14 +177,18 @@ final class World implements ViolationSink {
         return desk;
     }
 
-    WatchDesk watching() {
-        return watching;
+    /** The servers and their clients; null if clients drive the replicas directly. */
+    ServedCluster served() {
+        return served;
     }
 
     /** An event has happened at a node; it may trigger faults and actions. */
     void happened(TriggerEvent event, int node) {
         faults.happened(event, node);
         desk.happened(event, node);
+        if (served != null) {
+            served.calm().happened(event);
+        }
     }
 
     List<SimNode> nodes() {
@@ -225,7 +205,7 @@ final class World implements ViolationSink {
     }
 
     /** The configuration with which the first members' disks are initialized; all of them are voters. */
-    private Configuration initialConfiguration() {
+    Configuration initialConfiguration() {
         List<Member> voters = new ArrayList<>();
         for (int id = 1; id <= scenario.voters(); id++) {
             voters.add(MemberName.first(id));

@@ -4,15 +4,15 @@
  * <p>{@link dev.seaworthy.sim.ScenarioRun} runs a {@link dev.seaworthy.sim.scenario.Scenario} to its end and returns a
  * {@link dev.seaworthy.sim.RunResult}. No replica is a model: every {@link dev.seaworthy.sim.SimNode} runs the engine's
  * own replica, the log store of {@code storage} and a state machine, either that of {@code kv} or a user's. They get a
- * simulated clock, network and disk, and cannot tell the difference. What {@code service} does around the store, ending
- * leases and streaming to watchers, has stand-ins here.
+ * simulated clock, network and disk, and cannot tell the difference. In a served run, it also runs the server core and
+ * the watch core of {@code server}, and clients make calls.
  *
  * <p>The packages: {@code kernel} (time and randomness), {@code network}, {@code disk}, {@code scenario} (a run as
  * data, and the generator that derives one from a seed), {@code client} (workload and history), {@code operator}
- * (changes the membership and transfers leadership), {@code watch} (watchers of the store), {@code oracle} (what must
- * hold), {@code event} (what happens, as data), {@code story} and {@code report} (the same for people),
- * {@code campaign} (many seeds), {@code shrink} (the smallest scenario that fails), {@code explore} and
- * {@code schedule} (every order of events of a few cores), {@code testing} (the entry point for users' state machines).
+ * (changes the membership and transfers leadership), {@code server} (served runs), {@code oracle} (what must hold),
+ * {@code event} (what happens, as data), {@code story} and {@code report} (the same for people), {@code campaign} (many
+ * seeds), {@code shrink} (the smallest scenario that fails), {@code explore} and {@code schedule} (every order of
+ * events of a few cores), {@code testing} (the entry point for users' state machines).
  *
  * <p>Invariant: the same scenario gives the same events and the same hash on every JVM. Nothing inside a run reads the
  * real clock, starts a thread or iterates over a hash map.

@@ -2,7 +2,6 @@ package dev.seaworthy.sim.client;
 
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.model.Models;
-import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvQuery;
 import dev.seaworthy.kv.KvReference;
@@ -42,11 +41,6 @@ final class LogReplay implements Specification {
     }
 
     @Override
-    public KvReference store() {
-        return reference;
-    }
-
-    @Override
     public void invoked(ClientOperation operation) {
         // Commands are judged when they are executed.
     }
@@ -77,11 +71,6 @@ final class LogReplay implements Specification {
                 operation instanceof StoreOperation usual ? usual.query() : KvCodec.decodeQuery(operation.encode());
         KvReply expected = reference.query(query, momentAt(appliedIndex));
         compare(expected, answer, () -> operation + ", answered from index " + appliedIndex + ",");
-    }
-
-    @Override
-    public boolean mayRead(String user, KeyRange keys, long appliedIndex) {
-        return reference.mayRead(user, keys, momentAt(appliedIndex));
     }
 
     private KvReference.Moment momentAt(long appliedIndex) {

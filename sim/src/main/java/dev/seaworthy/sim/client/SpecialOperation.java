@@ -7,8 +7,8 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.UserQuery;
 
 /**
- * An operation of one client of the key-value store that is about a lease or a user, or about a key that may be
- * attached to the one or belong to the other. No other kind of operation writes these keys.
+ * An operation of one client of the key-value store that is about a user, or about a key that may belong to one. No
+ * other kind of operation writes these keys.
  *
  * @param client the number of the client, from 1
  * @param number the number of the operation among the client's, from 0

@@ -2,8 +2,6 @@ package dev.seaworthy.sim.client;
 
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
-import dev.seaworthy.kv.KeyRange;
-import dev.seaworthy.kv.KvReference;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -30,16 +28,6 @@ public interface Specification {
     /** The command at this index is about to be {@linkplain #executed executed}, at this cluster time. */
     default void timed(long index, long timeNanos) {
         // Most answers do not depend on the time.
-    }
-
-    /** The committed commands of the key-value store, executed in order; null if another state machine is tested. */
-    default KvReference store() {
-        return null;
-    }
-
-    /** Whether a user may read all keys of a range in the state that has applied the log up to this index. */
-    default boolean mayRead(String user, KeyRange keys, long appliedIndex) {
-        return true;
     }
 
     /** A client begins an operation that belongs to the history. */

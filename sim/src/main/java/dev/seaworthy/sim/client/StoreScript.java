@@ -41,7 +41,7 @@ final class StoreScript implements Script {
     private final WorkloadSpec spec;
     private final int aboutAllPpm;
     private final Draws draws;
-    private final LeaseScript leases;
+
     private final AuthScript users;
 
     /** Per key, the last value known to the client; null for absent. */
@@ -56,16 +56,14 @@ final class StoreScript implements Script {
         this.spec = spec;
         this.aboutAllPpm = aboutAllPpm;
         this.draws = draws;
-        leases = new LeaseScript(client, spec, draws);
+
         users = new AuthScript(client, spec, draws);
         seen = new String[spec.keys()];
     }
 
     @Override
     public ClientOperation operation(long number) {
-        if (number < operations() && leases.isTurn(number)) {
-            return leases.operation(number);
-        }
+
         if (number < operations() && users.isTurn(number)) {
             return users.operation(number);
         }
@@ -87,11 +85,7 @@ final class StoreScript implements Script {
     public Object answered(ClientOperation operation, byte[] result) {
         KvReply answer = KvCodec.decodeReply(result);
         if (operation instanceof SpecialOperation special) {
-            if (leases.isTurn(special.number())) {
-                leases.answered(special.number(), answer);
-            } else {
-                users.answered(special, answer);
-            }
+            users.answered(special, answer);
             return answer;
         }
         StoreOperation asked = (StoreOperation) operation;

@@ -47,9 +47,15 @@ public enum Concern {
     /** Late copies of rare messages. */
     ECHO(22),
     /** Which earlier run a steered seed varies. */
-    STEERING(23);
+    STEERING(23),
+    /** What a server's runtime decides: secrets, and how long its other threads take. */
+    SERVER(24),
+    /** How a client's connection behaves: its flow control, and when its ends notice that it is broken. */
+    CONNECTION(25),
+    /** What an operation of a served run does. */
+    CALL(26);
 
-    static final int CODE_MAX = 23;
+    static final int CODE_MAX = 26;
 
     private final int code;
 

@@ -137,6 +137,9 @@ final class ChangePlan {
     /** A machine's new disk first becomes a learner, and then takes the place of the lost one. */
     private Configuration replacement(Configuration current) {
         for (Member member : current.members()) {
+            if (member.nodeId() > inventory.nodes()) {
+                return current.without(member);
+            }
             if (inventory.isGone(member)) {
                 Member fresh = inventory.member((int) member.nodeId());
                 if (!current.voters().contains(member) && current.voters().contains(fresh)) {

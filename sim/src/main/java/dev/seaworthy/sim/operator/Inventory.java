@@ -10,8 +10,8 @@ public interface Inventory {
     /** The member that the machine is with its current disk. */
     Member member(int node);
 
-    /** Whether a member's disk is gone for good. */
+    /** Whether a member's disk is gone for good, or has never existed. */
     default boolean isGone(Member member) {
-        return !member.equals(member((int) member.nodeId()));
+        return member.nodeId() > nodes() || !member.equals(member((int) member.nodeId()));
     }
 }

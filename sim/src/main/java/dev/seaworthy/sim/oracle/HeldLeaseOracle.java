@@ -6,6 +6,7 @@ import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -17,8 +18,8 @@ import java.util.TreeMap;
  * in true time from the moment at which its client began the last renewal that was acknowledged. Nothing is promised if
  * a clock runs too fast, or leaps forward in that time.
  *
- * <p>At the end of a run, when nobody renews leases any more, all of them must end soon after their time. A new leader
- * begins to count anew, because the time of the log knows nothing of what passed after its last entry.
+ * <p>A lease also ends soon after its time. That time counts while the cluster is calm. Each change of leader adds the
+ * time since the last entry, which is at most {@link ServerLimits.Leases#idleNanosMax}, and the time without a leader.
  *
  * <p>Times are virtual nanoseconds. Not thread safe.
  */
@@ -29,22 +30,27 @@ public final class HeldLeaseOracle {
     private static final int DRIFT_MAX_PPM = 10_000;
 
     private static final long SECOND_NANOS = 1_000_000_000;
-    /** How long after its time a lease may end, in longest election timeouts. */
-    private static final int ENDS_WITHIN_TIMEOUTS = 20;
-    /** How many new leaders may prolong the wait, so that it ends. */
-    private static final int NEW_LEADERS_MAX = 100;
+    /** How long an entry may take until it is applied in a calm cluster, in progress units. */
+    private static final int COMMIT_UNITS = 2;
+    /** The interval of a server's background tasks, in pauses. */
+    private static final int TASK_PAUSES = 4;
 
     private final boolean areClocksGood;
-    private final long endsWithinNanos;
+    private final int slowestPpm;
+    private final long idleNanosMax;
+    /** How long a leader may take to notice that an entry is due, and to commit it. */
+    private final long reactionNanos;
+
     private final ViolationSink sink;
     private final TreeMap<Long, Known> known = new TreeMap<>();
-    /** By the index of their command, the leases that it granted or renewed and nobody was told of yet. */
+    /** By id, the last lease that has expired. */
+    private final TreeMap<Long, Known> expired = new TreeMap<>();
+    /** By the index of their command, the leases that it granted or renewed. */
     private final TreeMap<Long, List<Known>> renewed = new TreeMap<>();
 
     private long leaptNanos = -1;
-    private long restSinceNanos = -1;
-    private long electionsSeen = -1;
-    private int newLeaders;
+    private long calmSinceNanos = Long.MAX_VALUE;
+    private long checkedNanos;
 
     /** A lease from its grant to its end. */
     private static final class Known {
@@ -58,6 +64,9 @@ public final class HeldLeaseOracle {
         private long endIndex;
 
         private long endedNanos;
+        private long renewedNanos;
+        /** How much of its time has certainly passed in earlier calm periods since its renewal. */
+        private long spentNanos;
 
         Known(Lease lease) {
             id = lease.id();
@@ -66,10 +75,17 @@ public final class HeldLeaseOracle {
     }
 
     /** Creates the oracle of one run. */
-    public HeldLeaseOracle(Scenario scenario, ViolationSink sink) {
+    public HeldLeaseOracle(Scenario scenario, ServerLimits limits, ViolationSink sink) {
         areClocksGood =
                 scenario.machines().stream().mapToInt(MachineSpec::driftPpm).allMatch(ppm -> ppm <= DRIFT_MAX_PPM);
-        endsWithinNanos = ENDS_WITHIN_TIMEOUTS * scenario.progressUnitNanos();
+        slowestPpm = Math.min(
+                0,
+                scenario.machines().stream()
+                        .mapToInt(MachineSpec::driftPpm)
+                        .min()
+                        .orElseThrow());
+        idleNanosMax = limits.leases().idleNanosMax();
+        reactionNanos = TASK_PAUSES * limits.calls().pauseNanos() + COMMIT_UNITS * scenario.progressUnitNanos();
         this.sink = sink;
     }
 
@@ -86,18 +102,19 @@ public final class HeldLeaseOracle {
                 if (!(command instanceof LeaseCommand.Revoke)) {
                     lease.endIndex = index;
                     lease.endedNanos = now;
+                    expired.put(lease.id, lease);
                     check(lease);
                 }
             }
         }
         if (command instanceof LeaseCommand.Grant grant && !known.containsKey(grant.id())) {
-            renew(index, List.of(grant.id()), store);
+            renew(now, index, List.of(grant.id()), store);
         } else if (command instanceof LeaseCommand.Renew renewal) {
-            renew(index, renewal.ids(), store);
+            renew(now, index, renewal.ids(), store);
         }
     }
 
-    private void renew(long index, List<Long> ids, StoreView store) {
+    private void renew(long now, long index, List<Long> ids, StoreView store) {
         List<Known> leases = new ArrayList<>();
         for (long id : ids) {
             Lease lease = store.lease(id);
@@ -105,21 +122,34 @@ public final class HeldLeaseOracle {
                 leases.add(known.computeIfAbsent(id, absent -> new Known(lease)));
             }
         }
+        for (Known lease : leases) {
+            lease.renewedNanos = now;
+            lease.spentNanos = 0;
+        }
         renewed.put(index, leases);
     }
 
-    /** A client learns that the command at this index was executed, which it had begun to ask for at this time. */
-    public void answered(long index, long begunNanos) {
-        List<Known> leases = renewed.remove(index);
-        if (leases == null) {
-            return;
-        }
-        for (Known lease : leases) {
-            if (begunNanos + lease.ttlNanos > lease.untilNanos && (lease.endIndex == 0 || index < lease.endIndex)) {
+    /** A client learns that the command at this index has renewed a lease, which it had asked for at this time. */
+    public void answered(long index, long id, long begunNanos) {
+        for (Known lease : renewed.getOrDefault(index, List.of())) {
+            if (lease.id == id && begunNanos + lease.ttlNanos > lease.untilNanos) {
                 lease.sinceNanos = begunNanos;
                 lease.untilNanos = begunNanos + lease.ttlNanos;
                 check(lease);
             }
+        }
+    }
+
+    /** A client library has let its user rely on a lease until now, which it had first asked for at this time. */
+    public void reliedOn(long id, long begunNanos, long now) {
+        Known lease = expired.get(id);
+        if (lease != null && lease.endedNanos < now && areClocksGood && leaptNanos < begunNanos) {
+            sink.report(
+                    HELD_LEASE,
+                    "HOLDER_NOT_NOTIFIED",
+                    "lease " + id + " was ended by ",
+                    entry(lease.endIndex),
+                    ", but its holder relied on it for another " + (now - lease.endedNanos) / 1_000_000 + " ms");
         }
     }
 
@@ -144,31 +174,39 @@ public final class HeldLeaseOracle {
     }
 
     /**
-     * Whether there are no leases. Called repeatedly from the time on at which everything else is at rest; reports a
-     * violation if a lease stays for too long.
+     * Reports a lease that stays for too long. Called periodically.
      *
-     * @param elections how many leaders there have been
+     * @param calmNanos since when the cluster has been calm under one leader; {@link Long#MAX_VALUE} if it is not
      */
-    public boolean haveEnded(long now, long elections) {
-        if (elections != electionsSeen && newLeaders++ <= NEW_LEADERS_MAX) {
-            electionsSeen = elections;
-            restSinceNanos = now;
-        }
+    public void checkExpiry(long now, long calmNanos) {
         for (Known lease : known.values()) {
-            // Twice its time, because clocks may run slowly.
-            if (now - restSinceNanos > 2 * lease.ttlNanos + endsWithinNanos) {
-                sink.report(
-                        HELD_LEASE,
-                        "STAYS",
-                        "lease ",
-                        lease.id,
-                        " is still there ",
-                        (now - restSinceNanos) / 1_000_000,
-                        " ms after the last operation and election, although it lasts for only ",
-                        lease.ttlNanos / 1_000_000,
-                        " ms");
+            if (calmNanos != calmSinceNanos) {
+                lease.spentNanos += Math.max(0, clusterNanos(lease, checkedNanos) - idleNanosMax - reactionNanos);
+            } else if (calmNanos != Long.MAX_VALUE) {
+                long spentNanos = lease.spentNanos + clusterNanos(lease, now);
+                if (spentNanos > lease.ttlNanos + lease.ttlNanos / 100 + reactionNanos) {
+                    sink.report(
+                            HELD_LEASE,
+                            "STAYS",
+                            "lease " + lease.id + " lasts for " + lease.ttlNanos / 1_000_000
+                                    + " ms, but is still there ",
+                            (now - lease.renewedNanos) / 1_000_000 + " ms after its last renewal, of which ",
+                            spentNanos / 1_000_000 + " ms had to count");
+                }
             }
         }
-        return known.isEmpty();
+        calmSinceNanos = calmNanos;
+        checkedNanos = now;
+    }
+
+    /** How far the slowest clock has advanced for a lease in the last calm period, up to this time. */
+    private long clusterNanos(Known lease, long untilNanos) {
+        long nanos = Math.max(0, untilNanos - Math.max(calmSinceNanos, lease.renewedNanos));
+        return nanos + nanos / 1_000_000 * slowestPpm;
+    }
+
+    /** Whether there are no leases but those of tokens, which have negative ids and last while watchers use them. */
+    public boolean haveEnded() {
+        return known.ceilingKey(0L) == null;
     }
 }

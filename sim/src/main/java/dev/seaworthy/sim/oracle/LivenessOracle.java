@@ -94,7 +94,7 @@ public final class LivenessOracle {
          */
         long waitsSince(int client);
 
-        /** Whether no client has an operation in progress or still to come. */
+        /** Whether no client has an operation in progress or still to come, or a lease that is still to end. */
         boolean clientsDone();
 
         /**
@@ -148,10 +148,7 @@ public final class LivenessOracle {
             return false;
         }
         int laggard = laggard(cluster);
-        if (laggard == 0) {
-            // The run may go on until its leases have ended, and whoever lags after a later entry has its time, too.
-            busyAt = nowNanos;
-        } else if (nowNanos - busyAt > convergenceWithinNanos) {
+        if (laggard != 0 && nowNanos - busyAt > convergenceWithinNanos) {
             sink.report(LIVENESS, "LAGGARD", describeLaggard(nowNanos, laggard, cluster));
         }
         return laggard == 0 && cluster.leader() != 0 && cluster.mustRest(cluster.leader());

@@ -243,6 +243,11 @@ public final class Oracles {
         return family.committedElectorate().configuration();
     }
 
+    /** The configuration in force at a committed index. */
+    public Configuration configurationAt(long index) {
+        return ghost.tree().electorate(family.commits.at(index)).configuration();
+    }
+
     /** The index of the entry that holds the newest committed configuration; 0 if none does. */
     public long committedConfigurationIndex() {
         return family.committedElectorate().index();

@@ -49,7 +49,7 @@
  *   <li>Fencing: two holders of a lock write with the same fencing revision, or an earlier one after a later one
  *       ({@code FencingOracle})
  *   <li>Watches: a watcher misses an event, gets it twice or in part, or is told too early that it has got everything
- *       ({@code WatchOracle}, outside this package)
+ *       (in {@code server.oracle}, with the other properties of served runs)
  *   <li>PeerContract: a replica sends a message that no correct replica sends ({@code EffectMonitor})
  *   <li>Halt: a replica finds one of its own invariants broken ({@code EffectMonitor})
  *   <li>Outcome: a request to a running replica has two outcomes, or a linearizable read has none in time

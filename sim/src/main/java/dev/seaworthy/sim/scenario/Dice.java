@@ -38,7 +38,9 @@ final class Dice {
         PHASES(23),
         RECIPE(24),
         LOCKS(25),
-        LATENCY(26);
+        LATENCY(26),
+        SERVER(27),
+        SERVED_WORKLOAD(28);
 
         private final int code;
 

@@ -28,6 +28,8 @@ import java.util.TreeSet;
  *     pausing for a drawn time between operations. After the heal, clients read every key in either case
  * @param expect how the run is expected to fail; null for no expectation. A run that is expected to do harm is not
  *     ended by the oracles that judge causes
+ * @param server the server that every process runs around its replica, and through which clients reach the store; then
+ *     {@code sessions} does not apply. Null if clients drive the replicas directly; see {@link #effectiveServer}
  */
 public record Scenario(
         int format,
@@ -46,7 +48,8 @@ public record Scenario(
         List<Fault> faults,
         long healNanos,
         List<ClientStep> operations,
-        FailureSignature expect) {
+        FailureSignature expect,
+        ServerSpec server) {
     /** The format that this code writes, and the newest one that it reads. */
     public static final int FORMAT = 3;
 
@@ -96,6 +99,46 @@ public record Scenario(
         }
     }
 
+    /** A scenario without a server. */
+    public Scenario(
+            int format,
+            long seed,
+            String profile,
+            int nodes,
+            int voters,
+            Limits limits,
+            ReplicaSpec replica,
+            NetworkSpec network,
+            DiskSpec disk,
+            List<MachineSpec> machines,
+            SessionLimits sessions,
+            WorkloadSpec workload,
+            List<MembershipAction> actions,
+            List<Fault> faults,
+            long healNanos,
+            List<ClientStep> operations,
+            FailureSignature expect) {
+        this(
+                format,
+                seed,
+                profile,
+                nodes,
+                voters,
+                limits,
+                replica,
+                network,
+                disk,
+                machines,
+                sessions,
+                workload,
+                actions,
+                faults,
+                healNanos,
+                operations,
+                expect,
+                null);
+    }
+
     /** A scenario whose clients run their whole workload, without an expected failure. */
     public Scenario(
             int format,
@@ -130,6 +173,38 @@ public record Scenario(
                 : Math.max(limits.electionTimeoutMaxNanos(), 8 * roundNanos);
     }
 
+    /**
+     * The server of a run of the key-value store. Leases and watchers need one, so a scenario that has them but names
+     * none gets a {@linkplain ServerSpec#plain plain} one. Otherwise null.
+     */
+    public ServerSpec effectiveServer() {
+        boolean needed = workload.hasLeases() || workload.watcherCount() > 0;
+        return server == null && needed ? ServerSpec.plain(progressUnitNanos()) : server;
+    }
+
+    /** This scenario with another workload and server. */
+    Scenario served(WorkloadSpec calls, ServerSpec by) {
+        return new Scenario(
+                format,
+                seed,
+                profile,
+                nodes,
+                voters,
+                limits,
+                replica,
+                network,
+                disk,
+                machines,
+                sessions,
+                calls,
+                actions,
+                faults,
+                healNanos,
+                operations,
+                expect,
+                by);
+    }
+
     /** This scenario with another expected failure; null for none. */
     public Scenario expecting(FailureSignature failure) {
         return new Scenario(
@@ -149,14 +224,15 @@ public record Scenario(
                 faults,
                 healNanos,
                 operations,
-                failure);
+                failure,
+                server);
     }
 
     /** This scenario with exactly these client operations before the heal; null for the whole workload. */
     public Scenario doing(List<ClientStep> steps) {
         return new Scenario(
                 format, seed, profile, nodes, voters, limits, replica, network, disk, machines, sessions, workload,
-                actions, faults, healNanos, steps, expect);
+                actions, faults, healNanos, steps, expect, server);
     }
 
     private static void check(List<ClientStep> operations, WorkloadSpec workload) {

@@ -92,7 +92,25 @@ public final class ScenarioGenerator {
     /** The scenario of a seed in a portfolio. Deterministic. */
     public static Scenario generate(long seed, Portfolio portfolio) {
         ScenarioGenerator generator = new ScenarioGenerator(seed, portfolio);
-        return generator.profile == Profile.CORPUS ? generator.mutant() : generator.scenario(portfolio.nodes());
+        return generator.withServer(
+                generator.profile == Profile.CORPUS ? generator.mutant() : generator.scenario(portfolio.nodes()));
+    }
+
+    /** Draws a server for a scenario that needs one, about every second, and lets more of its features meet. */
+    private Scenario withServer(Scenario scenario) {
+        if (scenario.effectiveServer() == null || scenario.server() != null) {
+            return scenario;
+        }
+        Dice dice = dice(Dice.Part.SERVED_WORKLOAD);
+        WorkloadSpec drawn = scenario.workload();
+        Integer leasePpm = drawn.hasLeases() || dice.chance(40) ? dice.logUniform(30_000, 200_000) : null;
+        WorkloadSpec workload = drawn.with(
+                leasePpm,
+                drawn.watchers() != null || dice.chance(30) ? dice.between(1, 3) : null,
+                drawn.hasUsers() || dice.chance(30) ? dice.logUniform(50_000, 400_000) : null,
+                leasePpm != null && dice.chance(50) ? dice.logUniform(100_000, 400_000) : null);
+        ServerKnobs knobs = new ServerKnobs(dice(Dice.Part.SERVER), scenario.progressUnitNanos());
+        return scenario.served(workload, knobs.draw(scenario.nodes(), hazards.allows(Hazards.Circumstance.MEMBERSHIP)));
     }
 
     private Scenario scenario(int wantedNodes) {
@@ -164,7 +182,8 @@ public final class ScenarioGenerator {
                 plan.faults(),
                 mutation.healNanos(),
                 mutation.isBusy() ? null : parent.operations(),
-                null);
+                null,
+                parent.server());
     }
 
     private Knobs knobs() {

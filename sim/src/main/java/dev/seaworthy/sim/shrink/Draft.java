@@ -11,6 +11,7 @@ import dev.seaworthy.sim.scenario.MembershipAction;
 import dev.seaworthy.sim.scenario.NetworkSpec;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.scenario.Trigger;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ final class Draft {
     long healNanos;
     List<ClientStep> operations;
     FailureSignature expect;
+    ServerSpec server;
 
     Draft(Scenario origin) {
         this.origin = origin;
@@ -53,6 +55,7 @@ final class Draft {
         healNanos = origin.healNanos();
         operations = origin.operations();
         expect = origin.expect();
+        server = origin.server();
     }
 
     /** The resulting scenario; empty if it is invalid or equal to the original. */
@@ -75,7 +78,8 @@ final class Draft {
                     faults,
                     healNanos,
                     operations,
-                    expect);
+                    expect,
+                    server);
             return scenario.equals(origin) ? Optional.empty() : Optional.of(scenario);
         } catch (IllegalArgumentException impossible) {
             return Optional.empty();

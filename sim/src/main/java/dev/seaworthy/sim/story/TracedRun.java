@@ -69,6 +69,8 @@ public record TracedRun(Optional<Violation> violation, List<Timed> events) {
             long operation;
             if (timed.event() instanceof RequestSent request && request.client() == client) {
                 operation = request.operation();
+            } else if (timed.event() instanceof ClientEvent.OperationBegun it && it.client() == client) {
+                operation = it.operation();
             } else if (timed.event() instanceof ClientEvent.OperationLeftOut left && left.client() == client) {
                 operation = left.operation();
             } else {

@@ -100,6 +100,7 @@ record Settings(
                         .toList(),
                 heal,
                 operations,
-                drawn.expect());
+                drawn.expect(),
+                store ? drawn.server() : null);
     }
 }

@@ -82,8 +82,9 @@ class LogReplayTest {
         run(new Put(new byte[] {'l'}, new byte[0], false, 7, false), 0);
         run(new LeaseCommand.Expire(), 1_000_000_000);
         run(new LeaseCommand.Expire(), 1_010_000_000);
+        // Refused by both only if the lease has ended.
+        run(new LeaseCommand.Revoke(7), 1_010_000_000);
         assertEquals(List.of(), violations);
-        assertEquals(3, replay.store().revision());
     }
 
     private void run(KvCommand command, long timeNanos) {

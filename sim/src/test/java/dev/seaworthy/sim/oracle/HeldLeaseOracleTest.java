@@ -11,6 +11,8 @@ import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.NetworkSpec;
 import dev.seaworthy.sim.scenario.QuietScenario;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ServerSpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,8 +22,11 @@ class HeldLeaseOracleTest {
     private static final long MILLI = 1_000_000;
 
     private final List<String> violations = new ArrayList<>();
+    private final Scenario scenario = QuietScenario.of(3, 1, NetworkSpec.PLAIN, DiskSpec.PLAIN);
+    /** An entry at least every 600 ms, and 750 ms for a leader to react. */
     private final HeldLeaseOracle oracle = new HeldLeaseOracle(
-            QuietScenario.of(3, 1, NetworkSpec.PLAIN, DiskSpec.PLAIN), found -> violations.add(found.code()));
+            scenario, ServerSpec.plain(300 * MILLI).limits(), found -> violations.add(found.code()));
+
     private final KvStateMachine store = new KvStateMachine();
     private long index;
 
@@ -37,14 +42,14 @@ class HeldLeaseOracleTest {
 
     @Test
     void aLeaseMayEndAfterItsTime() {
-        oracle.answered(index, 0);
+        oracle.answered(index, 7, 0);
         execute(1_000, 1_010, new LeaseCommand.Expire());
         assertEquals(List.of(), violations);
     }
 
     @Test
     void aLeaseThatEndsWhileItsHolderReliesOnItIsReported() {
-        oracle.answered(index, 0);
+        oracle.answered(index, 7, 0);
         execute(999, 1_010, new LeaseCommand.Expire());
         assertEquals(List.of("ENDED_EARLY"), violations);
     }
@@ -55,42 +60,64 @@ class HeldLeaseOracleTest {
         long renewal = index;
         execute(900, 1_410, new LeaseCommand.Expire());
         assertEquals(List.of(), violations);
-        oracle.answered(renewal, 300 * MILLI);
+        oracle.answered(renewal, 7, 300 * MILLI);
         assertEquals(List.of("ENDED_EARLY"), violations);
     }
 
     @Test
     void aRefusedGrantRenewsNothing() {
         execute(800, 800, new LeaseCommand.Grant(7, 1));
-        oracle.answered(index, 700 * MILLI);
+        oracle.answered(index, 7, 700 * MILLI);
         execute(1_000, 1_010, new LeaseCommand.Expire());
         assertEquals(List.of(), violations);
     }
 
     @Test
     void aLeaseMayBeRevokedAtAnyTime() {
-        oracle.answered(index, 0);
+        oracle.answered(index, 7, 0);
         execute(10, 10, new LeaseCommand.Revoke(7));
         assertEquals(List.of(), violations);
     }
 
     @Test
     void nothingIsPromisedIfAClockLeaps() {
-        oracle.answered(index, 0);
+        oracle.answered(index, 7, 0);
         oracle.leapt(500 * MILLI);
         execute(600, 5_000, new LeaseCommand.Expire());
         assertEquals(List.of(), violations);
     }
 
     @Test
-    void aLeaseThatStaysForGoodIsReported() {
-        assertFalse(oracle.haveEnded(0, 1));
-        assertFalse(oracle.haveEnded(2_000 * MILLI, 1));
-        assertFalse(oracle.haveEnded(50_000 * MILLI, 2));
+    void aHolderThatReliesOnAnExpiredLeaseIsReported() {
+        execute(1_000, 1_010, new LeaseCommand.Expire());
+        oracle.reliedOn(7, 0, 1_000 * MILLI);
         assertEquals(List.of(), violations);
-        assertFalse(oracle.haveEnded(100_000 * MILLI, 2));
+        oracle.reliedOn(7, 0, 1_001 * MILLI);
+        assertEquals(List.of("HOLDER_NOT_NOTIFIED"), violations);
+    }
+
+    @Test
+    void aLeaseThatStaysUnderOneLeaderIsReported() {
+        calm(0, 1_750);
+        assertEquals(List.of(), violations);
+        calm(0, 1_800);
         assertEquals(List.of("STAYS"), violations);
-        execute(100_000, 100_000, new LeaseCommand.Expire());
-        assertTrue(oracle.haveEnded(100_000 * MILLI, 2));
+        assertFalse(oracle.haveEnded());
+        execute(1_800, 1_800, new LeaseCommand.Expire());
+        assertTrue(oracle.haveEnded());
+    }
+
+    @Test
+    void aChangeOfLeaderAddsOnlyTheIdleTimeAndTheTimeWithoutALeader() {
+        calm(0, 1_700);
+        calm(9_000, 10_400);
+        assertEquals(List.of(), violations);
+        calm(9_000, 10_450);
+        assertEquals(List.of("STAYS"), violations);
+    }
+
+    private void calm(long sinceMillis, long untilMillis) {
+        oracle.checkExpiry(sinceMillis * MILLI, sinceMillis * MILLI);
+        oracle.checkExpiry(untilMillis * MILLI, sinceMillis * MILLI);
     }
 }

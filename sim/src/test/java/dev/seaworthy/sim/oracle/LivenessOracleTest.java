@@ -80,11 +80,11 @@ class LivenessOracleTest {
     }
 
     @Test
-    void clusterThatWasAtRestHasItsTimeAgain() {
+    void clusterThatWasAtRestGetsNoFurtherTime() {
         assertTrue(oracle.isSettled(HEAL + CONVERGENCE_BOUND, cluster));
         cluster.applied[3] = 4;
         assertFalse(oracle.isSettled(HEAL + 2 * CONVERGENCE_BOUND, cluster));
-        assertEquals(List.of(), violations);
+        assertEquals(1, violations.size());
     }
 
     @Test

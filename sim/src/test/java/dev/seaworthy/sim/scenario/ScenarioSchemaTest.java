@@ -12,6 +12,9 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.kv.watch.Watchers;
+import dev.seaworthy.server.port.ServerLimits;
+import dev.seaworthy.server.watch.WatchLimits;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -29,6 +32,7 @@ class ScenarioSchemaTest {
             "sessions",
             "operations",
             "expect",
+            "server",
             "shape",
             "trigger",
             "slowTurnsPpm",
@@ -55,7 +59,16 @@ class ScenarioSchemaTest {
             Map.entry("fault", Fault.class),
             Map.entry("trigger", Trigger.class),
             Map.entry("operation", ClientStep.class),
-            Map.entry("expectation", FailureSignature.class));
+            Map.entry("expectation", FailureSignature.class),
+            Map.entry("server", ServerSpec.class),
+            Map.entry("serverLimits", ServerLimits.class),
+            Map.entry("callLimits", ServerLimits.Calls.class),
+            Map.entry("responseLimits", ServerLimits.Responses.class),
+            Map.entry("forwardingLimits", ServerLimits.Forwarding.class),
+            Map.entry("leaseLimits", ServerLimits.Leases.class),
+            Map.entry("userLimits", ServerLimits.Users.class),
+            Map.entry("watchLimits", WatchLimits.class),
+            Map.entry("watchBuffer", Watchers.Buffer.class));
 
     private final ObjectMapper mapper = new ObjectMapper();
     private final JsonNode text;

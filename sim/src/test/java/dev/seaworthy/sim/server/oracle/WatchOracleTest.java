@@ -1,4 +1,4 @@
-package dev.seaworthy.sim.watch;
+package dev.seaworthy.sim.server.oracle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -12,6 +12,7 @@ import dev.seaworthy.kv.KvReference;
 import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Transaction;
+import dev.seaworthy.kv.watch.Watch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,8 @@ class WatchOracleTest {
     private final List<String> violations = new ArrayList<>();
     private final KvReference reference = new KvReference();
     private final KvStateMachine store = new KvStateMachine();
-    private final WatchOracle oracle = new WatchOracle(1, reference, found -> violations.add(found.code()));
+    private final WatchOracle oracle = new WatchOracle(reference, found -> violations.add(found.code()));
+    private final WatchOracle.Cursor cursor = oracle.open(1, Watch.of(KEYS, 1));
     private final List<Event> events;
     private long index;
 
@@ -51,7 +53,7 @@ class WatchOracleTest {
     }
 
     private void receive(int from, int to) {
-        oracle.received(1, KEYS, events.subList(from, to));
+        cursor.received(events.subList(from, to), false);
     }
 
     private void assertBroken(String code) {
@@ -61,11 +63,11 @@ class WatchOracleTest {
     @Test
     void everyEventOnceAndInOrderIsRight() {
         receive(0, 1);
-        oracle.progressed(1, KEYS, 2);
+        cursor.progressed(2);
         receive(1, 3);
-        oracle.progressed(1, KEYS, 4);
+        cursor.progressed(4);
         receive(3, 4);
-        oracle.progressed(1, KEYS, 5);
+        cursor.progressed(5);
         assertEquals(List.of(), violations);
     }
 
@@ -92,13 +94,13 @@ class WatchOracleTest {
     @Test
     void progressBeforeItsEventsIsReported() {
         receive(0, 1);
-        oracle.progressed(1, KEYS, 3);
+        cursor.progressed(3);
         assertBroken("EARLY_PROGRESS");
     }
 
     @Test
     void aRevisionThatDoesNotExistIsReported() {
-        oracle.progressed(1, KEYS, 6);
+        cursor.progressed(6);
         assertBroken("UNCOMMITTED");
     }
 
@@ -106,22 +108,36 @@ class WatchOracleTest {
     void eventsOfAnotherKeyAreReported() {
         List<Event> all = store.view().events(KeyRange.all(), 4, Long.MAX_VALUE).events();
         receive(0, 3);
-        oracle.received(1, KEYS, all.subList(0, 1));
+        cursor.received(all.subList(0, 1), false);
         assertBroken("WRONG");
     }
 
     @Test
-    void aCompactionExcusesAGap() {
+    void aCompactionEndsAWatch() {
         execute(new Compact(5));
-        oracle.compacted(1, 1, 5);
-        receive(3, 4);
+        cursor.compacted(5);
         assertEquals(List.of(), violations);
     }
 
     @Test
     void aCompactionThatDidNotHappenIsReported() {
         execute(new Compact(3));
-        oracle.compacted(1, 1, 5);
+        cursor.compacted(5);
         assertBroken("WRONG_COMPACTION");
+    }
+
+    @Test
+    void aRevisionMayContinueAfterAFragment() {
+        cursor.received(events.subList(0, 2), true);
+        assertEquals(3, cursor.firstMissing());
+        receive(2, 4);
+        assertEquals(0, cursor.firstMissing());
+        assertEquals(List.of(), violations);
+    }
+
+    @Test
+    void anEventThatTheFilterExcludesIsReported() {
+        oracle.open(1, new Watch(KEYS, 1, true, false)).received(events, false);
+        assertBroken("WRONG");
     }
 }

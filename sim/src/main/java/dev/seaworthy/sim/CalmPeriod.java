@@ -1,0 +1,72 @@
+package dev.seaworthy.sim;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.sim.scenario.TriggerEvent;
+
+/**
+ * Knows since when a served cluster has been calm: no fault is active, all members run the newest release and follow
+ * one leader closely, and neither the leader nor the configuration changes. Not thread safe.
+ */
+final class CalmPeriod {
+    private final World world;
+    private long sinceNanos = Long.MAX_VALUE;
+    /** The leader's last index at the last check, and at the one before. */
+    private long lastIndex;
+
+    private long dueIndex;
+
+    CalmPeriod(World world) {
+        this.world = world;
+    }
+
+    /** {@link Long#MAX_VALUE} if the cluster is not calm. */
+    long sinceNanos() {
+        return world.calm().hasFault() ? Long.MAX_VALUE : sinceNanos;
+    }
+
+    void disturb() {
+        sinceNanos = Long.MAX_VALUE;
+    }
+
+    void happened(TriggerEvent event) {
+        switch (event) {
+            case BECAME_LEADER, STEPPED_DOWN, CONFIGURATION_APPENDED, TRANSFER_STARTED -> disturb();
+            default -> {}
+        }
+    }
+
+    /** Called twice per progress unit. */
+    void check() {
+        int leader = world.oracles().leader();
+        boolean calm = leader != 0 && !world.calm().hasFault() && isSteady(world.node(leader));
+        sinceNanos = calm ? Math.min(sinceNanos, world.now()) : Long.MAX_VALUE;
+        dueIndex = lastIndex;
+        lastIndex =
+                leader == 0 ? lastIndex : world.node(leader).core().lastEntry().index();
+    }
+
+    private boolean isSteady(SimNode leader) {
+        Configuration configuration = leader.configuration();
+        if (configuration.isJoint()
+                || leader.configurationIndex() != world.oracles().committedConfigurationIndex()) {
+            return false;
+        }
+        for (Member member : configuration.members()) {
+            SimNode node = member.nodeId() > world.scenario().nodes() ? null : world.node((int) member.nodeId());
+            if (node == null || !node.member().equals(member)) {
+                // A learner that does not exist holds up nothing.
+                if (configuration.isVoter(member)) {
+                    return false;
+                }
+            } else if (!node.isUp()
+                    || !node.isNewest()
+                    || node.isRecovering()
+                    || node.core().leaderId() != leader.id()
+                    || node.appliedIndex() < dueIndex) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

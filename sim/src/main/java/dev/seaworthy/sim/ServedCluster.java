@@ -1,0 +1,218 @@
+package dev.seaworthy.sim;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.event.Violated;
+import dev.seaworthy.sim.kernel.Draws;
+import dev.seaworthy.sim.network.SimNetwork;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ServerSpec;
+import dev.seaworthy.sim.server.Environment;
+import dev.seaworthy.sim.server.SimServer;
+import dev.seaworthy.sim.server.client.ServedClients;
+import dev.seaworthy.sim.server.oracle.ServerOracles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Connects the servers, clients and oracles of a served run to the simulated world. Not thread safe. */
+final class ServedCluster implements Environment {
+    /** How long servers may stay busy at rest, in progress units, in addition to twice the timeout of calls. */
+    private static final int IDLE_WITHIN_UNITS = 30;
+
+    private final World world;
+    private final ServerSpec spec;
+    private final CalmPeriod calm;
+    private final ServerOracles oracles;
+    private final ServedClients clients;
+    private final List<MembershipChange> asked = new ArrayList<>();
+    private long restSinceNanos = -1;
+
+    ServedCluster(World world, ServerSpec spec) {
+        this.world = world;
+        this.spec = spec;
+        calm = new CalmPeriod(world);
+        oracles = new ServerOracles(this);
+        oracles.configured(0, world.initialConfiguration());
+        clients = new ServedClients(this);
+    }
+
+    ServedClients clients() {
+        return clients;
+    }
+
+    CalmPeriod calm() {
+        return calm;
+    }
+
+    /** Every membership change that a server has asked for. */
+    List<MembershipChange> asked() {
+        return asked;
+    }
+
+    /** Checks what must happen in time, now and periodically from now on. */
+    void checkProgress() {
+        calm.check();
+        oracles.checkProgress();
+        world.queue().schedule(now() + scenario().progressUnitNanos() / 2 + 1, EventKind.SERVED_LOOK, 0, 0, null);
+    }
+
+    /** Whether the clients have finished and their leases have ended. Called repeatedly after the heal. */
+    boolean finishClients() {
+        return clients.finish() && oracles.leases().haveEnded();
+    }
+
+    /**
+     * Whether the watchers have seen everything and all members are idle. Called repeatedly while everything else is at
+     * rest; reports a violation if that takes too long.
+     */
+    boolean isIdle() {
+        if (!clients.stopWatchers()) {
+            return false;
+        }
+        restSinceNanos = restSinceNanos < 0 ? now() : restSinceNanos;
+        long withinNanos = 2 * spec.limits().calls().timeoutNanos()
+                + IDLE_WITHIN_UNITS * scenario().progressUnitNanos();
+        for (int node = 1; node <= scenario().nodes(); node++) {
+            String load = isMember(node) ? server(node).load() : null;
+            if (load != null) {
+                if (now() - restSinceNanos > withinNanos) {
+                    report("Idle", "NOT_IDLE", Sentence.node(node), " has no clients any more, but still holds ", load);
+                }
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void found(Violated violated) {
+        world.found(violated);
+    }
+
+    @Override
+    public Scenario scenario() {
+        return world.scenario();
+    }
+
+    @Override
+    public ServerSpec spec() {
+        return spec;
+    }
+
+    @Override
+    public long now() {
+        return world.now();
+    }
+
+    @Override
+    public long committedIndex() {
+        return world.oracles().committedIndex();
+    }
+
+    @Override
+    public long appliedIndex(int node) {
+        return world.node(node).appliedIndex();
+    }
+
+    @Override
+    public boolean isMember(int node) {
+        return world.oracles().isMember(node);
+    }
+
+    @Override
+    public long calmSinceNanos() {
+        return calm.sinceNanos();
+    }
+
+    @Override
+    public Draws draws() {
+        return world.draws();
+    }
+
+    @Override
+    public SimNetwork network() {
+        return world.network();
+    }
+
+    @Override
+    public ServerOracles oracles() {
+        return oracles;
+    }
+
+    @Override
+    public void schedule(long atNanos, int node, Runnable action) {
+        world.queue().schedule(atNanos, node == 0 ? EventKind.CLIENT_TASK : EventKind.SERVER_TASK, node, 0, action);
+    }
+
+    @Override
+    public void tell(Supplier<RunEvent> event) {
+        world.tell(event);
+    }
+
+    @Override
+    public boolean isActive(FaultKind kind) {
+        return world.faults().isActive(kind);
+    }
+
+    @Override
+    public SimServer server(int node) {
+        return world.node(node).isUp() ? world.node(node).process().server() : null;
+    }
+
+    @Override
+    public void run(int node) {
+        world.node(node).run();
+    }
+
+    @Override
+    public boolean isPaused(int node) {
+        return world.node(node).process().isPaused();
+    }
+
+    @Override
+    public long localNow(int node) {
+        return world.node(node).localNow();
+    }
+
+    @Override
+    public long trueAt(int node, long localNanos) {
+        return world.node(node).clock().trueAt(localNanos);
+    }
+
+    @Override
+    public Member member(int node) {
+        return world.node(node).member();
+    }
+
+    @Override
+    public Configuration configuration() {
+        return world.oracles().committedConfiguration();
+    }
+
+    @Override
+    public int leader() {
+        return world.oracles().leader();
+    }
+
+    @Override
+    public void membershipAsked(int node, MembershipChange change) {
+        asked.add(change);
+        world.oracles().membershipAsked(node, change);
+    }
+
+    @Override
+    public void membershipAnswered(int node, MembershipChange change, ProposalOutcome outcome) {
+        world.oracles().membershipAnswered(node, change, outcome);
+    }
+
+    @Override
+    public void disturb() {
+        calm.disturb();
+    }
+}

@@ -1,0 +1,130 @@
+package dev.seaworthy.sim.scenario;
+
+import dev.seaworthy.kv.KvLimits;
+import dev.seaworthy.kv.watch.Watchers;
+import dev.seaworthy.server.port.ServerLimits;
+import dev.seaworthy.server.watch.WatchLimits;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Draws the server of a scenario. Each group of limits is either ample, or so small that it is reached. Not thread
+ * safe.
+ */
+final class ServerKnobs {
+    private static final long SECOND_NANOS = 1_000_000_000;
+
+    private final Dice dice;
+    private final long unitNanos;
+    private final ServerSpec plain;
+
+    /** @param unitNanos the scenario's {@link Scenario#progressUnitNanos} */
+    ServerKnobs(Dice dice, long unitNanos) {
+        this.dice = dice;
+        this.unitNanos = unitNanos;
+        plain = ServerSpec.plain(unitNanos);
+    }
+
+    /** @param changesMembers whether clients may change the membership and move the leadership */
+    ServerSpec draw(int nodes, boolean changesMembers) {
+        boolean scarce = dice.chance(50);
+        ServerLimits limits = new ServerLimits(
+                calls(scarce && dice.chance(60)),
+                responses(scarce && dice.chance(70)),
+                forwarding(),
+                leases(),
+                users(scarce && dice.chance(60)),
+                dice.chance(15) ? dice.logUniform(2_000, 40_000) : ServerSpec.AMPLE);
+        return new ServerSpec(
+                limits,
+                dice.chance(70) ? watches() : plain.watchLimits(),
+                relayNodes(nodes),
+                dice.logUniform(10_000, unitNanos / 10 + 10_000),
+                dice.oneOf(0, 500_000, 500_000, 1_000_000),
+                changesMembers ? share(25, 10_000, 80_000) : 0,
+                share(40, 10_000, 80_000),
+                share(25, 50_000, 300_000),
+                share(70, 100_000, 900_000),
+                share(60, 10_000, 200_000),
+                share(50, 20_000, 600_000),
+                dice.chance(40) ? dice.logUniform(16, 600) : 0);
+    }
+
+    private int share(int percent, int minPpm, int maxPpm) {
+        return dice.chance(percent) ? dice.logUniform(minPpm, maxPpm) : 0;
+    }
+
+    private long percentOfUnit(int min, int max) {
+        return 1 + unitNanos * dice.logUniform(min, max) / 100;
+    }
+
+    private ServerLimits.Calls calls(boolean scarce) {
+        return new ServerLimits.Calls(
+                dice.chance(30) ? percentOfUnit(100, 400) : percentOfUnit(600, 1000),
+                percentOfUnit(8, 30),
+                scarce ? dice.logUniform(1, 12) : ServerSpec.AMPLE,
+                scarce && dice.chance(50) ? dice.logUniform(300, 5_000) : ServerSpec.AMPLE,
+                percentOfUnit(100, 400),
+                percentOfUnit(30, 200));
+    }
+
+    private ServerLimits.Responses responses(boolean scarce) {
+        long bytesMax = scarce ? dice.logUniform(2_000, 40_000) : ServerSpec.AMPLE;
+        long smallBytes = dice.logUniform(200, 2_000);
+        return new ServerLimits.Responses(
+                bytesMax,
+                scarce ? bytesMax / dice.between(1, 4) : bytesMax,
+                smallBytes,
+                dice.logUniform(1, smallBytes),
+                dice.chance(60) ? dice.between(1, 4) : 1_000,
+                dice.between(1, 3),
+                scarce ? dice.between(1, 2) : ServerSpec.AMPLE);
+    }
+
+    private ServerLimits.Forwarding forwarding() {
+        return new ServerLimits.Forwarding(
+                percentOfUnit(5, 50),
+                dice.chance(40) ? dice.logUniform(30, 3_000) : ServerSpec.AMPLE,
+                dice.chance(50) ? dice.logUniform(60, 2_000) : 1 << 16);
+    }
+
+    private ServerLimits.Leases leases() {
+        return new ServerLimits.Leases(
+                dice.between(1, 2),
+                dice.between(1, 3),
+                percentOfUnit(50, 400),
+                percentOfUnit(5, 50),
+                dice.logUniform(1, 20),
+                dice.chance(50) ? dice.between(1, 3) : KvLimits.RENEWALS_MAX);
+    }
+
+    private ServerLimits.Users users(boolean scarce) {
+        return new ServerLimits.Users(
+                dice.chance(70)
+                        ? dice.between(1, 3) * SECOND_NANOS
+                        : plain.limits().users().tokenTtlNanos(),
+                dice.between(1, 3),
+                scarce ? dice.between(1, 3) : ServerSpec.AMPLE);
+    }
+
+    private WatchLimits watches() {
+        return new WatchLimits(
+                dice.logUniform(1, 2_000),
+                dice.logUniform(1, 500),
+                dice.between(1, 4),
+                new Watchers.Buffer(dice.logUniform(1, 8), dice.logUniform(200, 5_000)),
+                percentOfUnit(50, 300),
+                percentOfUnit(5, 200));
+    }
+
+    private List<Integer> relayNodes(int nodes) {
+        List<Integer> relaying = new ArrayList<>();
+        boolean mixed = dice.chance(25);
+        for (int node = 1; node <= nodes && mixed; node++) {
+            if (dice.chance(50)) {
+                relaying.add(node);
+            }
+        }
+        return relaying;
+    }
+}

@@ -1,0 +1,120 @@
+package dev.seaworthy.sim.scenario;
+
+import dev.seaworthy.kv.KvLimits;
+import dev.seaworthy.server.port.ServerLimits;
+import dev.seaworthy.server.watch.WatchLimits;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+
+/**
+ * The server that every process runs around its replica, and what clients ask of it beyond the {@link WorkloadSpec}.
+ * Shares and probabilities are in parts per million.
+ *
+ * @param limits the bounds of the server core
+ * @param watchLimits the bounds of the watch core
+ * @param relayNodes the nodes that do not announce forwarding, and so send and get writes through client ports
+ * @param workerMeanNanos the mean time of a job on another thread: a long query, a password, a turn of the watch core
+ * @param etcdClientPpm the share of clients and watchers that follow the rules of etcd's Go client; the others run this
+ *     project's client core
+ * @param memberPpm the share of operations that list or change the members. If there are any, no disk is wiped
+ * @param maintenancePpm the share of operations that are about one member, such as its status or a backup
+ * @param applicationPpm the share of operations for a state machine beside the store; 0 if there is none
+ * @param burstPpm the share of operations that begin right after the previous one
+ * @param cancelPpm the share of operations that their client cancels early
+ * @param slowReaderPpm the share of responses and watch streams that their client reads slowly
+ * @param valueBytesMax the largest padding of a value
+ */
+public record ServerSpec(
+        ServerLimits limits,
+        WatchLimits watchLimits,
+        List<Integer> relayNodes,
+        long workerMeanNanos,
+        int etcdClientPpm,
+        int memberPpm,
+        int maintenancePpm,
+        int applicationPpm,
+        int burstPpm,
+        int cancelPpm,
+        int slowReaderPpm,
+        int valueBytesMax) {
+    /** A count or size from which on a limit is never reached in a simulation. */
+    static final int AMPLE = 1 << 28;
+
+    private static final int CERTAIN_PPM = 1_000_000;
+    private static final int VALUE_BYTES_MAX = 1 << 20;
+
+    public ServerSpec {
+        relayNodes = List.copyOf(relayNodes);
+        requirePositive(limits);
+        int[] shares = {etcdClientPpm, memberPpm, maintenancePpm, applicationPpm, burstPpm, cancelPpm, slowReaderPpm};
+        for (int ppm : shares) {
+            if (ppm < 0 || ppm > CERTAIN_PPM) {
+                throw new IllegalArgumentException(
+                        "a server's probabilities lie between 0 and 1000000 ppm, not at " + ppm);
+            }
+        }
+        if (workerMeanNanos < 0 || valueBytesMax < 0 || valueBytesMax > VALUE_BYTES_MAX) {
+            throw new IllegalArgumentException("need workerMeanNanos >= 0 and valueBytesMax from 0 to "
+                    + VALUE_BYTES_MAX + ", got " + workerMeanNanos + " and " + valueBytesMax);
+        }
+    }
+
+    private static void requirePositive(Record limits) {
+        for (RecordComponent component : limits.getClass().getRecordComponents()) {
+            Object value;
+            try {
+                value = component.getAccessor().invoke(limits);
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("the limits are public records", e);
+            }
+            if (value instanceof Record group) {
+                requirePositive(group);
+            } else if (value instanceof Number number && number.longValue() < 1) {
+                throw new IllegalArgumentException(component.getName() + " must be positive, not " + value);
+            }
+        }
+    }
+
+    /**
+     * A server whose queues and budgets never fill, with clients that neither hurry nor cancel.
+     *
+     * @param unitNanos the scenario's {@link Scenario#progressUnitNanos}, to which all times are proportional
+     */
+    public static ServerSpec plain(long unitNanos) {
+        ServerLimits limits = new ServerLimits(
+                new ServerLimits.Calls(10 * unitNanos, unitNanos / 8 + 1, AMPLE, AMPLE, 3 * unitNanos, unitNanos),
+                new ServerLimits.Responses(AMPLE, AMPLE, 1 << 16, 1 << 10, 1000, AMPLE, AMPLE),
+                new ServerLimits.Forwarding(unitNanos / 4 + 1, AMPLE, 1 << 16),
+                new ServerLimits.Leases(1, 1, 2 * unitNanos, unitNanos / 8 + 1, 20, KvLimits.RENEWALS_MAX),
+                new ServerLimits.Users(3_600_000_000_000L, AMPLE, AMPLE),
+                AMPLE);
+        return new ServerSpec(limits, WatchLimits.of(1 << 20, 2 * unitNanos), List.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    }
+
+    /** Whether the queues and budgets are so large that no call needs to be rejected for overload. */
+    public boolean hasAmpleCapacity() {
+        return limits.calls().waitingMax() >= AMPLE
+                && limits.calls().waitingBytesMax() >= AMPLE
+                && limits.responses().bytesMax() >= AMPLE
+                && limits.responses().connectionBytesMax() >= AMPLE
+                && limits.responses().backupsMax() >= AMPLE
+                && limits.users().hashingWaitingMax() >= AMPLE;
+    }
+
+    /** The same with other limits. */
+    public ServerSpec with(ServerLimits server, WatchLimits watches) {
+        return new ServerSpec(
+                server,
+                watches,
+                relayNodes,
+                workerMeanNanos,
+                etcdClientPpm,
+                memberPpm,
+                maintenancePpm,
+                applicationPpm,
+                burstPpm,
+                cancelPpm,
+                slowReaderPpm,
+                valueBytesMax);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.seaworthy.sim.server;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.kernel.Draws;
+import dev.seaworthy.sim.network.SimNetwork;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.server.oracle.ClusterFacts;
+import dev.seaworthy.sim.server.oracle.ServerOracles;
+import java.util.function.Supplier;
+
+/** What the simulated world provides for servers and their clients. Times are virtual nanoseconds. */
+public interface Environment extends ClusterFacts {
+    Draws draws();
+
+    SimNetwork network();
+
+    ServerOracles oracles();
+
+    /**
+     * Schedules an action.
+     *
+     * @param node the machine on which it runs; 0 for a client
+     */
+    void schedule(long atNanos, int node, Runnable action);
+
+    /** Passes an event to the run's listener, if there is one. */
+    void tell(Supplier<RunEvent> event);
+
+    /** Whether a fault of this kind has begun and not ended. */
+    boolean isActive(FaultKind kind);
+
+    /** The server of a machine; null while it is down. */
+    SimServer server(int node);
+
+    /** Lets the process of a machine handle its inputs, unless it is paused. */
+    void run(int node);
+
+    boolean isPaused(int node);
+
+    /** The reading of a machine's clock. */
+    long localNow(int node);
+
+    /** The earliest time at which a machine's clock shows at least {@code localNanos}. */
+    long trueAt(int node, long localNanos);
+
+    /** The member that a machine is with its current disk. */
+    Member member(int node);
+
+    /** The newest committed configuration. */
+    Configuration configuration();
+
+    /** The running leader of the newest term; 0 if there is none. */
+    int leader();
+
+    /** A server asks its replica for a membership change. */
+    void membershipAsked(int node, MembershipChange change);
+
+    /** A replica reports the outcome of a membership change to its server. */
+    void membershipAnswered(int node, MembershipChange change, ProposalOutcome outcome);
+
+    /** Something that a client has asked for may hold up other calls for a while. */
+    void disturb();
+}

@@ -1,0 +1,155 @@
+package dev.seaworthy.sim.server;
+
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.watch.WatchCommand;
+import dev.seaworthy.server.watch.WatchCore;
+import dev.seaworthy.server.watch.WatchReply;
+import dev.seaworthy.server.watch.WatchStream;
+import dev.seaworthy.sim.server.oracle.StreamOracle;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The messages of a watch stream, with both of its ends. Flow control allows a drawn number of replies that the client
+ * has not read yet. Not thread safe.
+ */
+public final class RemoteWatchStream {
+    private static final int WINDOW_MAX = 64;
+
+    private final Connection connection;
+    private final Environment world;
+    private final RemoteCall<Void> call;
+    private final int watcher;
+    private final Consumer<WatchReply> listener;
+    private final boolean slow;
+
+    private final ServerEnd end = new ServerEnd();
+    private final ArrayDeque<WatchCommand> commands = new ArrayDeque<>();
+    private List<WatchReply> unflushed = new ArrayList<>();
+    private long credit;
+    private boolean readable;
+    private boolean halfClosed;
+
+    /** Null until the stream is admitted. */
+    private SimServer server;
+
+    private Credentials.Verified caller;
+    private StreamOracle oracle;
+
+    /** @param call an {@link OpenStream#WATCH} that has just been sent */
+    public RemoteWatchStream(Connection connection, RemoteCall<Void> call, int watcher, Consumer<WatchReply> listener) {
+        this.connection = connection;
+        this.call = call;
+        this.watcher = watcher;
+        this.listener = listener;
+        world = connection.world();
+        slow = connection.draws().chance(world.spec().slowReaderPpm());
+        credit = connection.draws().logUniform(1, WINDOW_MAX);
+        call.carry(this);
+    }
+
+    /** Sends a request. */
+    public void send(WatchCommand command) {
+        connection.sendToServer(RemoteCall.HEADER_BYTES, at -> {
+            commands.add(command);
+            read();
+        });
+    }
+
+    /** Says that no request follows. */
+    public void halfClose() {
+        connection.sendToServer(RemoteCall.HEADER_BYTES, at -> {
+            halfClosed = true;
+            read();
+        });
+    }
+
+    void openAtServer(SimServer at, Credentials.Verified verified) {
+        server = at;
+        caller = verified;
+        oracle = world.oracles().streamOpened(watcher, at.node(), verified.user());
+        at.watches().post(now -> core().open(end, verified));
+    }
+
+    void endAtServer() {
+        if (server != null) {
+            server.watches().post(now -> core().end(end));
+        }
+    }
+
+    private WatchCore core() {
+        return server.watches().core();
+    }
+
+    /** Passes the next request to the core, if it has asked for one. */
+    private void read() {
+        if (readable && !commands.isEmpty()) {
+            readable = false;
+            WatchCommand command = commands.remove();
+            server.schedule(world.now(), () -> server.input(() -> server.core().recordTokenUse(caller)));
+            server.watches().post(now -> {
+                oracle.onCommand(command);
+                core().onCommand(now, end, command);
+            });
+        }
+        if (halfClosed && commands.isEmpty() && server != null) {
+            halfClosed = false;
+            server.watches().post(now -> core().onHalfClose(now, end));
+        }
+    }
+
+    private void receive(List<WatchReply> replies) {
+        for (WatchReply reply : replies) {
+            if (!call.isEndedAtClient()) {
+                listener.accept(reply);
+            }
+        }
+        // The window update needs no message of its own, since nothing depends on its order.
+        boolean delayed = slow && world.now() < world.scenario().healNanos();
+        server.schedule(world.now() + (delayed ? call.slowReadNanos() / 4 : 0), () -> {
+            boolean blocked = credit <= 0;
+            credit += replies.size();
+            if (blocked) {
+                server.watches().post(now -> core().onCredit(now, end));
+            }
+        });
+    }
+
+    private final class ServerEnd implements WatchStream {
+        @Override
+        public boolean hasCredit() {
+            return credit > 0;
+        }
+
+        @Override
+        public void send(WatchReply reply) {
+            oracle.onReply(reply);
+            credit--;
+            unflushed.add(reply);
+        }
+
+        @Override
+        public void flush() {
+            if (!unflushed.isEmpty()) {
+                List<WatchReply> replies = unflushed;
+                unflushed = new ArrayList<>();
+                connection.sendToClient((long) RemoteCall.HEADER_BYTES * replies.size(), () -> receive(replies));
+            }
+        }
+
+        @Override
+        public void readNext() {
+            readable = true;
+            read();
+        }
+
+        @Override
+        public void complete() {
+            call.respond(new Outcome.Done<>(null, 0, 0), false);
+            server.schedule(world.now(), () -> server.input(call::closeAtServer));
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package dev.seaworthy.sim.server;
+
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.members.MemberCodec;
+import dev.seaworthy.kv.members.MemberDirectory;
+import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.server.ServerCore;
+import dev.seaworthy.server.port.ServerObserver;
+import dev.seaworthy.server.port.ServerOptions;
+import dev.seaworthy.server.port.ServerPorts;
+import dev.seaworthy.server.port.Workers;
+import dev.seaworthy.sim.kernel.Concern;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.server.oracle.ProcessOracle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The server of one process: the production state machine, server core and watch core. Not thread safe. */
+public final class SimServer {
+    /** The id of every simulated cluster. */
+    public static final long CLUSTER_ID = 7;
+
+    private static final String SCHEME = "http://";
+    private static final int MOVED_PERCENT = 20;
+
+    private final Environment world;
+    private final int node;
+    private final DrawSequence draws;
+    private final CounterMachine application;
+    private final ServedStateMachine machine;
+    private final ServerCore core;
+    private final WatchThread watches;
+    private final ProcessOracle oracle;
+    /** The connections that end with the process: those of its clients, and its own to leaders. */
+    private final List<Connection> connections = new ArrayList<>();
+
+    private long membersDigest;
+    private boolean ended;
+
+    /** @param incarnation how many processes the machine has had, this one included */
+    public SimServer(Environment world, int node, int incarnation) {
+        this.world = world;
+        this.node = node;
+        draws = new DrawSequence(world.draws(), Concern.SERVER, node, incarnation);
+        oracle = world.oracles().processStarted(node);
+        application = world.spec().applicationPpm() > 0 ? new CounterMachine() : null;
+        machine = new ServedStateMachine(this::onMembersChanged, application);
+        watches = new WatchThread(world, this, machine.store().view(), draws);
+        ServerPorts ports = new ServerPorts(
+                this::submitJob,
+                new SimRelay(world, this, incarnation),
+                new SimCryptography(draws),
+                url -> url.startsWith(SCHEME) ? url.substring(SCHEME.length()) : null,
+                new Observer());
+        core = new ServerCore(options(incarnation), machine, ports);
+    }
+
+    /** The URL of a machine's port. */
+    public static String url(long node, int port) {
+        return SCHEME + "n" + node + ":" + port;
+    }
+
+    private ServerOptions options(int incarnation) {
+        SortedMap<Long, String> peerUrls = new TreeMap<>();
+        SortedMap<Long, String> clientUrls = new TreeMap<>();
+        for (long id = 1; id <= world.scenario().nodes(); id++) {
+            peerUrls.put(id, url(id, 2380));
+            clientUrls.put(id, url(id, 2379));
+        }
+        boolean moved = incarnation > 1 && world.spec().memberPpm() > 0 && draws.percent(MOVED_PERCENT);
+        if (moved) {
+            peerUrls.put((long) node, url(node, 2380 + incarnation));
+        }
+        long seed = draws.between(1, Long.MAX_VALUE);
+        return new ServerOptions(CLUSTER_ID, seed, world.spec().limits(), peerUrls, clientUrls, moved);
+    }
+
+    /** The core, which the process runs in place of its replica. */
+    public ServerCore core() {
+        return core;
+    }
+
+    /** The capabilities that the process announces if it runs the newest release. */
+    public int capabilities() {
+        boolean relays = world.spec().relayNodes().contains(node);
+        return Capabilities.ALL | core.capabilities() & ~(relays ? Capabilities.FORWARDING : Capabilities.NONE);
+    }
+
+    /** The current state of the store. */
+    public StoreView store() {
+        return machine.store().view();
+    }
+
+    /** A digest of the store, the member records and the application, in constant time. */
+    public StateDigest digest() {
+        StateDigest store = machine.store().digest();
+        return StateDigest.of(new Digest(store.high(), store.low())
+                .add(membersDigest)
+                .add(application == null ? 0 : application.count()));
+    }
+
+    private void onMembersChanged(MemberDirectory directory) {
+        membersDigest = new Digest().add(MemberCodec.encode(directory)).low();
+    }
+
+    /** The core has run at this time of the machine's clock. */
+    public void ran(long localNanos) {
+        oracle.ran(localNanos);
+        watches.schedule();
+    }
+
+    /** Stops the core, as a process does before it exits in an orderly way. */
+    public void stop() {
+        core.stop();
+        oracle.stopped();
+    }
+
+    /** The process is gone, and with it its connections. */
+    public void end() {
+        ended = true;
+        oracle.processEnded();
+        List.copyOf(connections).forEach(Connection::reset);
+    }
+
+    /** What the server still holds, in words; null if it is idle. */
+    public String load() {
+        if (!core.usage().isIdle()) {
+            return core.usage().toString();
+        }
+        return watches.isIdle() ? null : "watches";
+    }
+
+    int node() {
+        return node;
+    }
+
+    ProcessOracle oracle() {
+        return oracle;
+    }
+
+    WatchThread watches() {
+        return watches;
+    }
+
+    void attach(Connection connection) {
+        connections.add(connection);
+    }
+
+    void detach(Connection connection) {
+        connections.remove(connection);
+    }
+
+    /** Gives the core an input and lets the process run, unless it has ended. */
+    void input(Runnable input) {
+        if (!ended) {
+            input.run();
+            world.run(node);
+        }
+    }
+
+    /** Schedules an action, which is dropped if the process has ended by then. */
+    void schedule(long atNanos, Runnable action) {
+        world.schedule(atNanos, node, () -> {
+            if (!ended) {
+                action.run();
+            }
+        });
+    }
+
+    private void submitJob(Workers.Kind kind, Runnable work, Runnable done) {
+        schedule(world.now() + draws.exponential(world.spec().workerMeanNanos()), () -> {
+            work.run();
+            input(() -> core.execute(done));
+        });
+    }
+
+    private final class Observer implements ServerObserver {
+        @Override
+        public void onStoreChanged(StoreView before, StoreView now) {
+            watches.onStoreChanged(before, now);
+        }
+
+        @Override
+        public void onChangingMembership(MembershipChange change) {
+            world.membershipAsked(node, change);
+        }
+
+        @Override
+        public void onMembershipOutcome(MembershipChange change, ProposalOutcome outcome) {
+            world.membershipAnswered(node, change, outcome);
+        }
+
+        @Override
+        public void onBug(RuntimeException bug) {
+            // Reported like every other exception of the code under test.
+            world.schedule(world.now(), node, () -> {
+                throw bug;
+            });
+        }
+    }
+}

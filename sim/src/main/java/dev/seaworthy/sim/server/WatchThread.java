@@ -1,0 +1,89 @@
+package dev.seaworthy.sim.server;
+
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.server.watch.ViewQueue;
+import dev.seaworthy.server.watch.WatchCore;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import java.util.ArrayDeque;
+import java.util.function.LongConsumer;
+
+/** Runs the watch core of a process as its own thread does: in order, and some time behind the replica. */
+final class WatchThread {
+    private static final int STALL_PERCENT = 3;
+
+    private final Environment world;
+    private final SimServer server;
+    private final DrawSequence draws;
+    private final ViewQueue views;
+    private final WatchCore core;
+    private final ArrayDeque<LongConsumer> tasks = new ArrayDeque<>();
+
+    /** When the next turn is scheduled, and when the work became due for which it is. */
+    private long turnNanos = Long.MAX_VALUE;
+
+    private long dueNanos = Long.MAX_VALUE;
+
+    WatchThread(Environment world, SimServer server, StoreView first, DrawSequence draws) {
+        this.world = world;
+        this.server = server;
+        this.draws = draws;
+        views = new ViewQueue(first);
+        core = new WatchCore(views, world.spec().watchLimits());
+    }
+
+    /** The core, which only tasks may call. */
+    WatchCore core() {
+        return core;
+    }
+
+    void onStoreChanged(StoreView before, StoreView now) {
+        if (views.offer(before, now)) {
+            post(core::onStoreChanged);
+        }
+    }
+
+    /** Queues a task, which gets the time of the machine's clock. */
+    void post(LongConsumer task) {
+        tasks.add(task);
+        schedule();
+    }
+
+    /** Makes sure that the thread gets a turn when it has something to do. */
+    void schedule() {
+        long deadline = tasks.isEmpty() ? core.nextDeadlineNanos() : 0;
+        if (deadline == WatchCore.NEVER) {
+            return;
+        }
+        long due = deadline == 0 ? world.now() : Math.max(world.now(), world.trueAt(server.node(), deadline));
+        if (due < dueNanos) {
+            long meanNanos = world.spec().workerMeanNanos() * (draws.percent(STALL_PERCENT) ? 10 : 1);
+            long at = due + 1 + draws.exponential(meanNanos);
+            dueNanos = due;
+            turnNanos = at;
+            server.schedule(at, () -> turn(at));
+        }
+    }
+
+    private void turn(long at) {
+        if (at != turnNanos) {
+            return;
+        }
+        if (!world.isPaused(server.node())) {
+            long now = world.localNow(server.node());
+            while (!tasks.isEmpty()) {
+                tasks.remove().accept(now);
+            }
+            core.onTime(now);
+        }
+        turnNanos = Long.MAX_VALUE;
+        dueNanos = Long.MAX_VALUE;
+        // A paused process calls schedule when it runs again.
+        if (!world.isPaused(server.node())) {
+            schedule();
+        }
+    }
+
+    boolean isIdle() {
+        return tasks.isEmpty() && core.isIdle();
+    }
+}

@@ -1,0 +1,239 @@
+package dev.seaworthy.sim.server.client;
+
+import dev.seaworthy.kv.Event;
+import dev.seaworthy.kv.watch.Watch;
+import dev.seaworthy.retry.ClientCore;
+import dev.seaworthy.retry.ClientEffect;
+import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.RequestOutcome;
+import dev.seaworthy.retry.RetryPolicy;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.LeaseRequest;
+import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.api.Request;
+import dev.seaworthy.server.watch.WatchReply;
+import dev.seaworthy.sim.server.Environment;
+import dev.seaworthy.sim.server.oracle.ProcessOracle;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * This project's client: runs the production {@link ClientCore}, which makes all decisions, on a simulated
+ * {@link CoreTransport}. Not thread safe.
+ */
+final class CoreClient implements ClientLibrary {
+    private final Environment world;
+    private final ClientCore core;
+    private final CoreTransport transport;
+    /** By request, what to do with the effects about it. */
+    private final TreeMap<Long, Consumer<ClientEffect>> requests = new TreeMap<>();
+
+    private final ArrayDeque<ClientEffect> effects = new ArrayDeque<>();
+    /** The operation that has last begun a request or got a reply. The core's own requests are counted as its. */
+    private Operation current;
+
+    private long timerNanos = Long.MAX_VALUE;
+
+    /** @param firstNode the nearest node, from 0 */
+    CoreClient(Environment world, Channel channel, int firstNode) {
+        this.world = world;
+        core = new ClientCore(
+                world.scenario().nodes(), world.scenario().workload().retryNanos());
+        transport = new CoreTransport(world, channel, firstNode, this);
+    }
+
+    @Override
+    public Channel channel() {
+        return transport.channel();
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the transport answers a request with its own outcome
+    public <R> void call(Operation operation, Request<R> request, Consumer<Outcome<R>> listener) {
+        long number = core.call(world.now(), request, policy(request), world.now() + operation.timeoutNanos());
+        awaitOutcome(
+                operation,
+                number,
+                outcome -> listener.accept(
+                        outcome instanceof RequestOutcome.Returned returned
+                                ? (Outcome<R>) returned.value()
+                                : failure(outcome)));
+    }
+
+    private static RetryPolicy policy(Request<?> request) {
+        if (request instanceof KvRequest.Read<?> read && read.serializable()) {
+            return RetryPolicy.STALE_READ;
+        } else if (request instanceof LockRequest.Acquire) {
+            return RetryPolicy.WAIT;
+        } else if (request instanceof LeaseRequest.Renew || request instanceof LockRequest.Resign) {
+            return RetryPolicy.IDEMPOTENT_WRITE;
+        }
+        return ClientLibrary.isRead(request) ? RetryPolicy.READ : RetryPolicy.WRITE;
+    }
+
+    private static <R> Outcome<R> failure(RequestOutcome outcome) {
+        if (outcome instanceof RequestOutcome.Refused refused) {
+            return new Outcome.Rejected<>(Cause.valueOf(refused.reason()));
+        }
+        return outcome instanceof RequestOutcome.Unknown
+                ? new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN)
+                : new Outcome.Rejected<>(Cause.TIMED_OUT);
+    }
+
+    /** Executes a command of the application. */
+    void execute(Operation operation, byte[] command, Consumer<RequestOutcome> listener) {
+        awaitOutcome(operation, core.execute(world.now(), command, world.now() + operation.timeoutNanos()), listener);
+    }
+
+    /** Queries the application. */
+    void query(Operation operation, boolean stale, Consumer<RequestOutcome> listener) {
+        long deadlineNanos = world.now() + operation.timeoutNanos();
+        awaitOutcome(operation, core.query(world.now(), new byte[] {1}, stale, deadlineNanos), listener);
+    }
+
+    private void awaitOutcome(Operation operation, long number, Consumer<RequestOutcome> listener) {
+        operation.scheduleCancel(() -> cancel(number));
+        operation.after(operation.timeoutNanos() + 1, () -> {
+            if (requests.containsKey(number)) {
+                world.report(
+                        ProcessOracle.CALL_OUTCOME,
+                        "CLIENT_DEADLINE_MISSED",
+                        "c" + operation.client + "." + operation.number + " has no outcome after its deadline");
+            }
+        });
+        begin(operation, number, effect -> listener.accept(((ClientEffect.Complete) effect).outcome()));
+    }
+
+    @Override
+    public Session session(Operation operation, long ttlSeconds, byte[] lock, SessionListener listener) {
+        long deadlineNanos = world.now() + operation.timeoutNanos();
+        long number = lock == null
+                ? core.lease(world.now(), ttlSeconds, deadlineNanos)
+                : core.lock(world.now(), lock, ttlSeconds, deadlineNanos);
+        begin(operation, number, new SessionEffects(listener));
+        return revoke -> {
+            if (revoke) {
+                core.release(world.now(), number, world.now() + operation.timeoutNanos());
+                carryOut();
+            } else {
+                cancel(number);
+            }
+        };
+    }
+
+    /** Also tells the oracle of leases for how long the core has let its user rely on the lease. */
+    private final class SessionEffects implements Consumer<ClientEffect> {
+        private final SessionListener listener;
+        private final long begunNanos = world.now();
+        private long lease;
+
+        SessionEffects(SessionListener listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public void accept(ClientEffect effect) {
+            if (effect instanceof ClientEffect.LeaseGranted granted) {
+                lease = granted.leaseId();
+                listener.onGranted(lease);
+            } else if (effect instanceof ClientEffect.LockAcquired acquired) {
+                listener.onLocked((LockRequest.QueueEntry) ((Outcome.Done<?>) acquired.entry()).value());
+            } else {
+                world.oracles().leases().reliedOn(lease, begunNanos, world.now());
+                listener.onEnded();
+            }
+        }
+    }
+
+    @Override
+    public Runnable watch(Operation operation, Watch watch, WatchListener listener) {
+        long number = core.watch(world.now(), watch, watch.from());
+        begin(operation, number, effect -> {
+            if (effect instanceof ClientEffect.WatchStarted) {
+                listener.onStarted(transport.lastCreatedRevision());
+            } else if (effect instanceof ClientEffect.WatchEvents it) {
+                WatchReply.Events reply = (WatchReply.Events) it.message();
+                List<Event> fresh =
+                        reply.events().subList(it.duplicates(), reply.events().size());
+                listener.onEvents(transport.lastNode(), fresh, reply.fragment());
+            } else {
+                RequestOutcome outcome = ((ClientEffect.Complete) effect).outcome();
+                long compacted = outcome instanceof RequestOutcome.Compacted it ? it.compactRevision() : 0;
+                listener.onEnded(transport.lastNode(), compacted);
+            }
+        });
+        return () -> {
+            requests.remove(number);
+            cancel(number);
+        };
+    }
+
+    private void cancel(long number) {
+        core.cancel(world.now(), number);
+        carryOut();
+    }
+
+    private void begin(Operation operation, long number, Consumer<ClientEffect> handler) {
+        current = operation;
+        transport.assign(number, operation);
+        requests.put(number, handler);
+        // In an event of its own, so that no listener is called before this method returns.
+        operation.after(0, this::carryOut);
+    }
+
+    /** The transport has a reply. */
+    void onReply(Operation operation, ClientEffect.Send attempt, MemberReply reply) {
+        current = operation;
+        if (reply instanceof MemberReply.Answered && world.leader() != 0 && operation.draws.percent(20)) {
+            core.onLeader(transport.position(world.leader()));
+        }
+        core.onReply(world.now(), attempt, reply);
+        carryOut();
+    }
+
+    private void carryOut() {
+        effects.addAll(core.takeEffects());
+        while (!effects.isEmpty()) {
+            carryOut(effects.remove());
+        }
+        long deadlineNanos = Math.max(world.now(), core.nextDeadlineNanos());
+        if (deadlineNanos < timerNanos) {
+            timerNanos = deadlineNanos;
+            world.schedule(deadlineNanos, 0, this::onTimer);
+        }
+    }
+
+    private void onTimer() {
+        if (world.now() == timerNanos) {
+            timerNanos = Long.MAX_VALUE;
+            core.onTime(world.now());
+            carryOut();
+        }
+    }
+
+    private void carryOut(ClientEffect effect) {
+        Consumer<ClientEffect> handler = null;
+        if (effect instanceof ClientEffect.Send send) {
+            transport.send(send, current);
+        } else if (effect instanceof ClientEffect.Cancel cancel) {
+            transport.cancel(cancel.attempt());
+        } else if (effect instanceof ClientEffect.Complete it) {
+            handler = requests.remove(it.request());
+        } else if (effect instanceof ClientEffect.WatchStarted it) {
+            handler = requests.get(it.request());
+        } else if (effect instanceof ClientEffect.WatchEvents it) {
+            handler = requests.get(it.request());
+        } else if (effect instanceof ClientEffect.LeaseGranted it) {
+            handler = requests.get(it.request());
+        } else if (effect instanceof ClientEffect.LockAcquired it) {
+            handler = requests.get(it.request());
+        }
+        if (handler != null) {
+            handler.accept(effect);
+        }
+    }
+}

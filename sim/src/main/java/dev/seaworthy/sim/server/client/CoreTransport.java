@@ -1,0 +1,250 @@
+package dev.seaworthy.sim.server.client;
+
+import dev.seaworthy.engine.session.SessionCommand;
+import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.kv.Event;
+import dev.seaworthy.kv.watch.Watch;
+import dev.seaworthy.retry.ClientEffect.Send;
+import dev.seaworthy.retry.MemberCall;
+import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.SessionId;
+import dev.seaworthy.retry.StoreCall;
+import dev.seaworthy.retry.StoreReply;
+import dev.seaworthy.retry.StoreReply.WatchUpdate;
+import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.LeaseRequest;
+import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.api.Request;
+import dev.seaworthy.server.watch.WatchCommand;
+import dev.seaworthy.server.watch.WatchReply;
+import dev.seaworthy.sim.server.Environment;
+import dev.seaworthy.sim.server.ResponseListener;
+import dev.seaworthy.sim.server.SimServer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Translates between a {@link ClientCore} and the server's calls, as gRPC does in production. Not thread safe. */
+final class CoreTransport {
+    private static final long CLUSTER = SimServer.CLUSTER_ID;
+
+    private final Environment world;
+    private final Channel channel;
+    private final int firstNode;
+    private final CoreClient client;
+    /** By request, the operation in whose name its calls appear in the timeline. */
+    private final TreeMap<Long, Operation> operations = new TreeMap<>();
+
+    private final TreeMap<Send, Channel.Attempt> attempts =
+            new TreeMap<>(Comparator.comparingLong(Send::request).thenComparingInt(Send::attempt));
+
+    private int lastNode;
+    private long lastCreatedRevision;
+
+    CoreTransport(Environment world, Channel channel, int firstNode, CoreClient client) {
+        this.world = world;
+        this.channel = channel;
+        this.firstNode = firstNode;
+        this.client = client;
+    }
+
+    Channel channel() {
+        return channel;
+    }
+
+    /** The node that has sent the last reply. */
+    int lastNode() {
+        return lastNode;
+    }
+
+    /** The revision of the last reply that has created a watch. */
+    long lastCreatedRevision() {
+        return lastCreatedRevision;
+    }
+
+    /** The core's number for a node. */
+    int position(int node) {
+        return Math.floorMod(node - 1 - firstNode, world.scenario().nodes());
+    }
+
+    void assign(long request, Operation operation) {
+        operations.put(request, operation);
+    }
+
+    void cancel(Send send) {
+        Channel.Attempt attempt = attempts.remove(send);
+        if (attempt != null) {
+            attempt.cancel();
+        }
+    }
+
+    /** @param cause the operation for a request that the core has begun by itself */
+    void send(Send send, Operation cause) {
+        Operation operation = operations.computeIfAbsent(send.request(), absent -> cause);
+        MemberCall call = send.call();
+        if (call instanceof StoreCall.Watch watch) {
+            new WatchExchange(send, operation).open((Watch) watch.keys(), watch.startRevision());
+        } else if (call instanceof StoreCall.Unary unary) {
+            unary(send, operation, (Request<?>) unary.request(), done -> new StoreReply.Response(CLUSTER, done));
+        } else if (call instanceof StoreCall.Acquire it) {
+            LockRequest.Acquire acquire = new LockRequest.Acquire((byte[]) it.name(), it.leaseId(), new byte[0]);
+            unary(send, operation, acquire, done -> new StoreReply.Response(CLUSTER, done));
+        } else if (call instanceof StoreCall.Grant it) {
+            LeaseRequest.Grant grant = new LeaseRequest.Grant(0, it.ttlSeconds());
+            unary(
+                    send,
+                    operation,
+                    grant,
+                    done -> lease(done.value().id(), done.value().ttlSeconds()));
+        } else if (call instanceof StoreCall.Renew it) {
+            LeaseRequest.Renew renew = new LeaseRequest.Renew(List.of(it.leaseId()));
+            unary(
+                    send,
+                    operation,
+                    renew,
+                    done -> lease(it.leaseId(), done.value().get(0)));
+        } else if (call instanceof StoreCall.Revoke it) {
+            unary(send, operation, new LeaseRequest.Revoke(it.leaseId()), done -> lease(it.leaseId(), 0));
+        } else if (call instanceof MemberCall.Query it) {
+            ApplicationRequest.Query query = new ApplicationRequest.Query(it.query(), it.stale());
+            unary(send, operation, query, done -> new MemberReply.Answered(done.value()));
+        } else {
+            unary(send, operation, submit(call), done -> reply(done.value().reply()));
+        }
+    }
+
+    private static MemberReply lease(long id, long ttlSeconds) {
+        return new StoreReply.LeaseState(CLUSTER, id, ttlSeconds);
+    }
+
+    private static ApplicationRequest.Submit submit(MemberCall call) {
+        if (call instanceof MemberCall.Execute it) {
+            SessionId session = it.session();
+            return new ApplicationRequest.Submit(
+                    new SessionCommand.Execute(session.number(), it.sequence(), it.firstUnanswered(), it.command()),
+                    session.clusterId());
+        }
+        return new ApplicationRequest.Submit(new SessionCommand.Open(0), 0);
+    }
+
+    private static MemberReply reply(SessionReply reply) {
+        return switch (reply.status()) {
+            case OPENED -> new MemberReply.Opened(new SessionId(CLUSTER, reply.clientId()));
+            case APPLIED, REPEATED -> new MemberReply.Answered(reply.result());
+            case EXPIRED -> new MemberReply.Expired();
+            default -> new MemberReply.Failed(true, reply.status().name());
+        };
+    }
+
+    private <R> void unary(
+            Send send, Operation operation, Request<R> request, Function<Outcome.Done<R>, MemberReply> answer) {
+        Exchange<R> exchange = new Exchange<>(send, operation, answer);
+        boolean requiresLeader = request instanceof LockRequest.Acquire;
+        attempts.put(
+                send, channel.send(operation, exchange.node, request, send.timeoutNanos(), requiresLeader, exchange));
+    }
+
+    private MemberReply rejection(Send send, Cause cause) {
+        if (cause == Cause.LEASE_NOT_FOUND && send.call() instanceof StoreCall.Revoke revoke) {
+            return lease(revoke.leaseId(), 0);
+        } else if (channel.renewsToken(cause)) {
+            return new MemberReply.TokenRejected(cause.name());
+        }
+        return ClientLibrary.isTransient(cause)
+                ? new MemberReply.Failed(true, cause.name())
+                : new MemberReply.Refused(cause.name());
+    }
+
+    /** One attempt. */
+    private final class Exchange<R> implements ResponseListener<R> {
+        private final Send send;
+        private final Operation operation;
+        private final Function<Outcome.Done<R>, MemberReply> answer;
+        private final int node;
+
+        Exchange(Send send, Operation operation, Function<Outcome.Done<R>, MemberReply> answer) {
+            this.send = send;
+            this.operation = operation;
+            this.answer = answer;
+            node = 1 + (firstNode + send.member()) % world.scenario().nodes();
+        }
+
+        @Override
+        public void onOutcome(Outcome<R> outcome) {
+            if (outcome instanceof Outcome.Done<R> done) {
+                end(answer.apply(done));
+            } else if (outcome instanceof Outcome.Rejected) {
+                end(rejection(send, outcome.cause()));
+            } else {
+                end(new MemberReply.Failed(false, outcome.cause().name()));
+            }
+        }
+
+        @Override
+        public void onConnectionLost(boolean sent) {
+            end(new MemberReply.Failed(!sent, "connection lost"));
+        }
+
+        void end(MemberReply reply) {
+            cancel(send);
+            deliver(reply);
+        }
+
+        void deliver(MemberReply reply) {
+            lastNode = node;
+            client.onReply(operation, send, reply);
+        }
+    }
+
+    /** One attempt at a watch, which has a stream of its own. */
+    private final class WatchExchange implements Channel.StreamListener {
+        private final Exchange<Void> exchange;
+
+        WatchExchange(Send send, Operation operation) {
+            exchange = new Exchange<>(send, operation, done -> new MemberReply.Failed(true, "stream ended"));
+        }
+
+        void open(Watch watch, long startRevision) {
+            WatchCommand.Options options = new WatchCommand.Options(watch.puts(), watch.deletes(), true, true, true);
+            WatchCommand create = new WatchCommand.Create(0, watch.keys(), startRevision, options);
+            attempts.put(
+                    exchange.send, channel.watch(exchange.operation, exchange.node, true, this, it -> it.send(create)));
+        }
+
+        @Override
+        public void onReply(WatchReply reply) {
+            if (reply instanceof WatchReply.Events it) {
+                List<Long> revisions = it.events().stream().map(Event::revision).toList();
+                update(it.fragment() ? WatchUpdate.Kind.FRAGMENT : WatchUpdate.Kind.EVENTS, reply, revisions);
+            } else if (reply instanceof WatchReply.Created) {
+                lastCreatedRevision = reply.revision();
+                update(WatchUpdate.Kind.CREATED, reply, List.of());
+            } else if (reply instanceof WatchReply.Progress) {
+                update(WatchUpdate.Kind.PROGRESS, reply, List.of());
+            } else if (reply instanceof WatchReply.Compacted it) {
+                exchange.end(new StoreReply.Compacted(CLUSTER, it.compactRevision()));
+            } else if (reply instanceof WatchReply.Rejected it) {
+                exchange.end(rejection(exchange.send, Watcher.causeOf(it.reason())));
+            } else if (reply instanceof WatchReply.Denied it) {
+                exchange.end(rejection(exchange.send, Watcher.causeOf(it.reason())));
+            }
+        }
+
+        private void update(WatchUpdate.Kind kind, WatchReply reply, List<Long> revisions) {
+            exchange.deliver(new WatchUpdate(CLUSTER, kind, reply.revision(), revisions, reply));
+        }
+
+        @Override
+        public void onOutcome(Outcome<Void> outcome) {
+            exchange.onOutcome(outcome);
+        }
+
+        @Override
+        public void onConnectionLost(boolean sent) {
+            exchange.onConnectionLost(sent);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package dev.seaworthy.sim.server.client;
+
+import dev.seaworthy.kv.User;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.sim.kernel.Concern;
+import dev.seaworthy.sim.server.Environment;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The client libraries of one client or watcher, one for each identity under which it calls. */
+final class Libraries {
+    private final Environment world;
+    private final int endpoint;
+    private final boolean etcdStyle;
+    private final String user;
+    private final List<ClientLibrary> all = new ArrayList<>();
+    private final CoreClient application;
+
+    /** @param user the name of the client's own user */
+    Libraries(Environment world, int endpoint, String user) {
+        this.world = world;
+        this.endpoint = endpoint;
+        this.user = user;
+        etcdStyle = world.draws().chance(world.spec().etcdClientPpm(), Concern.CALL, -1, endpoint, 0);
+        add(User.ROOT, Credentials.NONE);
+        add(user, Credentials.NONE);
+        add(null, new Credentials.Certificate(User.ROOT));
+        add(null, new Credentials.Certificate(user));
+        add(null, Credentials.NONE);
+        add(null, new Credentials.Token("forged"));
+        application =
+                new CoreClient(world, new Channel(world, endpoint, all.size(), User.ROOT, Credentials.NONE), first());
+    }
+
+    private void add(String login, Credentials credentials) {
+        Channel channel = new Channel(world, endpoint, all.size(), login, credentials);
+        all.add(etcdStyle ? new EtcdClient(world, channel, first()) : new CoreClient(world, channel, first()));
+    }
+
+    private int first() {
+        return endpoint % world.scenario().nodes();
+    }
+
+    /** The name of the client's own user. */
+    String userName() {
+        return user;
+    }
+
+    /** Logs in as root. */
+    ClientLibrary root() {
+        return all.get(0);
+    }
+
+    /** Logs in as the client's own user. */
+    ClientLibrary user() {
+        return all.get(1);
+    }
+
+    /** Has the certificate of root, and so works whatever has happened to passwords. */
+    ClientLibrary certifiedRoot() {
+        return all.get(2);
+    }
+
+    /** For the state machine beside the store, which etcd's clients do not know. */
+    CoreClient application() {
+        return application;
+    }
+
+    /** Root in so many per cent of the cases; otherwise mostly the own user, and rarely invalid credentials. */
+    ClientLibrary draw(Operation operation, int rootPercent) {
+        if (!world.scenario().workload().hasUsers() || operation.draws.percent(rootPercent)) {
+            return root();
+        }
+        return operation.draws.percent(65) ? user() : all.get(2 + operation.draws.below(all.size() - 2));
+    }
+}

@@ -1,0 +1,193 @@
+package dev.seaworthy.sim.server.client;
+
+import dev.seaworthy.kv.DeleteRange;
+import dev.seaworthy.kv.KeyRange;
+import dev.seaworthy.kv.Range;
+import dev.seaworthy.retry.RequestOutcome;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.sim.event.ClientEvent;
+import dev.seaworthy.sim.kernel.Concern;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.Draws;
+import dev.seaworthy.sim.scenario.ClientStep;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.ServerSpec;
+import dev.seaworthy.sim.scenario.WorkloadSpec;
+import dev.seaworthy.sim.server.Environment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * One client. It begins its operations at drawn times, so that several may be under way. After the heal, when all have
+ * ended, it writes and reads once more, and repeats that until it succeeds. Not thread safe.
+ */
+final class ServedClient {
+    private static final long CERTAIN_PPM = Draws.CERTAIN_PPM;
+    /** How long an operation with all its calls may take, in progress units. */
+    private static final int OPERATION_UNITS_MAX = 100;
+
+    private final Environment world;
+    private final int number;
+    private final WorkloadSpec workload;
+    private final Libraries libraries;
+    /** By number, the operations before the heal and their times; null if the client performs its whole workload. */
+    private final TreeMap<Long, Long> steps;
+
+    private final List<Operation> begun = new ArrayList<>();
+    private long lastBegunNanos;
+    private boolean hasBegunAll;
+    /** When the closing operation began; -1 before that. */
+    private long closingNanos = -1;
+
+    private boolean done;
+
+    ServedClient(Environment world, int number) {
+        this.world = world;
+        this.number = number;
+        workload = world.scenario().workload();
+        libraries = new Libraries(world, world.scenario().nodes() + number, UserWorkload.userOf(number));
+        List<ClientStep> listed = world.scenario().operations();
+        steps = listed == null ? null : new TreeMap<>();
+        if (listed != null) {
+            listed.stream().filter(it -> it.client() == number).forEach(it -> steps.put(it.operation(), it.atNanos()));
+        }
+    }
+
+    /** Schedules the first operation from this number on. */
+    void schedule(long from) {
+        Long next = steps == null ? Long.valueOf(from) : steps.ceilingKey(from);
+        if (next == null || next >= workload.operationsPerClient()) {
+            hasBegunAll = true;
+            return;
+        }
+        long atNanos = steps == null ? world.now() + thinkNanos(next) : Math.max(world.now(), steps.get(next));
+        world.schedule(atNanos, 0, () -> {
+            schedule(next + 1);
+            begin(new Operation(world, number, next));
+        });
+    }
+
+    /** Bursts leave the mean unchanged. */
+    private long thinkNanos(long operation) {
+        int burstPpm = world.spec().burstPpm();
+        if (world.draws().chance(burstPpm, Concern.WORKLOAD, number, operation, 0)) {
+            return 0;
+        }
+        long meanNanos = workload.thinkMeanNanos() / (CERTAIN_PPM - burstPpm) * CERTAIN_PPM;
+        return world.draws().exponential(meanNanos, Concern.WORKLOAD, number, operation, 1);
+    }
+
+    private void begin(Operation operation) {
+        boolean reads = operation.draws.chance(workload.getPpm());
+        boolean stormOver = steps == null && world.now() >= world.scenario().healNanos();
+        if (stormOver) {
+            return;
+        } else if (world.isActive(FaultKind.IDLE) || !reads && world.isActive(FaultKind.READ_ONLY)) {
+            world.tell(() -> new ClientEvent.OperationLeftOut(number, operation.number));
+            return;
+        }
+        begun.add(operation);
+        lastBegunNanos = world.now();
+        if (world.isActive(FaultKind.READ_ONLY) || !beginSpecial(operation)) {
+            if (reads) {
+                KeyWorkload.read(operation, libraries.draw(operation, 50));
+            } else {
+                KeyWorkload.write(operation, libraries.draw(operation, 50));
+            }
+        }
+    }
+
+    /** Begins an operation that is not about keys; false if the draws choose none. */
+    private boolean beginSpecial(Operation operation) {
+        DrawSequence draws = operation.draws;
+        ServerSpec spec = world.spec();
+        // All are drawn in any case, so that removing one workload leaves the other operations as they are.
+        boolean locks = draws.chance(workload.hasLocks() ? workload.lockPpm() / 3 : 0);
+        boolean leases = draws.chance(workload.hasLeases() ? workload.leasePpm() : 0);
+        boolean users = draws.chance(workload.hasUsers() ? workload.userPpm() : 0);
+        boolean members = draws.chance(spec.memberPpm());
+        boolean maintenance = draws.chance(spec.maintenancePpm());
+        boolean application = draws.chance(spec.applicationPpm());
+        if (locks) {
+            LockWorkload.perform(operation, libraries.draw(operation, 70));
+        } else if (leases) {
+            LeaseWorkload.perform(operation, libraries.draw(operation, 50));
+        } else if (users) {
+            UserWorkload.perform(operation, libraries);
+        } else if (members) {
+            AdminWorkload.changeMembers(operation, libraries.draw(operation, 80));
+        } else if (maintenance) {
+            AdminWorkload.maintain(operation, libraries.draw(operation, 50));
+        } else if (application) {
+            useApplication(operation);
+        }
+        return locks || leases || users || members || maintenance || application;
+    }
+
+    private void useApplication(Operation operation) {
+        if (operation.draws.percent(40)) {
+            operation.begin(() -> "query the application");
+            libraries.application().query(operation, operation.draws.percent(30), it -> operation.end(words(it)));
+            return;
+        }
+        byte[] command = operation.uniqueValue();
+        operation.begin(() -> "command for the application");
+        libraries.application().execute(operation, command, outcome -> {
+            if (outcome instanceof RequestOutcome.Refused || outcome instanceof RequestOutcome.Unavailable) {
+                world.oracles().commandRejected(command);
+            }
+            operation.end(words(outcome));
+        });
+    }
+
+    private static String words(RequestOutcome outcome) {
+        return outcome instanceof RequestOutcome.Done ? "done" : outcome.toString();
+    }
+
+    /** Whether the client has finished. Called repeatedly after the heal; begins the closing operation in time. */
+    boolean finish() {
+        if (closingNanos < 0 && hasBegunAll && begun.stream().allMatch(Operation::isEnded)) {
+            closingNanos = world.now();
+            Operation closing = new Operation(world, number, workload.operationsPerClient()).patient();
+            closing.begin(() -> "delete a key and read all");
+            begun.add(closing);
+            close(closing);
+        }
+        return done;
+    }
+
+    /** A deletion, because it needs no space, of a key that nothing else writes. */
+    private void close(Operation closing) {
+        ClientLibrary library = libraries.certifiedRoot();
+        Runnable again = () -> closing.after(1 + closing.units(1) / 8, () -> close(closing));
+        DeleteRange delete = new DeleteRange(KeyRange.single(closing.uniqueValue()), false);
+        KeyWorkload.write(closing, library, delete, deleted -> {
+            if (deleted.cause() != null) {
+                again.run();
+                return;
+            }
+            library.call(closing, KvRequest.Read.of(Range.of(KeyRange.all()), false), read -> {
+                done = read.cause() == null;
+                if (done) {
+                    closing.end(read);
+                } else {
+                    again.run();
+                }
+            });
+        });
+    }
+
+    /** Since when an answer is due; -1 if none is. */
+    long waitsSince() {
+        if (closingNanos >= 0) {
+            return done ? -1 : closingNanos;
+        }
+        long dueNanos = lastBegunNanos + OPERATION_UNITS_MAX * world.scenario().progressUnitNanos();
+        return hasBegunAll && dueNanos < world.now() ? dueNanos : -1;
+    }
+
+    int operations() {
+        return begun.size();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.seaworthy.sim.server.client;
+
+import dev.seaworthy.sim.scenario.WorkloadSpec;
+import dev.seaworthy.sim.server.Environment;
+import dev.seaworthy.sim.server.oracle.WatchOracle;
+import java.util.ArrayList;
+import java.util.List;
+
+/** All clients and watchers of a served run, and the steps in which the run comes to rest. Not thread safe. */
+public final class ServedClients {
+    /** How long after the last operation a watcher may still miss something, in progress units per node. */
+    private static final int SEEN_WITHIN_UNITS = 20;
+
+    private final Environment world;
+    private final List<ServedClient> clients = new ArrayList<>();
+    private final List<Watcher> watchers = new ArrayList<>();
+    private long restSinceNanos = -1;
+    private boolean watchersStopped;
+
+    /** Creates the clients, which {@link #start} starts. */
+    public ServedClients(Environment world) {
+        this.world = world;
+        WorkloadSpec workload = world.scenario().workload();
+        for (int number = 1; number <= workload.clients(); number++) {
+            clients.add(new ServedClient(world, number));
+        }
+        for (int number = 1; number <= workload.watcherCount(); number++) {
+            // The endpoint after those of the clients is the operator's.
+            int endpoint = world.scenario().nodes() + workload.clients() + 1 + number;
+            watchers.add(new Watcher(world, number, new Libraries(world, endpoint, UserWorkload.userOf(number))));
+        }
+    }
+
+    public void start() {
+        clients.forEach(client -> client.schedule(0));
+        watchers.forEach(Watcher::start);
+    }
+
+    /** Since when a client, from 1, has been waiting for an answer that is due; -1 if it is not. */
+    public long waitsSince(int client) {
+        return clients.get(client - 1).waitsSince();
+    }
+
+    /** How many operations have begun. */
+    public long operations() {
+        return clients.stream().mapToLong(ServedClient::operations).sum();
+    }
+
+    /** Whether all clients have finished. Called repeatedly after the heal, which makes them finish. */
+    public boolean finish() {
+        boolean finished = true;
+        for (ServedClient client : clients) {
+            finished &= client.finish();
+        }
+        return finished;
+    }
+
+    /**
+     * Stops the watchers if each has seen everything, and returns whether they are stopped. Called repeatedly while the
+     * store is at rest; reports a violation if a watcher does not get there.
+     */
+    public boolean stopWatchers() {
+        restSinceNanos = restSinceNanos < 0 ? world.now() : restSinceNanos;
+        long withinNanos = (long) SEEN_WITHIN_UNITS
+                * world.scenario().nodes()
+                * world.scenario().progressUnitNanos();
+        for (int i = 0; i < watchers.size() && !watchersStopped; i++) {
+            String backlog = watchers.get(i).backlog();
+            if (backlog != null) {
+                if (world.now() - restSinceNanos > withinNanos) {
+                    long millis = (world.now() - restSinceNanos) / 1_000_000;
+                    world.report(WatchOracle.WATCHES, "LAGGARD", backlog, ", ", millis, " ms after the last operation");
+                }
+                return false;
+            }
+        }
+        watchersStopped = true;
+        watchers.forEach(Watcher::stop);
+        return true;
+    }
+}

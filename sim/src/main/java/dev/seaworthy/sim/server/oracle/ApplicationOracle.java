@@ -1,0 +1,88 @@
+package dev.seaworthy.sim.server.oracle;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.session.SessionCommand;
+import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.sim.client.HistoryRecorder;
+import dev.seaworthy.sim.client.Specification;
+import dev.seaworthy.sim.oracle.ViolationSink;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Checks the state machine beside the store, which counts its commands and answers with the count. Every command is
+ * different. Not thread safe.
+ */
+final class ApplicationOracle {
+    private final ViolationSink sink;
+    /** By command, the count after it. */
+    private final TreeMap<ByteBuffer, Long> counts = new TreeMap<>();
+    /** By index, the count after it. */
+    private final TreeMap<Long, Long> countAt = new TreeMap<>();
+
+    private final TreeSet<ByteBuffer> notExecuted = new TreeSet<>();
+
+    ApplicationOracle(ViolationSink sink) {
+        this.sink = sink;
+        countAt.put(0L, 0L);
+    }
+
+    void executed(LogEntry entry, byte[] result) {
+        byte[] payload = entry.payload();
+        if (SessionReply.decode(result).status() == SessionReply.Status.APPLIED
+                && SessionCommand.decode(Arrays.copyOfRange(payload, 1, payload.length))
+                        instanceof SessionCommand.Execute execute) {
+            ByteBuffer command = ByteBuffer.wrap(execute.command());
+            countAt.put(entry.index(), counts.size() + 1L);
+            if (counts.put(command, counts.size() + 1L) != null) {
+                report("OPERATION_EXECUTED_TWICE", command, "was executed twice");
+            }
+            checkNotExecuted(command);
+        }
+    }
+
+    /** A client concludes that a command was not executed and never will be. */
+    void operationRejected(byte[] command) {
+        notExecuted.add(ByteBuffer.wrap(command));
+        checkNotExecuted(ByteBuffer.wrap(command));
+    }
+
+    private void checkNotExecuted(ByteBuffer command) {
+        if (notExecuted.contains(command) && counts.containsKey(command)) {
+            report("OPERATION_REJECTED_BUT_EXECUTED", command, "was executed, although its client was told otherwise");
+        }
+    }
+
+    private void report(String code, ByteBuffer command, String what) {
+        sink.report(WriteOracle.EXACTLY_ONCE, code, "the command ", new String(command.array(), US_ASCII), " ", what);
+    }
+
+    void ended(CallRecord<?> call) {
+        Outcome.Done<?> done = call.done();
+        if (done != null && call.request() instanceof ApplicationRequest.Query query) {
+            long count = ByteBuffer.wrap((byte[]) done.value()).getLong();
+            long least = countAt.floorEntry(query.serializable() ? call.localIndex : call.committedIndex)
+                    .getValue();
+            if (count < least || count > counts.size()) {
+                call.report(sink, HistoryRecorder.LINEARIZABILITY, "STALE_READ", "counted ", count, ", not ", least);
+            }
+        } else if (done != null
+                && call.request() instanceof ApplicationRequest.Submit submit
+                && submit.command() instanceof SessionCommand.Execute execute) {
+            SessionReply reply = ((ApplicationRequest.Submitted) done.value()).reply();
+            Long count = counts.get(ByteBuffer.wrap(execute.command()));
+            if (reply != null
+                    && reply.isAnswered()
+                    && !Objects.equals(count, ByteBuffer.wrap(reply.result()).getLong())) {
+                call.report(sink, Specification.AS_SPECIFIED, "WRONG_ANSWER", "did not get the count ", count);
+            }
+        }
+    }
+}

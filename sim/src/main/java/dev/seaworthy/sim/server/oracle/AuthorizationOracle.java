@@ -1,0 +1,172 @@
+package dev.seaworthy.sim.server.oracle;
+
+import dev.seaworthy.kv.AuthState;
+import dev.seaworthy.kv.Permission;
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.User;
+import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.LeaseRequest;
+import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.server.api.MemberRequest;
+import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.oracle.ViolationSink;
+import dev.seaworthy.sim.server.oracle.CommittedLog.State;
+import java.util.List;
+
+/**
+ * Checks the access rules of SECURITY.md in both directions: a call that succeeds had the privileges that it needs, and
+ * a call that has them is not rejected. Permissions for keys are judged with the calls that read and write them.
+ */
+final class AuthorizationOracle {
+    static final String AUTHORIZATION = "Authorization";
+
+    private final ViolationSink sink;
+    private final CommittedLog log;
+    private final Logins logins;
+
+    private enum Privilege {
+        NONE,
+        USER,
+        ROOT
+    }
+
+    AuthorizationOracle(ViolationSink sink, CommittedLog log, Logins logins) {
+        this.sink = sink;
+        this.log = log;
+        this.logins = logins;
+    }
+
+    static boolean isAboutAccess(Cause cause) {
+        return cause == Cause.INVALID_TOKEN || cause == Cause.NOT_AUTHENTICATED || cause == Cause.PERMISSION_DENIED;
+    }
+
+    void opened(CallRecord<?> call, Credentials.Verified caller) {
+        if (caller.invalidToken()
+                ? logins.areValid(call)
+                : !logins.identities(call).contains(caller.user())) {
+            call.report(sink, AUTHORIZATION, "WRONG_IDENTITY", "was admitted as ", caller.user());
+        }
+    }
+
+    void ended(CallRecord<?> call) {
+        if (call.request() instanceof AuthRequest.Authenticate login) {
+            checkLogin(call, login);
+        } else if (call.done() != null) {
+            if (log.since(call.authenticatedIndex).stream().noneMatch(state -> permits(state, call))) {
+                call.report(sink, AUTHORIZATION, "NOT_PERMITTED", "succeeded for ", who(call));
+            }
+            if (log.at(call.authenticatedIndex).store().auth().enabled() && privilege(call) != Privilege.NONE) {
+                logins.used(call);
+            }
+        } else if (isAboutAccess(call.rejection()) && !isJustified(call)) {
+            call.report(
+                    sink,
+                    AUTHORIZATION,
+                    "WRONGLY_REJECTED",
+                    "was rejected with ",
+                    call.rejection(),
+                    " for ",
+                    who(call));
+        }
+    }
+
+    private String who(CallRecord<?> call) {
+        return logins.user(call) == null ? "an anonymous caller" : "user " + logins.user(call);
+    }
+
+    private void checkLogin(CallRecord<?> call, AuthRequest.Authenticate login) {
+        List<AuthState> states = log.since(call.committedIndex).stream()
+                .map(it -> it.store().auth())
+                .toList();
+        List<AuthState> matching = states.stream()
+                .filter(auth -> auth.enabled()
+                        && auth.user(login.user()) != null
+                        && Passwords.matches(
+                                login.password(), auth.user(login.user()).passwordHash()))
+                .toList();
+        if (call.done() != null) {
+            if (matching.isEmpty()) {
+                call.report(sink, AUTHORIZATION, "WRONG_PASSWORD_ACCEPTED", "got a token without the password");
+            }
+            logins.issued(call, login.user(), (Credentials.Token) call.done().value(), matching);
+        } else if (call.rejection() == Cause.AUTHENTICATION_FAILED && matching.size() == states.size()
+                || call.rejection() == Cause.AUTHENTICATION_DISABLED
+                        && states.stream().allMatch(AuthState::enabled)) {
+            call.report(sink, AUTHORIZATION, "LOGIN_REJECTED", "was wrongly rejected with ", call.rejection());
+        }
+    }
+
+    private boolean isJustified(CallRecord<?> call) {
+        List<State> states = log.since(call.authenticatedIndex);
+        if (states.stream().noneMatch(state -> state.store().auth().enabled())) {
+            return false;
+        }
+        if (!logins.areValid(call)) {
+            return true;
+        }
+        boolean mayLackKeys = !(call.request() instanceof MemberRequest || call.request() instanceof MaintenanceRequest)
+                && states.stream().anyMatch(state -> !logins.userIn(call, state).isRoot());
+        return call.rejection() == Cause.PERMISSION_DENIED
+                && (mayLackKeys || states.stream().anyMatch(state -> !permits(state, call)));
+    }
+
+    private boolean permits(State state, CallRecord<?> call) {
+        Privilege needed = privilege(call);
+        if (needed == Privilege.NONE || !state.store().auth().enabled()) {
+            return true;
+        }
+        User user = logins.userIn(call, state);
+        if (user == null) {
+            // As in etcd, a certificate need not name an existing user for the calls that any user may make.
+            return needed == Privilege.USER && call.credentials instanceof Credentials.Certificate;
+        }
+        return user.isRoot() || needed == Privilege.USER && permitsUser(state.store(), user, call.request());
+    }
+
+    private static boolean permitsUser(StoreView store, User user, Request<?> request) {
+        if (request instanceof LeaseRequest.KeepAlive keepAlive) {
+            return coversLease(store, user, keepAlive.id(), Permission.Access.WRITE);
+        } else if (request instanceof LeaseRequest.Renew renew) {
+            return renew.ids().stream().allMatch(id -> coversLease(store, user, id, Permission.Access.WRITE));
+        } else if (request instanceof LeaseRequest.TimeToLive ttl && ttl.withKeys()) {
+            return coversLease(store, user, ttl.id(), Permission.Access.READ);
+        } else if (request instanceof LeaseRequest.ListLeases) {
+            return store.leases().stream().allMatch(it -> coversLease(store, user, it.id(), Permission.Access.READ));
+        } else if (request instanceof AuthRequest.GetUser get) {
+            return get.user().equals(user.name());
+        }
+        return !(request instanceof AuthRequest.GetRole get) || user.roles().contains(get.role());
+    }
+
+    private static boolean coversLease(StoreView store, User user, long lease, Permission.Access access) {
+        List<Permission> granted = user.roles().stream()
+                .flatMap(role -> store.auth().role(role).permissions().stream())
+                .filter(it -> it.access() == access || it.access() == Permission.Access.READWRITE)
+                .toList();
+        return store.keysOf(lease).stream()
+                .allMatch(key -> granted.stream().anyMatch(it -> it.keys().contains(key)));
+    }
+
+    private static Privilege privilege(CallRecord<?> call) {
+        Request<?> request = call.request();
+        if (request instanceof AuthRequest.GetAuthStatus) {
+            return Privilege.NONE;
+        } else if (request instanceof AuthRequest) {
+            boolean own = request instanceof AuthRequest.GetUser || request instanceof AuthRequest.GetRole;
+            return own ? Privilege.USER : Privilege.ROOT;
+        } else if (request instanceof MaintenanceRequest) {
+            boolean reads = request instanceof MaintenanceRequest.GetStatus
+                    || request instanceof MaintenanceRequest.Alarm alarm && !alarm.modifies();
+            return reads ? Privilege.USER : Privilege.ROOT;
+        }
+        return request instanceof KvRequest.CompactAt
+                        || request instanceof MemberRequest.Change
+                        || request instanceof ApplicationRequest
+                ? Privilege.ROOT
+                : Privilege.USER;
+    }
+}

@@ -1,0 +1,93 @@
+package dev.seaworthy.sim.server.oracle;
+
+import static dev.seaworthy.sim.event.Sentence.node;
+
+import dev.seaworthy.server.api.Call;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ViolationSink;
+
+/**
+ * The ghost state of one call at one member. Times are virtual nanoseconds.
+ *
+ * @param <R> the value of a successful outcome
+ */
+public final class CallRecord<R> {
+    /**
+     * The origin of a call.
+     *
+     * @param client the client, from 1; 0 for a watcher or a relaying member
+     * @param attempt the number of the call among those of the operation, from 1
+     */
+    public record Origin(int client, long operation, int attempt) {}
+
+    final Origin origin;
+    final int node;
+    final Call<R> call;
+    /** What the client has presented, for this call or for its stream. */
+    final Credentials credentials;
+
+    final long arrivedNanos;
+    /** A linearizable outcome reflects this index. */
+    final long committedIndex;
+    /** What the member had applied when the call arrived. */
+    final long appliedIndex;
+    /** What the member had applied when the call or its stream arrived. */
+    final long authenticatedIndex;
+    /** Whether the member was up to date when the call arrived. */
+    final boolean atCurrentMember;
+
+    /** A serializable outcome reflects this index. */
+    long localIndex;
+    /** By the member's clock. */
+    long deadlineNanos;
+
+    boolean cancelled;
+    /** Null while the call is open. */
+    Outcome<R> outcome;
+
+    /**
+     * Records a call that arrives now.
+     *
+     * @param stream the stream on which it arrives; null for none
+     */
+    public CallRecord(ClusterFacts cluster, Origin origin, int node, Call<R> call, CallRecord<?> stream) {
+        this.origin = origin;
+        this.node = node;
+        this.call = call;
+        credentials = stream == null ? call.credentials() : stream.credentials;
+        arrivedNanos = cluster.now();
+        committedIndex = cluster.committedIndex();
+        appliedIndex = cluster.appliedIndex(node);
+        authenticatedIndex = stream == null ? appliedIndex : stream.appliedIndex;
+        atCurrentMember = cluster.isMember(node) && committedIndex - appliedIndex <= AvailabilityOracle.LAG_MAX;
+    }
+
+    /** The client has closed the call. */
+    public void cancel() {
+        cancelled = true;
+    }
+
+    Request<R> request() {
+        return call.request();
+    }
+
+    /** The outcome if the call has succeeded; otherwise null. */
+    Outcome.Done<R> done() {
+        return outcome instanceof Outcome.Done<R> done ? done : null;
+    }
+
+    /** The cause if the call was rejected; otherwise null. */
+    Cause rejection() {
+        return outcome instanceof Outcome.Rejected<R> rejected ? rejected.cause() : null;
+    }
+
+    /** Reports a violation by this call. {@code what} continues a sentence whose subject is the call. */
+    void report(ViolationSink sink, String property, String code, Object... what) {
+        String name = origin.client() == 0 ? "a call" : "c" + origin.client() + "." + origin.operation();
+        sink.report(property, code, name, " (", CallWords.of(request()), ") at ", node(node), " ", Sentence.of(what));
+    }
+}

@@ -1,0 +1,30 @@
+package dev.seaworthy.sim.server.oracle;
+
+import dev.seaworthy.sim.oracle.ViolationSink;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ServerSpec;
+
+/** What the oracles of calls know about the cluster from the engine's ghost state. Times are virtual nanoseconds. */
+public interface ClusterFacts extends ViolationSink {
+    Scenario scenario();
+
+    /** The scenario's server. */
+    ServerSpec spec();
+
+    long now();
+
+    /** The highest index that any replica has committed. */
+    long committedIndex();
+
+    /** The index of the last entry that a node has applied; 0 while it is down. */
+    long appliedIndex(int node);
+
+    /** Whether a machine, with its current disk, is in the newest committed configuration. */
+    boolean isMember(int node);
+
+    /**
+     * Since when there has been no fault, no restart, and no change of the leader or the configuration;
+     * {@link Long#MAX_VALUE} if the cluster is disturbed now.
+     */
+    long calmSinceNanos();
+}

@@ -1,0 +1,191 @@
+package dev.seaworthy.sim.server.oracle;
+
+import static dev.seaworthy.sim.event.Sentence.index;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.seaworthy.kv.KeyRange;
+import dev.seaworthy.kv.KeyValue;
+import dev.seaworthy.kv.KvCommand;
+import dev.seaworthy.kv.Put;
+import dev.seaworthy.kv.Range;
+import dev.seaworthy.kv.Transaction;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.sim.server.oracle.CommittedLog.State;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Checks locks and elections against their queues in the committed log. Every call that joins a queue has a value of
+ * its own, by which its entry is recognized. Not thread safe.
+ */
+final class LockOracle {
+    static final String LOCK_QUEUE = "LockQueue";
+
+    /** The names of all locks begin with this. */
+    static final String PREFIX = "lock/";
+
+    private static final KeyRange QUEUES = KeyRange.prefix(PREFIX.getBytes(US_ASCII));
+    /** How long a calm cluster may take to remove an abandoned entry, in progress units and in pauses. */
+    private static final int REMOVAL_UNITS = 4;
+
+    private static final int REMOVAL_PAUSES = 24;
+
+    /** How long it may take to join a queue, in progress units. */
+    private static final int JOIN_UNITS = 2;
+
+    private final ClusterFacts cluster;
+    private final CommittedLog log;
+    private final Logins logins;
+    /** By their value, the calls that have ended without the lock. */
+    private final TreeMap<ByteBuffer, Abandoned> abandoned = new TreeMap<>();
+
+    /** By their value, the calls that have arrived and are not known to have learned of their entry. */
+    private final TreeMap<ByteBuffer, CallRecord<?>> joining = new TreeMap<>();
+
+    private record Abandoned(CallRecord<?> call, byte[] name, long sinceNanos) {}
+
+    LockOracle(ClusterFacts cluster, CommittedLog log, Logins logins) {
+        this.cluster = cluster;
+        this.log = log;
+        this.logins = logins;
+    }
+
+    /** Whether a command is one with which the server joins, changes or leaves a queue. */
+    static boolean isQueueing(KvCommand command) {
+        return command instanceof Transaction transaction
+                && !transaction.conditions().isEmpty()
+                && QUEUES.contains(transaction.conditions().get(0).keys().first())
+                && transaction.then().stream().noneMatch(it -> it instanceof Put put && !QUEUES.contains(put.key()));
+    }
+
+    void arrived(CallRecord<?> call) {
+        if (call.request() instanceof LockRequest.Acquire acquire) {
+            joining.put(ByteBuffer.wrap(acquire.value()), call);
+        }
+    }
+
+    void ended(CallRecord<?> call) {
+        Object value = call.done() == null ? null : call.done().value();
+        if (call.request() instanceof LockRequest.Acquire acquire) {
+            if (value instanceof LockRequest.QueueEntry entry) {
+                checkHead(
+                        call,
+                        call.committedIndex,
+                        entry.name(),
+                        head -> head != null
+                                && Arrays.equals(head.key(), entry.key())
+                                && head.createRevision() == entry.createRevision());
+            } else {
+                abandoned.put(ByteBuffer.wrap(acquire.value()), new Abandoned(call, acquire.name(), cluster.now()));
+                checkQueues();
+            }
+        } else if (call.request() instanceof LockRequest.GetLeader get
+                && (value != null || call.rejection() == Cause.NO_ELECTED_LEADER)) {
+            checkHead(call, call.committedIndex, get.name(), head -> Objects.equals(head, value));
+        } else if (call.request() instanceof LockRequest.AwaitLeader await && value instanceof KeyValue leader) {
+            checkHead(
+                    call,
+                    call.appliedIndex,
+                    await.name(),
+                    head -> leader.equals(head) && leader.modRevision() != await.seenRevision());
+        }
+    }
+
+    private void checkHead(CallRecord<?> call, long sinceIndex, byte[] name, Predicate<KeyValue> isReported) {
+        if (log.since(sinceIndex).stream().noneMatch(state -> isReported.test(head(state, name)))) {
+            call.report(
+                    cluster,
+                    LOCK_QUEUE,
+                    "NOT_THE_HEAD",
+                    "was answered with a head that its queue has not had from ",
+                    index(sinceIndex),
+                    " on");
+        }
+    }
+
+    private static KeyValue head(State state, byte[] name) {
+        KeyRange queue = KeyRange.prefix((new String(name, US_ASCII) + "/").getBytes(US_ASCII));
+        return pairs(state, queue).stream()
+                .min(Comparator.comparingLong(KeyValue::createRevision))
+                .orElse(null);
+    }
+
+    private static List<KeyValue> pairs(State state, KeyRange keys) {
+        List<KeyValue> pairs = new ArrayList<>();
+        state.store().pairs(Range.of(keys)).forEachRemaining(pairs::add);
+        return pairs;
+    }
+
+    /** Checks that no queue has an entry of a call that has ended without the lock. */
+    void checkQueues() {
+        if (abandoned.isEmpty() && joining.isEmpty()) {
+            return;
+        }
+        for (KeyValue pair : pairs(log.latest(), QUEUES)) {
+            ByteBuffer value = ByteBuffer.wrap(pair.value());
+            joining.computeIfPresent(value, (same, call) -> hasJoined(call) ? null : call);
+            Abandoned owner = abandoned.get(value);
+            if (owner != null && isOverdue(owner, value) && !mayStay(owner, pair)) {
+                owner.call()
+                        .report(
+                                cluster,
+                                LOCK_QUEUE,
+                                "ENTRY_OUTLIVES_CALL",
+                                "has ended (" + CallWords.of(owner.call().outcome)
+                                        + "), but its entry is still there at ",
+                                index(log.latest().index()));
+            }
+        }
+    }
+
+    /**
+     * A member that does not learn the outcome of the write that joins the queue cannot delete the entry: it could be
+     * that of the client's next call, which may hold the lock. In a calm cluster, the member does learn it.
+     */
+    private boolean hasJoined(CallRecord<?> call) {
+        long timeoutNanos = cluster.spec().limits().calls().timeoutNanos();
+        long joinNanos = JOIN_UNITS * cluster.scenario().progressUnitNanos();
+        return AvailabilityOracle.wasCalm(cluster, call)
+                && timeoutNanos > 2 * joinNanos
+                && cluster.now() > call.arrivedNanos + joinNanos;
+    }
+
+    private boolean isOverdue(Abandoned owner, ByteBuffer value) {
+        long removalNanos = REMOVAL_UNITS * cluster.scenario().progressUnitNanos()
+                + REMOVAL_PAUSES * cluster.spec().limits().calls().pauseNanos();
+        int node = owner.call().node;
+        return owner.call().rejection() != null
+                || cluster.now() - removalNanos > Math.max(owner.sinceNanos(), cluster.calmSinceNanos())
+                        && !joining.containsKey(value)
+                        && cluster.isMember(node)
+                        && cluster.appliedIndex(node) >= cluster.committedIndex();
+    }
+
+    /**
+     * An entry that calls with one lease share stays while it is the head, since another of them may hold the lock. The
+     * server removes entries as their user, who may have lost the permission.
+     */
+    private boolean mayStay(Abandoned owner, KeyValue pair) {
+        CallRecord<?> call = owner.call();
+        if (pair.version() > 1 && pair.equals(head(log.latest(), owner.name()))) {
+            return true;
+        }
+        return log.since(call.authenticatedIndex).stream()
+                        .anyMatch(state -> state.store().auth().enabled())
+                && (log.at(call.authenticatedIndex).store().auth().revision()
+                                != log.latest().store().auth().revision()
+                        || logins.user(call) == null);
+    }
+
+    /** A process has ended, and cannot remove the entries of its calls any more. */
+    void processEnded(int node) {
+        abandoned.values().removeIf(it -> it.call().node == node && it.call().rejection() == null);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.seaworthy.sim.server.oracle;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.server.api.MemberList;
+import dev.seaworthy.server.api.MemberRequest;
+import dev.seaworthy.sim.oracle.ViolationSink;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Checks the outcomes of requests about members against the committed configurations. Not thread safe. */
+final class MemberOracle {
+    static final String MEMBER_REQUESTS = "MemberRequests";
+
+    private final ViolationSink sink;
+    private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
+    private final TreeSet<Long> assigned = new TreeSet<>();
+
+    MemberOracle(ViolationSink sink) {
+        this.sink = sink;
+    }
+
+    void committed(long index, Configuration configuration) {
+        configurations.put(index, configuration);
+    }
+
+    void ended(CallRecord<?> call) {
+        if (call.done() == null || !(call.done().value() instanceof MemberList list)) {
+            return;
+        }
+        Long from = configurations.floorKey(call.committedIndex);
+        if (call.request() instanceof MemberRequest.Change change
+                && configurations.tailMap(from).values().stream().noneMatch(it -> reflects(it, change, list))) {
+            call.report(sink, MEMBER_REQUESTS, "NOT_CHANGED", "succeeded, but no committed configuration shows it");
+        }
+        if (list.addedNodeId() != 0 && !assigned.add(list.addedNodeId())) {
+            call.report(sink, MEMBER_REQUESTS, "ID_REUSED", "got node id ", list.addedNodeId(), " a second time");
+        }
+    }
+
+    private static boolean reflects(Configuration configuration, MemberRequest.Change change, MemberList list) {
+        if (change instanceof MemberRequest.Add) {
+            return has(configuration.learners(), list.addedNodeId());
+        } else if (change instanceof MemberRequest.Remove remove) {
+            return !has(configuration.members(), remove.nodeId());
+        } else if (change instanceof MemberRequest.Promote promote) {
+            return has(configuration.voters(), promote.nodeId()) && !has(configuration.voters(), promote.replaces());
+        } else if (change instanceof MemberRequest.Rebind rebind) {
+            return configuration.learners().contains(new Member(rebind.nodeId(), rebind.diskId()));
+        }
+        return true;
+    }
+
+    private static boolean has(List<Member> members, long nodeId) {
+        return members.stream().anyMatch(member -> member.nodeId() == nodeId);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.seaworthy.sim.server.oracle;
+
+import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.LeaseRequest;
+import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.server.api.OpenStream;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.api.Request;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks that every call of one process ends exactly once and by its deadline. Not thread safe. */
+public final class ProcessOracle {
+    /** The property that every call ends exactly once and by its deadline. */
+    public static final String CALL_OUTCOME = "CallOutcome";
+
+    private final ClusterFacts cluster;
+    private final ServerOracles oracles;
+    private final int node;
+    /** The calls that the core has not seen yet, because it has not run since they arrived. */
+    private final List<CallRecord<?>> arrived = new ArrayList<>();
+
+    private final List<CallRecord<?>> open = new ArrayList<>();
+    /** What was committed when the process started, or the last write that it has acknowledged. */
+    private long localIndex;
+
+    private long nextDeadlineNanos = Long.MAX_VALUE;
+
+    ProcessOracle(ClusterFacts cluster, ServerOracles oracles, int node) {
+        this.cluster = cluster;
+        this.oracles = oracles;
+        this.node = node;
+        localIndex = cluster.committedIndex();
+    }
+
+    /** A call is submitted to the core. */
+    public void arrived(CallRecord<?> call) {
+        call.localIndex = localIndex;
+        arrived.add(call);
+        if (!call.call.relayed()) {
+            oracles.arrived(call);
+        }
+    }
+
+    /** The core admits a stream. */
+    public void opened(CallRecord<?> call, Credentials.Verified caller) {
+        oracles.opened(call, caller);
+    }
+
+    /** The core reports an outcome. */
+    public <R> void ended(CallRecord<R> call, Outcome<R> outcome) {
+        if (call.outcome != null) {
+            call.report(cluster, CALL_OUTCOME, "TWO_OUTCOMES", "got a second outcome: ", CallWords.of(outcome));
+            return;
+        }
+        call.outcome = outcome;
+        open.remove(call);
+        if (!call.call.relayed()) {
+            localIndex = Math.max(localIndex, oracles.ended(call));
+        }
+    }
+
+    /** The core has run at this time of its own clock. */
+    public void ran(long localNanos) {
+        for (CallRecord<?> call : arrived) {
+            if (call.outcome == null) {
+                call.deadlineNanos = localNanos + Math.min(timeoutNanos(call), Long.MAX_VALUE - localNanos);
+                nextDeadlineNanos = Math.min(nextDeadlineNanos, call.deadlineNanos);
+                open.add(call);
+            }
+        }
+        arrived.clear();
+        if (localNanos > nextDeadlineNanos) {
+            nextDeadlineNanos = Long.MAX_VALUE;
+            for (CallRecord<?> call : open) {
+                nextDeadlineNanos = Math.min(nextDeadlineNanos, call.deadlineNanos);
+                if (localNanos > call.deadlineNanos) {
+                    call.report(cluster, CALL_OUTCOME, "DEADLINE_MISSED", "has no outcome after its deadline");
+                }
+            }
+        }
+    }
+
+    private long timeoutNanos(CallRecord<?> call) {
+        Request<?> request = call.request();
+        long serverNanos = cluster.spec().limits().calls().timeoutNanos();
+        if (request instanceof OpenStream
+                || request instanceof LockRequest.Acquire
+                || request instanceof LockRequest.AwaitLeader
+                || request instanceof AuthRequest.Authenticate
+                || request instanceof MaintenanceRequest.MoveLeader
+                || request instanceof MaintenanceRequest.TakeSnapshot
+                || request instanceof MaintenanceRequest.Capture) {
+            return call.call.timeoutNanos();
+        }
+        return Math.min(
+                call.call.timeoutNanos(), request instanceof LeaseRequest.KeepAlive ? 2 * serverNanos : serverNanos);
+    }
+
+    /** The core has been stopped, which must end all calls. */
+    public void stopped() {
+        for (CallRecord<?> call : open) {
+            call.report(cluster, CALL_OUTCOME, "NO_OUTCOME", "has no outcome although its member has stopped");
+        }
+    }
+
+    /** The process is gone. */
+    public void processEnded() {
+        oracles.processEnded(node);
+    }
+}

@@ -1,0 +1,147 @@
+package dev.seaworthy.sim.server.oracle;
+
+import static dev.seaworthy.sim.event.Sentence.index;
+
+import dev.seaworthy.kv.AuthState;
+import dev.seaworthy.kv.Identity;
+import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.Lease;
+import dev.seaworthy.kv.Role;
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.User;
+import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.LeaseRequest;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.client.HistoryRecorder;
+import dev.seaworthy.sim.client.Specification;
+import dev.seaworthy.sim.oracle.ViolationSink;
+import dev.seaworthy.sim.server.oracle.CommittedLog.State;
+import java.util.Arrays;
+import java.util.List;
+
+/** Checks that every read is answered as the specification does, from a state that is new enough. Stateless. */
+final class ReadOracle {
+    static final String READ_YOUR_WRITES = "ReadYourWrites";
+
+    private final ViolationSink sink;
+    private final CommittedLog log;
+    private final Logins logins;
+
+    ReadOracle(ViolationSink sink, CommittedLog log, Logins logins) {
+        this.sink = sink;
+        this.log = log;
+        this.logins = logins;
+    }
+
+    static boolean isRefusalOfStore(Cause cause) {
+        return Arrays.stream(KvReply.Reason.values()).anyMatch(reason -> Cause.of(reason) == cause);
+    }
+
+    void ended(CallRecord<?> call) {
+        if (call.request() instanceof KvRequest.Read<?> read) {
+            if (call.done() != null) {
+                checkAnswer(call, read);
+            } else if (isRefusalOfStore(call.rejection())) {
+                checkRefusal(call, read);
+            }
+        } else if (call.done() != null && !agreesWithSomeState(call)) {
+            call.report(
+                    sink,
+                    HistoryRecorder.LINEARIZABILITY,
+                    "STALE_READ",
+                    "got an answer that is wrong in every state from ",
+                    index(call.committedIndex),
+                    " on");
+        }
+    }
+
+    private void checkAnswer(CallRecord<?> call, KvRequest.Read<?> read) {
+        Outcome.Done<?> done = call.done();
+        State state = log.at(done.index());
+        long required = read.serializable() ? call.localIndex : call.committedIndex;
+        if (state.index() < log.at(required).index()) {
+            call.report(
+                    sink,
+                    read.serializable() ? READ_YOUR_WRITES : HistoryRecorder.LINEARIZABILITY,
+                    "STALE_READ",
+                    "was answered from ",
+                    index(done.index()),
+                    ", but had to reflect ",
+                    index(required));
+        }
+        List<KvReply> expected = logins.identities(call).stream()
+                .map(by -> log.query(state, by, read.query()))
+                .toList();
+        if (!expected.contains((KvReply) done.value())
+                || done.revision() != state.store().revision()) {
+            call.report(
+                    sink,
+                    Specification.AS_SPECIFIED,
+                    "WRONG_ANSWER",
+                    "was answered with " + done.value() + " from ",
+                    index(done.index()),
+                    ", but the specification requires one of " + expected);
+        }
+    }
+
+    private void checkRefusal(CallRecord<?> call, KvRequest.Read<?> read) {
+        Cause cause = call.rejection();
+        boolean aboutAccess = AuthorizationOracle.isAboutAccess(cause);
+        if (aboutAccess && !logins.areValid(call)) {
+            return;
+        }
+        List<Identity> identities = logins.identities(call);
+        for (State state : log.since(read.serializable() || aboutAccess ? call.appliedIndex : call.committedIndex)) {
+            if (identities.stream().anyMatch(by -> CommittedLog.causeOf(log.query(state, by, read.query())) == cause)) {
+                return;
+            }
+        }
+        call.report(sink, Specification.AS_SPECIFIED, "WRONG_REFUSAL", "was rejected with ", cause, " without reason");
+    }
+
+    /** Judges the linearizable reads of leases and users. True for all other requests. */
+    private boolean agreesWithSomeState(CallRecord<?> call) {
+        return log.since(call.committedIndex).stream()
+                .anyMatch(state ->
+                        agrees(state.store(), call.request(), call.done().value()));
+    }
+
+    private static boolean agrees(StoreView store, Request<?> request, Object value) {
+        AuthState auth = store.auth();
+        if (request instanceof LeaseRequest.TimeToLive ask) {
+            return agrees(store, ask, (LeaseRequest.Remaining) value);
+        } else if (request instanceof LeaseRequest.ListLeases) {
+            // The leases of tokens have negative ids, and are not listed.
+            List<Long> ids =
+                    store.leases().stream().map(Lease::id).filter(id -> id > 0).toList();
+            return value instanceof List<?> listed && listed.size() == ids.size() && listed.containsAll(ids);
+        } else if (request instanceof AuthRequest.GetAuthStatus) {
+            return value.equals(new AuthRequest.AuthStatus(auth.enabled(), auth.revision()));
+        } else if (request instanceof AuthRequest.GetUser get) {
+            return auth.user(get.user()) != null
+                    && value.equals(auth.user(get.user()).roles());
+        } else if (request instanceof AuthRequest.GetRole get && !get.role().equals(User.ROOT)) {
+            return auth.role(get.role()) != null
+                    && value.equals(auth.role(get.role()).permissions());
+        } else if (request instanceof AuthRequest.ListUsers) {
+            return value.equals(auth.users().stream().map(User::name).toList());
+        } else if (request instanceof AuthRequest.ListRoles) {
+            return value.equals(auth.roles().stream().map(Role::name).toList());
+        }
+        return true;
+    }
+
+    private static boolean agrees(StoreView store, LeaseRequest.TimeToLive ask, LeaseRequest.Remaining remaining) {
+        Lease lease = store.lease(ask.id());
+        if (lease == null || remaining == null) {
+            return lease == null && remaining == null;
+        }
+        List<byte[]> keys = ask.withKeys() ? store.keysOf(ask.id()) : List.of();
+        return remaining.ttlSeconds() == lease.ttlSeconds()
+                && remaining.seconds() <= lease.ttlSeconds()
+                && Arrays.deepEquals(keys.toArray(), remaining.keys().toArray());
+    }
+}

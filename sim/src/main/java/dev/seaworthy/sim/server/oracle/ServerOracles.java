@@ -1,0 +1,145 @@
+package dev.seaworthy.sim.server.oracle;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.kv.Identity;
+import dev.seaworthy.kv.Lease;
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.sim.oracle.FencingOracle;
+import dev.seaworthy.sim.oracle.HeldLeaseOracle;
+import dev.seaworthy.sim.server.oracle.CommittedLog.State;
+
+/** The entry point to the oracles of a served run. Not thread safe. */
+public final class ServerOracles {
+    /** The names of all locks begin with this, and no other key does. */
+    public static final String LOCK_PREFIX = LockOracle.PREFIX;
+    /** The highest lease id that a client may choose. */
+    public static final int CHOSEN_LEASE_MAX = 4;
+
+    private final ClusterFacts cluster;
+    private final CommittedLog log;
+    private final AuthorizationOracle authorization;
+    private final WriteOracle writes;
+    private final ReadOracle reads;
+    private final HeldLeaseOracle leases;
+    private final KeepAliveOracle keepAlives;
+    private final LockOracle locks;
+    private final FencingOracle fencing;
+    private final ApplicationOracle application;
+    private final MemberOracle members;
+    private final AvailabilityOracle availability;
+    private final WatchOracle watches;
+
+    /** Creates the oracles of a run whose machines have not started yet. */
+    public ServerOracles(ClusterFacts cluster) {
+        this.cluster = cluster;
+        log = new CommittedLog(cluster);
+        Logins logins = new Logins(cluster, log);
+        authorization = new AuthorizationOracle(cluster, log, logins);
+        writes = new WriteOracle(cluster, log, logins);
+        reads = new ReadOracle(cluster, log, logins);
+        leases = new HeldLeaseOracle(cluster.scenario(), cluster.spec().limits(), cluster);
+        keepAlives = new KeepAliveOracle(cluster, log, leases);
+        locks = new LockOracle(cluster, log, logins);
+        fencing = new FencingOracle(cluster);
+        application = new ApplicationOracle(cluster);
+        members = new MemberOracle(cluster);
+        availability = new AvailabilityOracle(cluster);
+        watches = new WatchOracle(log.reference(), cluster);
+    }
+
+    static boolean isChosenByClient(long lease) {
+        return lease >= 1 && lease <= CHOSEN_LEASE_MAX || lease == Lease.STANDBY;
+    }
+
+    public CommittedLog log() {
+        return log;
+    }
+
+    public HeldLeaseOracle leases() {
+        return leases;
+    }
+
+    public WatchOracle watches() {
+        return watches;
+    }
+
+    /** Returns the oracle of a process that starts. */
+    public ProcessOracle processStarted(int node) {
+        return new ProcessOracle(cluster, this, node);
+    }
+
+    /** Returns the oracle of a watch stream that a member has admitted. */
+    public StreamOracle streamOpened(int watcher, int node, Identity user) {
+        return new StreamOracle(cluster, log, watches, watcher, node, user);
+    }
+
+    /** The first replica has applied a command, with this result and this state of the store. */
+    public void executed(LogEntry entry, byte[] result, StoreView store) {
+        State state = log.append(entry, result, store);
+        if (CommittedLog.isForApplication(entry.payload())) {
+            application.executed(entry, result);
+        } else if (state.tookEffect()) {
+            writes.executed(state);
+            leases.executed(cluster.now(), entry.index(), state.command(), store);
+            fencing.executed(entry.index(), state.command(), store);
+            if (LockOracle.isQueueing(state.command())) {
+                locks.checkQueues();
+            }
+        }
+    }
+
+    /** A configuration is committed; the initial one has index 0. */
+    public void configured(long index, Configuration configuration) {
+        members.committed(index, configuration);
+    }
+
+    /** Checks what must happen in time. Called periodically. */
+    public void checkProgress() {
+        locks.checkQueues();
+        leases.checkExpiry(cluster.now(), cluster.calmSinceNanos());
+    }
+
+    /** A client begins a write that it must not execute twice. */
+    public void operationBegun(KvRequest.Write write) {
+        writes.operationBegun(write);
+    }
+
+    /** A client concludes that a write was not executed and never will be. */
+    public void operationRejected(KvRequest.Write write) {
+        writes.operationRejected(write);
+    }
+
+    /** A client concludes that a command for the application was not executed and never will be. */
+    public void commandRejected(byte[] command) {
+        application.operationRejected(command);
+    }
+
+    void arrived(CallRecord<?> call) {
+        writes.arrived(call);
+        locks.arrived(call);
+    }
+
+    void opened(CallRecord<?> call, Credentials.Verified caller) {
+        authorization.opened(call, caller);
+    }
+
+    /** Judges an outcome. Returns the index of the write that it acknowledges; 0 if there is none. */
+    long ended(CallRecord<?> call) {
+        authorization.ended(call);
+        State executed = writes.ended(call);
+        reads.ended(call);
+        keepAlives.ended(call);
+        locks.ended(call);
+        application.ended(call);
+        members.ended(call);
+        availability.ended(call);
+        return executed != null && call.request() instanceof KvRequest.Write ? executed.index() : 0;
+    }
+
+    void processEnded(int node) {
+        locks.processEnded(node);
+    }
+}

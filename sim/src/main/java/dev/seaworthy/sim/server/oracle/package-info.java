@@ -1,0 +1,26 @@
+/**
+ * What must hold for the calls of a served run, judged from the committed log and from what clients send and get.
+ *
+ * <ul>
+ *   <li>{@code CallOutcome}: every call ends exactly once and by its deadline, and no job of the server throws.
+ *   <li>{@code ExactlyOnce}: every command in the log was requested; none appears more often than it was requested, and
+ *       none after its call was rejected. The same holds for a client's operation with all its retries.
+ *   <li>{@code AsSpecified}, {@code Linearizability}: every response is that of the store's specification at a position
+ *       of the log that lies between the call's arrival and its outcome.
+ *   <li>{@code ReadYourWrites}: a serializable read reflects the writes that its member has acknowledged, and
+ *       everything that was committed before that member started.
+ *   <li>{@code Authorization}: a call runs as the user who sent it and needs that user's permissions, at whichever
+ *       member; valid credentials are not rejected.
+ *   <li>{@code KeepAlive}: a positive answer is backed by a renewal that was committed after the call arrived.
+ *   <li>{@code LockQueue}: the holder of a lock is the head of its queue, and no entry outlives its call.
+ *   <li>{@code Quota}: a full store takes no more data, and one with space does not reject it.
+ *   <li>{@code MemberRequests}: lists and changes of members agree with the committed configurations.
+ *   <li>{@code Availability}: in a calm cluster, no call times out or fails for a transient cause.
+ *   <li>{@code Idle}: at rest, all counters and budgets of all members are zero.
+ * </ul>
+ *
+ * <p>A member decides some things from its own state, which may be old. Such a decision is accepted if it is right in
+ * any state from the one that the member had when the call arrived. Start reading at
+ * {@link dev.seaworthy.sim.server.oracle.ServerOracles}.
+ */
+package dev.seaworthy.sim.server.oracle;
