@@ -122,7 +122,8 @@ public final class SeaworthyClient implements AutoCloseable {
             return true;
         };
         return new Watch(
-                new WatchSubscription(StoreMessages.encode(options), decoding, SeaworthyException::new),
+                new WatchSubscription(
+                        StoreMessages.encode(options), decoding, (outcome, cause) -> new SeaworthyException(outcome)),
                 runtime.loop());
     }
 
