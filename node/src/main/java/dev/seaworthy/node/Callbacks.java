@@ -4,6 +4,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -41,6 +42,15 @@ final class Callbacks {
 
     Callbacks(Executor executor) {
         this.executor = executor;
+    }
+
+    /** Creates the executor of a node whose user has not given one. */
+    static ExecutorService newThread(long nodeId) {
+        return Executors.newSingleThreadExecutor(work -> {
+            Thread thread = new Thread(work, "seaworthy-callbacks-" + nodeId);
+            thread.setDaemon(true);
+            return thread;
+        });
     }
 
     /** Queues a callback, which runs once {@link #flush} has been called. */

@@ -97,14 +97,14 @@ final class Inbox {
     }
 
     /** @return false if enough frames are waiting; the caller is notified when they have been taken */
-    boolean addFrame(ByteBuffer frame) {
+    boolean addFrame(ByteBuffer frame, Consumer<ByteBuffer> receiver) {
         Runnable tell;
         boolean room;
         synchronized (lock) {
             if (closed) {
                 return true;
             }
-            inputs.add(replica -> replica.receive(frame));
+            inputs.add(replica -> receiver.accept(frame));
             frameBytes += frame.remaining();
             frozen |= frameBytes > frameBytesMax;
             room = !frozen;

@@ -29,7 +29,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -70,6 +69,7 @@ public final class RaftNode implements AutoCloseable {
     private final Replica replica;
     private final ReplicaLoop loop;
     private final Inbox inbox;
+    private final ServiceChannel channel;
     private final NodeObserver observer;
     private final Callbacks callbacks;
     private final ExecutorService ownCallbacks;
@@ -134,6 +134,7 @@ public final class RaftNode implements AutoCloseable {
 
     private static RaftNode start(RaftNodeBuilder wanted, UsedStateMachines.Use use) throws IOException {
         Inbox inbox = new Inbox(wanted.inboxBytesMax, wanted.announcer);
+        ServiceChannel channel = wanted.service == null ? new ServiceChannel(new NoService()) : wanted.service;
         NodeDisk disk = new NodeDisk(wanted, inbox::add);
         NettyTransport transport = null;
         try {
@@ -145,11 +146,11 @@ public final class RaftNode implements AutoCloseable {
                     wanted.advertised,
                     wanted.security,
                     wanted.transport,
-                    inbox::addFrame,
+                    frame -> inbox.addFrame(frame, channel.service()::receive),
                     founding);
             transport.require(wanted.required);
             transport.addresses(wanted.addresses);
-            RaftNode node = new RaftNode(wanted, disk, new NodeLinks(wanted, transport, founding), inbox, use);
+            RaftNode node = new RaftNode(wanted, disk, new NodeLinks(wanted, transport, founding), inbox, use, channel);
             node.loop.start(wanted.leaseClock == null);
             return node;
         } catch (IOException | RuntimeException | Error e) {
@@ -161,14 +162,21 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    private RaftNode(RaftNodeBuilder wanted, NodeDisk disk, NodeLinks links, Inbox inbox, UsedStateMachines.Use use) {
+    private RaftNode(
+            RaftNodeBuilder wanted,
+            NodeDisk disk,
+            NodeLinks links,
+            Inbox inbox,
+            UsedStateMachines.Use use,
+            ServiceChannel channel) {
+        this.channel = channel;
         this.disk = disk;
         this.use = use;
         transport = links.transport();
         this.inbox = inbox;
         self = wanted.member;
         closeNanos = wanted.closeTimeout.toNanos();
-        ownCallbacks = wanted.callbacks == null ? callbackThread(self.nodeId()) : null;
+        ownCallbacks = wanted.callbacks == null ? Callbacks.newThread(self.nodeId()) : null;
         callbacks = new Callbacks(wanted.callbacks == null ? ownCallbacks : wanted.callbacks);
         observer = new NodeObserver(self.nodeId(), wanted.observer, wanted.listener, callbacks, links);
         proposals = requests(wanted, this::refused, () -> new ProposalOutcome.Unknown(endReason()));
@@ -191,6 +199,7 @@ public final class RaftNode implements AutoCloseable {
                 new ReplicaOptions(core, wanted.snapshotEntries, wanted.logCacheBytesMax, wanted.snapshotLogBytesMax),
                 new Ports(disk.log(), disk.snapshots(), transport, new LoggedStateMachine(wanted), observer),
                 disk.takeRestored());
+        channel.attach(inbox, callbacks);
         links.configured(replica.core().configuration());
         loop = new ReplicaLoop(
                 new ReplicaLoop.Parts(
@@ -200,7 +209,9 @@ public final class RaftNode implements AutoCloseable {
                         inbox,
                         observer,
                         callbacks,
-                        turns),
+                        turns,
+                        channel.service(),
+                        transport),
                 transport::resume,
                 this::end);
     }
@@ -231,14 +242,6 @@ public final class RaftNode implements AutoCloseable {
     private long leaderToAsk(Reason reason) {
         long known = leaderId();
         return reason != Reason.OVERLOADED && known == self.nodeId() ? 0 : known;
-    }
-
-    private static ExecutorService callbackThread(long nodeId) {
-        return Executors.newSingleThreadExecutor(work -> {
-            Thread thread = new Thread(work, "seaworthy-callbacks-" + nodeId);
-            thread.setDaemon(true);
-            return thread;
-        });
     }
 
     /** This member. */
@@ -399,8 +402,8 @@ public final class RaftNode implements AutoCloseable {
                 replica.core().status(),
                 replica.appliedIndex(),
                 replica.refusedFrames(),
-                proposals.count(),
-                reads.count() + readsAt.count(),
+                proposals.count() + channel.service().waitingProposals(),
+                reads.count() + readsAt.count() + channel.service().waitingReads(),
                 transport.status(),
                 disk.statistics(),
                 observer.counted(),
@@ -469,30 +472,18 @@ public final class RaftNode implements AutoCloseable {
     /** The loop's last action, on a thread of its own. */
     private void end() {
         ended = true;
-        quietly("ask the replica", () -> lastStatus = statusNow(false));
+        StopSteps.run(self.nodeId(), "ask the replica", () -> lastStatus = statusNow(false));
         inbox.close();
+        StopSteps.run(self.nodeId(), "stop its service", channel::close);
         List.of(proposals, reads, readsAt, changes, transfers, statuses, captures, snapshots)
                 .forEach(PendingRequests::endAll);
         callbacks.finish();
-        quietly("close the network", transport::close);
-        quietly("close the disk", disk::close);
+        StopSteps.run(self.nodeId(), "close the network", transport::close);
+        StopSteps.run(self.nodeId(), "close the disk", disk::close);
         use.end(observer.halt() == null);
         if (ownCallbacks != null) {
             ownCallbacks.shutdown();
         }
-        quietly("say so", () -> LOG.info("node {} has stopped", self.nodeId()));
-    }
-
-    /** A failure of one step must not prevent the remaining ones, nor one of the log. */
-    private void quietly(String what, Runnable work) {
-        try {
-            work.run();
-        } catch (RuntimeException | Error e) {
-            try {
-                LOG.error("node {} stops and could not {}", self.nodeId(), what, e);
-            } catch (RuntimeException | Error unsaid) {
-                // There is nobody to tell.
-            }
-        }
+        StopSteps.run(self.nodeId(), "say so", () -> LOG.info("node {} has stopped", self.nodeId()));
     }
 }

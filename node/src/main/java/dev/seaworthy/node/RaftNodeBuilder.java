@@ -58,6 +58,7 @@ public final class RaftNodeBuilder {
     long inboxBytesMax = 64L << 20;
     Duration closeTimeout = Duration.ofSeconds(2);
     Executor callbacks;
+    ServiceChannel service;
     Executor announcer = Runnable::run;
     NodeListener listener = NodeListener.NONE;
     ReplicaObserver observer = ReplicaObserver.NONE;
@@ -268,6 +269,12 @@ public final class RaftNodeBuilder {
      */
     public RaftNodeBuilder announcer(Executor executor) {
         announcer = Objects.requireNonNull(executor, "executor");
+        return this;
+    }
+
+    /** Runs a service on the replica's thread, with the node's peer transport. By default there is none. */
+    public RaftNodeBuilder service(ServiceChannel channel) {
+        service = Objects.requireNonNull(channel, "channel");
         return this;
     }
 

@@ -4,6 +4,8 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaService;
+import dev.seaworthy.engine.host.Transport;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -100,7 +102,9 @@ final class ReplicaLoop {
             Inbox inbox,
             NodeObserver observer,
             Callbacks callbacks,
-            ShortTurns turns) {}
+            ShortTurns turns,
+            ReplicaService service,
+            Transport transport) {}
 
     /** @param mayHurry whether the replica's clock may jump ahead, which it must not if leases rely on it */
     void start(boolean mayHurry) {
@@ -124,6 +128,7 @@ final class ReplicaLoop {
             // The only voter has no leader to wait for, so its clock skips the first election timeout.
             bootNanos -= Math.max(0, core.nextDeadlineNanos() - now());
         }
+        parts.service().start(replica, parts.transport(), now());
     }
 
     /** Waits until the loop is over, and does everything that is left to do. */
@@ -217,7 +222,7 @@ final class ReplicaLoop {
         while (handled < end) {
             inputs.get(handled++).accept(replica);
         }
-        replica.run(now(), parts.turns());
+        parts.service().run(now(), parts.turns());
         if (handled < inputs.size() || !takes) {
             // The inbox calls only once until it is emptied, and that call may have come while the loop yielded.
             wake();
@@ -271,7 +276,7 @@ final class ReplicaLoop {
      * another timer.
      */
     private void setTimer() {
-        long deadline = replica.nextDeadlineNanos();
+        long deadline = parts.service().nextDeadlineNanos();
         if (parts.turns().isFull()) {
             // Queries are due, but have to wait.
             deadline = Math.max(deadline, now() + FULL_NANOS);

@@ -64,7 +64,7 @@ class InboxTest {
     void whatElseArrivesWaitsForNoAnnouncerAndTakesTheRequestsAlong() {
         Inbox inbox = inbox(later::add);
         ask(inbox);
-        assertTrue(inbox.addFrame(ByteBuffer.allocate(1)));
+        assertTrue(inbox.addFrame(ByteBuffer.allocate(1), frame -> {}));
         assertEquals(1, told);
         assertEquals(2, taken(inbox));
         later.poll().run();

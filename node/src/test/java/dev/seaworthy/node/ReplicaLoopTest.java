@@ -102,7 +102,16 @@ class ReplicaLoopTest {
                 new Ports(disk.log(), disk.snapshots(), (to, frame) -> {}, new CounterMachine(), observer),
                 disk.takeRestored());
         return new ReplicaLoop(
-                new ReplicaLoop.Parts("the end", thread, replica, inbox, observer, callbacks, new ShortTurns()),
+                new ReplicaLoop.Parts(
+                        "the end",
+                        thread,
+                        replica,
+                        inbox,
+                        observer,
+                        callbacks,
+                        new ShortTurns(),
+                        new NoService(),
+                        (to, frame) -> {}),
                 () -> {},
                 () -> {});
     }

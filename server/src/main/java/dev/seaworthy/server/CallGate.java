@@ -169,7 +169,13 @@ final class CallGate {
         if (route.kind() == Kind.STREAM || route.kind() == Kind.LOCK) {
             openEnded.add(call);
         }
-        route.handler().accept(request, call);
+        try {
+            route.handler().accept(request, call);
+        } catch (IllegalArgumentException unchecked) {
+            // A request that an adapter should have rejected must not halt the member, nor the next one it is sent to.
+            server.observer().onBug(unchecked);
+            call.end(new Outcome.Unknown<>(Cause.INTERNAL_ERROR));
+        }
     }
 
     private Cause objection(Request<?> request, Route<?, ?> route, Credentials.Verified caller) {
@@ -199,6 +205,10 @@ final class CallGate {
     void shutDown() {
         shuttingDown = true;
         openEnded.shutDown();
+    }
+
+    int waitingReads() {
+        return reads.count();
     }
 
     int admittedCalls() {

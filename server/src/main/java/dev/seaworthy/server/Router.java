@@ -38,6 +38,13 @@ final class Router {
         return (Route<Request<R>, R>) routes.get(request.getClass());
     }
 
+    /** Whether every request of a type has a route; a new one must not be forgotten here. */
+    boolean covers(Class<?> type) {
+        return type.isInterface()
+                ? Arrays.stream(type.getPermittedSubclasses()).allMatch(this::covers)
+                : routes.containsKey(type);
+    }
+
     private <Q extends Request<R>, R> void add(
             Class<? extends Q> type, Kind kind, BiConsumer<Q, ActiveCall<R>> handler, Rule... rules) {
         Set<Rule> all = EnumSet.noneOf(Rule.class);
@@ -97,6 +104,7 @@ final class Router {
     void addMaintenance(MaintenanceHandler member) {
         add(MaintenanceRequest.GetStatus.class, Kind.READ, member::getStatus, Rule.WITHOUT_BARRIER, Rule.NEEDS_USER);
         add(MaintenanceRequest.Alarm.class, Kind.READ, member::alarm, Rule.WITHOUT_BARRIER, Rule.NEEDS_USER);
+        add(MaintenanceRequest.Admit.class, Kind.READ, member::admit, Rule.WITHOUT_BARRIER);
         add(MaintenanceRequest.CheckRoot.class, Kind.READ, member::checkRoot);
         add(MaintenanceRequest.MoveLeader.class, Kind.LONG_READ, member::moveLeader);
         add(MaintenanceRequest.TakeSnapshot.class, Kind.LONG_READ, member::takeSnapshot);

@@ -186,6 +186,16 @@ public final class ServerCore implements ReplicaService {
     }
 
     @Override
+    public int waitingProposals() {
+        return subsystems == null ? 0 : subsystems.pendingProposals();
+    }
+
+    @Override
+    public int waitingReads() {
+        return subsystems == null ? 0 : subsystems.waitingReads();
+    }
+
+    @Override
     public void stop() {
         stopped = true;
         takeInputs();

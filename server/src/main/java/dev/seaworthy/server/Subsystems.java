@@ -6,6 +6,7 @@ import dev.seaworthy.server.api.CallListener;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.auth.AuthHandler;
 import dev.seaworthy.server.auth.PasswordHandler;
 import dev.seaworthy.server.auth.TokenLeases;
@@ -71,6 +72,7 @@ final class Subsystems {
         router.addMembers(new MemberHandler(server, writer));
         router.addMaintenance(maintenance);
         router.addStreams();
+        assert router.covers(Request.class);
 
         server.store().start(forwarding);
         startup.start();
@@ -126,6 +128,10 @@ final class Subsystems {
 
     int pendingProposals() {
         return proposer.pending();
+    }
+
+    int waitingReads() {
+        return gate.waitingReads();
     }
 
     ServerUsage usage() {

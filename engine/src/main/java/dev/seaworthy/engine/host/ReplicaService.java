@@ -22,6 +22,16 @@ public interface ReplicaService {
      */
     long nextDeadlineNanos();
 
+    /** How many proposals of the service wait for their outcome, for monitoring. */
+    default int waitingProposals() {
+        return 0;
+    }
+
+    /** How many of its reads wait for theirs. */
+    default int waitingReads() {
+        return 0;
+    }
+
     /** Called once when the replica will not run again, unless the process ends first. Ends all pending work. */
     void stop();
 }

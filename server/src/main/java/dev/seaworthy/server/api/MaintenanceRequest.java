@@ -17,6 +17,12 @@ public sealed interface MaintenanceRequest<R> extends Request<R> {
      */
     record Alarm(boolean modifies) implements MaintenanceRequest<Boolean> {}
 
+    /**
+     * Does nothing after the checks that every call passes. For an invalid request: as in etcd, a missing leader or an
+     * invalid token is reported first.
+     */
+    record Admit() implements MaintenanceRequest<Void> {}
+
     /** Succeeds for root and does nothing, for operations of etcd that have no counterpart here. */
     record CheckRoot() implements MaintenanceRequest<Void> {}
 

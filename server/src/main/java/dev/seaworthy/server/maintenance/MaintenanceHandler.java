@@ -40,6 +40,11 @@ public final class MaintenanceHandler {
         }
     }
 
+    /** Does nothing. */
+    public void admit(MaintenanceRequest.Admit request, ActiveCall<Void> call) {
+        call.end(server.done(null));
+    }
+
     /** Does nothing for root. */
     public void checkRoot(MaintenanceRequest.CheckRoot request, ActiveCall<Void> call) {
         if (isRoot(call)) {

@@ -33,6 +33,6 @@ public interface ServerObserver {
     /** This member has tried to record its configured peer URL; {@code failure} is null if it has succeeded. */
     default void onPeerUrlAnnounced(Cause failure) {}
 
-    /** A job has thrown. Its call ends with {@link Cause#INTERNAL_ERROR}. */
+    /** A handler or a job has thrown. Its call ends with {@link Cause#INTERNAL_ERROR}. */
     default void onBug(RuntimeException bug) {}
 }

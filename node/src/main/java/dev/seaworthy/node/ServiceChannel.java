@@ -1,0 +1,81 @@
+package dev.seaworthy.node;
+
+import dev.seaworthy.engine.host.ReplicaService;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+
+/**
+ * Connects other threads to a {@link ReplicaService} that a node runs on its replica's thread. Give it to
+ * {@link RaftNodeBuilder#service}; it serves one node. Thread-safe.
+ */
+public final class ServiceChannel {
+    private final ReplicaService service;
+    private final Object lock = new Object();
+    private final Queue<Runnable> inputs = new ArrayDeque<>();
+    private boolean closed;
+
+    // Both are set before the node's start returns.
+    private volatile Inbox inbox;
+    private volatile Callbacks callbacks;
+
+    /** Creates a channel to a service that has not started. */
+    public ServiceChannel(ReplicaService service) {
+        this.service = Objects.requireNonNull(service, "service");
+    }
+
+    ReplicaService service() {
+        return service;
+    }
+
+    void attach(Inbox ofNode, Callbacks toUsers) {
+        inbox = ofNode;
+        callbacks = toUsers;
+    }
+
+    /**
+     * Passes an input to the service of a started node. Inputs run in order and one at a time with the service, at the
+     * latest just before {@link ReplicaService#stop}. The caller has to bound how many wait.
+     *
+     * @param input must not block; if it throws, the node halts
+     * @return false if the service has stopped, and the input will never run
+     */
+    public boolean post(Runnable input) {
+        synchronized (lock) {
+            if (closed) {
+                return false;
+            }
+            inputs.add(input);
+        }
+        // If the loop has just ended, the input is run by close().
+        inbox.addRequest(replica -> runNext());
+        return true;
+    }
+
+    /** Runs work on the node's executor for callbacks, in order. Only for the service and its inputs. */
+    public void callback(Runnable work) {
+        callbacks.add(work);
+    }
+
+    private boolean runNext() {
+        Runnable input;
+        synchronized (lock) {
+            input = inputs.poll();
+        }
+        if (input != null) {
+            input.run();
+        }
+        return input != null;
+    }
+
+    /** Called when the loop has ended. */
+    void close() {
+        synchronized (lock) {
+            closed = true;
+        }
+        while (runNext()) {
+            // Each of them has been accepted.
+        }
+        service.stop();
+    }
+}
