@@ -122,8 +122,7 @@ public final class SeaworthyClient implements AutoCloseable {
             return true;
         };
         return new Watch(
-                new WatchSubscription(
-                        StoreMessages.encode(options), decoding, (outcome, cause) -> new SeaworthyException(outcome)),
+                new WatchSubscription(StoreMessages.encode(options), decoding, SeaworthyException::new),
                 runtime.loop());
     }
 

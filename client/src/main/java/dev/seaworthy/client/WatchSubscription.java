@@ -10,10 +10,9 @@ import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.StoreReply;
 import dev.seaworthy.retry.StoreReply.WatchUpdate;
-import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -24,23 +23,17 @@ import java.util.function.Predicate;
 public final class WatchSubscription implements RequestListener {
     private final WatchCreateRequest create;
     private final Predicate<WatchResponse> listener;
-    private final BiFunction<RequestOutcome.Failure, StatusRuntimeException, Exception> toException;
+    private final Function<RequestOutcome.Failure, Exception> toException;
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     /** The last task for the listener's thread. Only the loop's thread uses it. */
     private CompletableFuture<Void> lastTask = CompletableFuture.completedFuture(null);
 
-    /** How the current attempt has failed; null if it has not. Only the loop's thread uses it. */
-    private StatusRuntimeException lastFailure;
-
-    /**
-     * @param listener takes responses with events, one after another; returns false to end the watch
-     * @param toException takes the outcome, and gRPC's failure, or null if the watch has ended for another reason
-     */
+    /** @param listener takes responses with events, one after another; returns false to end the watch */
     public WatchSubscription(
             WatchCreateRequest create,
             Predicate<WatchResponse> listener,
-            BiFunction<RequestOutcome.Failure, StatusRuntimeException, Exception> toException) {
+            Function<RequestOutcome.Failure, Exception> toException) {
         this.create = create;
         this.listener = listener;
         this.toException = toException;
@@ -55,7 +48,7 @@ public final class WatchSubscription implements RequestListener {
             started.completeExceptionally(
                     failure != null
                             ? failure
-                            : toException.apply(new RequestOutcome.Unavailable("the watch was closed"), null));
+                            : toException.apply(new RequestOutcome.Unavailable("the watch was closed")));
         });
         return end;
     }
@@ -98,22 +91,11 @@ public final class WatchSubscription implements RequestListener {
     }
 
     @Override
-    public void onAttempt(int member) {
-        lastFailure = null;
-    }
-
-    @Override
-    public void onAttemptFailed(int member, StatusRuntimeException failure) {
-        lastFailure = failure;
-    }
-
-    @Override
     public void onNotification(ClientEffect.Notification news) {
         if (news instanceof ClientEffect.WatchEvents events) {
             enqueue(() -> deliver((WatchResponse) events.message(), events.duplicates()));
         } else if (news instanceof ClientEffect.Complete complete) {
-            Exception reason = toException.apply((RequestOutcome.Failure) complete.outcome(), lastFailure);
-            enqueue(() -> end.completeExceptionally(reason));
+            enqueue(() -> end.completeExceptionally(toException.apply((RequestOutcome.Failure) complete.outcome())));
         } else {
             // Not in the queue: its callbacks may wait for events.
             ClientLoop.LISTENER_THREADS.execute(() -> started.complete(null));

@@ -11,12 +11,10 @@ import java.time.Duration;
  * @param authTokenTtl how long a token stays valid without being used; from 1 second to 365 days. Should be the same on
  *     all members
  * @param maxRequestBytes the size of the largest request for keys that this member accepts; from 1 to
- *     {@link #REQUEST_BYTES_CEILING}. Above the default, a member starts only with a heap of 32 times this size. A
- *     write has to be accepted by the leader, too
+ *     {@link #REQUEST_BYTES_CEILING}. Above the default, a member starts only with a heap of 32 times this size
  * @param maxTxnOps the maximum number of comparisons, and of operations in either branch, of a transaction that this
  *     member accepts; from 1 to {@link #TXN_OPS_CEILING}. A nested transaction may have as many as the enclosing ones
- *     leave. Above the default, a member starts only with 8 KiB of heap for each. A write has to be accepted by the
- *     leader, too
+ *     leave. Above the default, a member starts only with 8 KiB of heap for each
  */
 public record ApiOptions(
         Duration watchProgressNotifyInterval, Duration authTokenTtl, int maxRequestBytes, int maxTxnOps) {

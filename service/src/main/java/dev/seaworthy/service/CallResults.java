@@ -1,10 +1,10 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.Certainty;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -16,25 +16,22 @@ final class CallResults {
 
     private CallResults() {}
 
-    /** Starts a call and sends its result to the client. The call may also fail by throwing. */
-    static <R> void give(StreamObserver<R> client, Supplier<CompletableFuture<R>> call) {
+    /** Builds a response and ends the call with it, or with the failure to build it. */
+    static <M> void send(StreamObserver<M> client, Supplier<M> build) {
+        M response;
         try {
-            CompletableFuture<R> unused = call.get().whenComplete((response, failure) -> {
-                if (failure == null) {
-                    client.onNext(response);
-                    client.onCompleted();
-                } else {
-                    client.onError(visible(failure));
-                }
-            });
+            response = build.get();
         } catch (RuntimeException e) {
             client.onError(visible(e));
+            return;
         }
+        client.onNext(response);
+        client.onCompleted();
     }
 
-    /** Ends a call in an interceptor, before its service sees it. */
-    static <Q> ServerCall.Listener<Q> reject(ServerCall<Q, ?> call, StatusRuntimeException failure) {
-        call.close(failure.getStatus(), failure.getTrailers());
+    /** Rejects a call in an interceptor, before its service sees it. */
+    static <Q> ServerCall.Listener<Q> reject(ServerCall<Q, ?> call, Status status) {
+        call.close(status, Certainty.notExecuted(status).getTrailers());
         return new ServerCall.Listener<>() {};
     }
 
@@ -45,10 +42,8 @@ final class CallResults {
         if (cause instanceof StatusRuntimeException status) {
             return status;
         }
-        LOG.error("a request failed for a reason nobody foresaw", cause);
+        LOG.error("a request has failed unexpectedly", cause);
         // The failure may have happened anywhere, so the request may have been executed.
-        return Status.UNKNOWN
-                .withDescription("seaworthy: a bug, see the node's log")
-                .asRuntimeException();
+        return EtcdErrors.INTERNAL_ERROR.asRuntimeException();
     }
 }

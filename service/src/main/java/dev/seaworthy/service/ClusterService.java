@@ -1,10 +1,7 @@
 package dev.seaworthy.service;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
-import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.etcd.ClusterGrpc;
+import dev.seaworthy.etcd.Member;
 import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberAddResponse;
 import dev.seaworthy.etcd.MemberListRequest;
@@ -15,96 +12,104 @@ import dev.seaworthy.etcd.MemberRemoveRequest;
 import dev.seaworthy.etcd.MemberRemoveResponse;
 import dev.seaworthy.etcd.MemberUpdateRequest;
 import dev.seaworthy.etcd.MemberUpdateResponse;
-import dev.seaworthy.kv.Identity;
-import io.grpc.MethodDescriptor;
+import dev.seaworthy.server.api.MemberList;
+import dev.seaworthy.server.api.MemberRequest;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.List;
 
 /** etcd's Cluster service: lists the members with their addresses, and changes the membership. */
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
-    private final Requests requests;
-    private final Queries queries;
-    private final MembershipChanges changes;
-    private final MemberLists lists;
+    private final UnaryCalls calls;
 
-    ClusterService(Requests requests, Queries queries, MembershipChanges changes, MemberLists lists) {
-        this.requests = requests;
-        this.queries = queries;
-        this.changes = changes;
-        this.lists = lists;
+    ClusterService(UnaryCalls calls) {
+        this.calls = calls;
     }
 
     @Override
     public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> client) {
-        CallResults.give(
+        calls.serve(
+                request,
                 client,
-                () -> lists.now(!request.getLinearizable())
-                        .thenApply(list -> MemberListResponse.newBuilder()
-                                .setHeader(list.header())
-                                .addAllMembers(list.members())
-                                .build()));
+                () -> new MemberRequest.ListMembers(!request.getLinearizable()),
+                (list, header) -> MemberListResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllMembers(members(list))
+                        .build());
     }
 
     @Override
     public void memberAdd(MemberAddRequest request, StreamObserver<MemberAddResponse> client) {
-        CallResults.give(
+        calls.serve(
+                request,
                 client,
-                () -> carryOut(ClusterGrpc.getMemberAddMethod(), request, changes::add, MemberAddResponse.parser()));
+                () -> new MemberRequest.Add(request.getPeerURLsList(), request.getIsLearner()),
+                (list, header) -> MemberAddResponse.newBuilder()
+                        .setHeader(header)
+                        .setMember(added(list))
+                        .addAllMembers(members(list))
+                        .build());
     }
 
     @Override
     public void memberRemove(MemberRemoveRequest request, StreamObserver<MemberRemoveResponse> client) {
-        CallResults.give(
+        calls.serve(
+                request,
                 client,
-                () -> carryOut(
-                        ClusterGrpc.getMemberRemoveMethod(), request, changes::remove, MemberRemoveResponse.parser()));
+                () -> new MemberRequest.Remove(request.getID()),
+                (list, header) -> MemberRemoveResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllMembers(members(list))
+                        .build());
     }
 
     @Override
     public void memberUpdate(MemberUpdateRequest request, StreamObserver<MemberUpdateResponse> client) {
-        CallResults.give(
+        calls.serve(
+                request,
                 client,
-                () -> carryOut(
-                        ClusterGrpc.getMemberUpdateMethod(), request, changes::update, MemberUpdateResponse.parser()));
+                () -> request.getDiskID() == 0
+                        ? new MemberRequest.Update(
+                                request.getID(),
+                                request.getName(),
+                                request.getPeerURLsList(),
+                                request.getClientURLsList())
+                        : new MemberRequest.Rebind(request.getID(), request.getDiskID()),
+                (list, header) -> MemberUpdateResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllMembers(members(list))
+                        .build());
     }
 
     @Override
     public void memberPromote(MemberPromoteRequest request, StreamObserver<MemberPromoteResponse> client) {
-        CallResults.give(
-                client,
-                () -> carryOut(
-                        ClusterGrpc.getMemberPromoteMethod(),
-                        request,
-                        changes::promote,
-                        MemberPromoteResponse.parser()));
-    }
-
-    private <Q extends Message, R extends Message> CompletableFuture<R> carryOut(
-            MethodDescriptor<Q, R> method,
-            Q request,
-            Function<Q, CompletableFuture<ProposalOutcome>> change,
-            Parser<R> response) {
-        boolean wasForwarded = CallMarks.isForwarded();
-        Identity caller = Callers.current();
-        // A new leader may not yet have applied that the caller has lost the right to do this.
-        Supplier<CompletionStage<ProposalOutcome>> ifPermitted =
-                () -> queries.stateForRoot(caller, true).thenCompose(state -> change.apply(request));
-        return requests.carryOut(new Mutation<>(
-                method,
+        calls.serve(
                 request,
-                () -> queries.stateForRoot(caller, true).thenCompose(state -> changes.whenCurrent(ifPermitted)),
-                bytes -> parsed(response, bytes),
-                wasForwarded));
+                client,
+                () -> new MemberRequest.Promote(request.getID(), request.getReplaces()),
+                (list, header) -> MemberPromoteResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllMembers(members(list))
+                        .build());
     }
 
-    static <R> R parsed(Parser<R> parser, byte[] bytes) {
-        try {
-            return parser.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("a response that was made here cannot be read", impossible);
-        }
+    /** Has only its id if it has been removed again meanwhile. */
+    private static Member added(MemberList list) {
+        return members(list).stream()
+                .filter(member -> member.getID() == list.addedNodeId())
+                .findFirst()
+                .orElse(Member.newBuilder().setID(list.addedNodeId()).build());
+    }
+
+    private static List<Member> members(MemberList list) {
+        return list.members().stream()
+                .map(entry -> Member.newBuilder()
+                        .setID(entry.member().nodeId())
+                        .setDiskID(entry.member().diskId())
+                        .setName(entry.name())
+                        .addAllPeerURLs(entry.peerUrls())
+                        .addAllClientURLs(entry.clientUrls())
+                        .setIsLearner(entry.learner())
+                        .build())
+                .toList();
     }
 }

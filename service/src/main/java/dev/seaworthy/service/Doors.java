@@ -1,6 +1,5 @@
 package dev.seaworthy.service;
 
-import dev.seaworthy.client.Certainty;
 import dev.seaworthy.client.Login;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
@@ -9,7 +8,6 @@ import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.http.HttpDoor;
 import dev.seaworthy.service.ops.RefusedConnections;
 import io.grpc.ManagedChannel;
-import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
@@ -63,11 +61,6 @@ public final class Doors {
                 .channelType(Sockets.client())
                 .directExecutor()
                 .build();
-    }
-
-    /** See {@link Certainty#translateOversized}; the channels of this class accept responses of any size. */
-    static StatusRuntimeException translateOversized(StatusRuntimeException failure) {
-        return Certainty.translateOversized(failure);
     }
 
     /** @param tls null for plaintext */

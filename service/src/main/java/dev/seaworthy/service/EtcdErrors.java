@@ -3,10 +3,14 @@ package dev.seaworthy.service;
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.client.Login;
 import dev.seaworthy.engine.core.Reason;
-import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Outcome;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Arrays;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Failures with etcd's codes and texts, which clients compare. */
 final class EtcdErrors {
@@ -92,6 +96,10 @@ final class EtcdErrors {
     static final Status LEADER_LACKS_HASHED_PASSWORD =
             precondition("the leader runs an older release without hashedPassword: upgrade it, or send the password");
 
+    static final Status INTERNAL_ERROR = Status.UNKNOWN.withDescription("seaworthy: a bug, see the node's log");
+
+    private static final Pattern ABOUT_MEMBER = Pattern.compile("member (\\d{1,18})[ ,]");
+
     private EtcdErrors() {}
 
     /**
@@ -115,67 +123,106 @@ final class EtcdErrors {
                 + "lease, user, large transaction or command for a state machine: start that member, or remove it");
     }
 
-    /** Whether this is a {@link #memberUnheard}. */
-    static boolean isMemberUnheard(Status status) {
-        return String.valueOf(status.getDescription()).startsWith(UNHEARD);
-    }
-
-    /** Whether this failure is {@link #OUTCOME_UNKNOWN}, and not a bug, which has the same code. */
-    static boolean isUnknown(Throwable failure) {
-        return says(Status.fromThrowable(failure), OUTCOME_UNKNOWN);
-    }
-
     /** Whether a status has the code and the text of a known one. */
     static boolean says(Status status, Status known) {
         return status.getCode() == known.getCode() && Objects.equals(status.getDescription(), known.getDescription());
     }
 
-    /**
-     * For a mutation that may have been executed, and does no harm if it is executed again. Clients take UNKNOWN as
-     * final: Patroni shuts its database down.
-     */
-    static StatusRuntimeException toRepeat(Throwable cause) {
-        return TIMED_OUT.withCause(cause).asRuntimeException();
+    /** The failure that a client receives for an outcome that is no success. */
+    static StatusRuntimeException failure(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Rejected<?> rejected
+                ? Certainty.notExecuted(of(rejected.cause(), rejected.nodeId()))
+                : of(outcome.cause(), 0).asRuntimeException();
     }
 
-    /**
-     * For the calls with which Go's client reopens a stream. It ends its watches for good on RESOURCE_EXHAUSTED, and
-     * derives that code from the text "too many requests", too.
-     */
-    static StatusRuntimeException overloadAsTimeout(StatusRuntimeException failure) {
-        return failure.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
-                ? Certainty.notExecuted(TIMED_OUT)
-                : failure;
-    }
-
-    /** The status for a request refused by the replica or by the runtime. */
-    static Status of(Reason reason) {
-        return switch (reason) {
-            case OVERLOADED, TOO_MANY_UNCOMMITTED_BYTES, DISK_BUSY -> TOO_MANY;
-            case DISK_FULL -> NO_SPACE;
-            case PAYLOAD_TOO_LARGE -> TOO_LARGE;
-            case STOPPED, HALTED -> STOPPED;
-            case NOT_LEADER, NO_LEADER, TRANSFERRING, TERM_NOT_COMMITTED, RECOVERING -> NO_LEADER;
-            case READ_TIMED_OUT -> TIMED_OUT;
-            case NOT_CAUGHT_UP -> LEARNER_NOT_READY;
-            case VOTERS_MISSING -> UNHEALTHY;
-            case QUERY_FAILED -> Status.INVALID_ARGUMENT.withDescription(reason.sentence() + ": see the node's log");
-            case CAPABILITY_MISSING -> precondition(reason.sentence());
-            default -> Status.UNAVAILABLE.withDescription(PREFIX + reason.sentence());
+    /** The inverse of {@link #failure}, for the response of another member. */
+    static <R> Outcome<R> outcome(StatusRuntimeException failure) {
+        if (failure.getTrailers() == null || !failure.getTrailers().containsKey(Certainty.NOT_EXECUTED)) {
+            return new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN);
+        }
+        Status status = failure.getStatus();
+        String text = String.valueOf(status.getDescription());
+        Matcher member = ABOUT_MEMBER.matcher(text);
+        if (member.find()) {
+            return new Outcome.Rejected<>(causeAboutMember(text), Long.parseLong(member.group(1)));
+        }
+        Cause otherwise = switch (status.getCode()) {
+            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> Cause.NO_LEADER;
+            case RESOURCE_EXHAUSTED -> Cause.REPLY_TOO_LARGE;
+            case UNIMPLEMENTED -> Cause.CAPABILITY_MISSING;
+            default -> Cause.MALFORMED;
         };
+        return new Outcome.Rejected<>(Arrays.stream(Cause.values())
+                .filter(cause -> says(status, of(cause, 0)))
+                .findFirst()
+                .orElse(otherwise));
     }
 
-    /** The failure for a request refused by the store. */
-    static StatusRuntimeException of(KvReply.Reason refusal) {
-        Status status = switch (refusal) {
+    /** Earlier releases word these differently. */
+    private static Cause causeAboutMember(String text) {
+        if (text.startsWith(UNHEARD)) {
+            return Cause.MEMBER_UNHEARD;
+        }
+        return text.contains("--state-machine") ? Cause.MEMBER_LACKS_STATE_MACHINE : Cause.MEMBER_RUNS_OLDER_RELEASE;
+    }
+
+    /**
+     * The one table from causes to etcd's statuses.
+     *
+     * @param nodeId the member that the cause is about, if it is about one
+     */
+    static Status of(Cause cause, long nodeId) {
+        return switch (cause) {
+            case NO_LEADER -> NO_LEADER;
+            case NOT_LEADER -> NOT_LEADER;
+            case TIMED_OUT -> TIMED_OUT;
+            case OUTCOME_UNKNOWN -> OUTCOME_UNKNOWN;
+            case CANCELLED -> Status.CANCELLED;
+            case STOPPED -> STOPPED;
+            case TOO_MANY_REQUESTS -> TOO_MANY;
+            case NO_SPACE -> NO_SPACE;
+            case REQUEST_TOO_LARGE -> TOO_LARGE;
+            case TOO_MANY_OPERATIONS -> TOO_MANY_OPERATIONS;
+            case INTERNAL_ERROR -> INTERNAL_ERROR;
+            case MEMBER_RUNS_OLDER_RELEASE -> memberRunsOlderRelease(nodeId);
+            case MEMBER_UNHEARD -> memberUnheard(nodeId);
+            case MEMBER_LACKS_STATE_MACHINE -> memberLacksStateMachine(nodeId);
+            case NO_STATE_MACHINE -> NO_STATE_MACHINE;
+            case QUERY_FAILED ->
+                Status.INVALID_ARGUMENT.withDescription(Reason.QUERY_FAILED.sentence() + ": see the node's log");
+            case TTL_TOO_LARGE -> TTL_TOO_LARGE;
+            case SESSION_EXPIRED -> SESSION_EXPIRED;
+            case NOT_ELECTED -> NOT_ELECTED;
+            case NO_ELECTED_LEADER -> NO_ELECTED_LEADER;
+            case INVALID_TOKEN -> INVALID_TOKEN;
+            case AUTHENTICATION_FAILED -> AUTH_FAILED;
+            case AUTHENTICATION_DISABLED -> AUTH_NOT_ENABLED;
+            case PASSWORD_TOO_LONG -> PASSWORD_TOO_LONG;
+            case LEADER_LACKS_HASHED_PASSWORD -> LEADER_LACKS_HASHED_PASSWORD;
+            case BAD_MEMBER_URLS -> BAD_MEMBER_URLS;
+            case BAD_MEMBER_NAME -> BAD_MEMBER_NAME;
+            case MEMBER_NOT_FOUND -> MEMBER_NOT_FOUND;
+            case PEER_URL_EXISTS -> PEER_URL_EXISTS;
+            case MEMBER_HAS_RUN -> HAS_RUN;
+            case NOT_A_LEARNER -> NOT_A_LEARNER;
+            case LEARNER_NOT_READY -> LEARNER_NOT_READY;
+            case TOO_MANY_LEARNERS -> TOO_MANY_LEARNERS;
+            case LAST_VOTER -> NOT_ENOUGH_STARTED;
+            case UNHEALTHY_CLUSTER -> UNHEALTHY;
+            case CAPABILITY_MISSING -> precondition(Reason.CAPABILITY_MISSING.sentence());
+            case BAD_TRANSFEREE -> BAD_TRANSFEREE;
+            case TRANSFER_TIMED_OUT -> TRANSFER_TIMED_OUT;
+            case MALFORMED -> invalid("the store does not understand the request");
             case COMPACTED -> COMPACTED;
             case FUTURE_REVISION -> FUTURE_REVISION;
             case DUPLICATE_KEY -> DUPLICATE_KEY;
             case KEY_NOT_FOUND -> KEY_NOT_FOUND;
+            case REPLY_TOO_LARGE ->
+                Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "the answer is too large: a request that writes"
+                        + " returns at most 64 MiB; omit prev_kv, split the request, or read in a separate one");
             case LEASE_NOT_FOUND -> LEASE_NOT_FOUND;
             case LEASE_EXISTS -> LEASE_EXISTS;
             case NOT_AUTHENTICATED -> USER_EMPTY;
-            case IDENTITY_OUTDATED -> INVALID_TOKEN;
             case PERMISSION_DENIED -> PERMISSION_DENIED;
             case USER_EXISTS -> precondition("user name already exists");
             case USER_NOT_FOUND -> USER_NOT_FOUND;
@@ -186,12 +233,7 @@ final class EtcdErrors {
             case ROOT_USER_MISSING -> precondition("root user does not exist");
             case ROOT_ROLE_MISSING -> precondition("root user does not have root role");
             case ROOT_PROTECTED -> invalid("invalid auth management");
-            case MALFORMED -> invalid("the store does not understand the request");
-            case REPLY_TOO_LARGE ->
-                Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "the answer is too large: a request that writes"
-                        + " returns at most 64 MiB; omit prev_kv, split the request, or read in a separate one");
         };
-        return Certainty.notExecuted(status);
     }
 
     private static Status precondition(String text) {

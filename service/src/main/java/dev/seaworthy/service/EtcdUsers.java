@@ -71,7 +71,7 @@ final class EtcdUsers {
         database.read(STATE, (name, value) -> {
             boolean enabled = text(name).equals(ENABLED) && value.length == 1 && value[0] == 1;
             if (enabled) {
-                draft.add(new AuthCommand.Enable(Tokens.secret()));
+                draft.add(new AuthCommand.Enable(new Passwords().secret()));
             }
         });
     }

@@ -1,14 +1,13 @@
 package dev.seaworthy.service;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import dev.seaworthy.client.Certainty;
-import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.DeleteRangeRequest;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
-import dev.seaworthy.kv.Compact;
 import dev.seaworthy.kv.Compare;
 import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.KeyRange;
@@ -92,12 +91,12 @@ final class FromEtcd {
         return new DeleteRange(keys(request.getKey(), request.getRangeEnd()), request.getPrevKv());
     }
 
-    static Compact compact(CompactionRequest request) {
-        if (request.getRevision() < 1) {
-            // Revisions below 1 never existed and count as compacted.
-            throw refused(EtcdErrors.COMPACTED);
+    /** Returns a request if it has at most so many bytes. */
+    static <Q extends Message> Q bounded(Q request, int bytesMax) {
+        if (request.getSerializedSize() > bytesMax) {
+            throw refused(EtcdErrors.TOO_LARGE);
         }
-        return new Compact(request.getRevision());
+        return request;
     }
 
     /**

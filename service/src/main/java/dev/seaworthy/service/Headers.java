@@ -27,14 +27,4 @@ record Headers(long clusterId, long nodeId, Leadership leadership) {
         FieldDescriptor field = response.getDescriptorForType().findFieldByName("header");
         return ((ResponseHeader) response.getField(field)).getRevision();
     }
-
-    /** Puts this member's id into a response forwarded from another one, because this member responds to the client. */
-    @SuppressWarnings("unchecked") // A builder of R builds an R.
-    static <R extends Message> R answeredBy(long nodeId, R response) {
-        FieldDescriptor field = response.getDescriptorForType().findFieldByName("header");
-        ResponseHeader header = (ResponseHeader) response.getField(field);
-        return (R) response.toBuilder()
-                .setField(field, header.toBuilder().setMemberId(nodeId).build())
-                .build();
-    }
 }

@@ -2,110 +2,117 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.etcd.LeaseKeepAliveRequest;
 import dev.seaworthy.etcd.LeaseKeepAliveResponse;
+import dev.seaworthy.server.api.Call;
+import dev.seaworthy.server.api.CallListener;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.LeaseRequest;
+import dev.seaworthy.server.api.Outcome;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
 
 /**
  * One client's stream of requests to keep leases alive. A response with a time to live of 0 says that the lease is
- * gone. Reads no more requests while many are unanswered or the client does not take the answers.
+ * gone. Reads no more requests while many are unanswered or the client does not read the responses. Thread-safe.
  */
-final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
+final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest>, CallListener<Void> {
     private static final int UNANSWERED_MAX = 1024;
 
-    private final LongFunction<CompletableFuture<Long>> renew;
-    private final Queries queries;
+    private final GrpcCall call;
     private final Headers headers;
     private final ServerCallStreamObserver<LeaseKeepAliveResponse> client;
-    // This object's lock also guards everything below.
-    private int unanswered;
-    /** Requests that may be read, but have not been asked for. */
-    private int owed;
 
-    private boolean closing;
+    // This object's lock guards everything below.
+
+    /** Null until the stream is admitted. */
+    private Credentials.Verified caller;
+
+    private int unanswered;
+
+    /** Requests that may be read, but have not been asked for. */
+    private int credit;
+
+    private boolean halfClosed;
     private boolean closed;
 
-    /** @param renew renews a lease, and returns its time to live in seconds */
-    KeepAliveStream(
-            LongFunction<CompletableFuture<Long>> renew,
-            Queries queries,
-            Headers headers,
-            StreamObserver<LeaseKeepAliveResponse> client) {
-        this.renew = renew;
-        this.queries = queries;
+    /** Must be created before the service's method returns. */
+    KeepAliveStream(GrpcCall call, Headers headers, StreamObserver<LeaseKeepAliveResponse> client) {
+        this.call = call;
         this.headers = headers;
         this.client = (ServerCallStreamObserver<LeaseKeepAliveResponse>) client;
         this.client.disableAutoRequest();
-        this.client.setOnReadyHandler(this::listen);
-        this.client.setOnCancelHandler(this::gone);
-        owed = UNANSWERED_MAX;
+        this.client.setOnReadyHandler(this::read);
+        this.client.setOnCancelHandler(this::onGone);
     }
 
-    private synchronized void listen() {
-        if (!closed && owed > 0 && client.isReady()) {
-            client.request(owed);
-            owed = 0;
+    @Override
+    public synchronized void onStreamOpened(Credentials.Verified verified) {
+        caller = verified;
+        credit = UNANSWERED_MAX;
+        read();
+    }
+
+    @Override
+    public synchronized void onOutcome(Outcome<Void> ofStream, boolean reserved) {
+        fail(ofStream);
+    }
+
+    private synchronized void read() {
+        if (!closed && credit > 0 && client.isReady()) {
+            int granted = credit;
+            credit = 0;
+            client.request(granted);
         }
     }
 
     @Override
-    public void onNext(LeaseKeepAliveRequest request) {
-        synchronized (this) {
-            unanswered++;
-        }
-        CompletableFuture<Void> unused = renew.apply(request.getID())
-                .thenApply(ttl -> LeaseKeepAliveResponse.newBuilder()
-                        .setHeader(headers.at(queries.revision()))
-                        .setID(request.getID())
-                        .setTTL(ttl)
-                        .build())
-                .handle((response, failure) -> {
-                    answer(response, failure);
-                    return null;
-                });
+    public synchronized void onNext(LeaseKeepAliveRequest request) {
+        unanswered++;
+        long lease = request.getID();
+        Call<Long> renewal =
+                Call.of(new LeaseRequest.KeepAlive(lease), caller, call.origin().connection());
+        call.core().submit(renewal, (outcome, reserved) -> onRenewed(lease, outcome));
     }
 
-    private synchronized void answer(LeaseKeepAliveResponse response, Throwable failure) {
+    private synchronized void onRenewed(long lease, Outcome<Long> outcome) {
         unanswered--;
-        owed++;
-        if (closed) {
-            return;
+        credit++;
+        if (!(outcome instanceof Outcome.Done<Long> done)) {
+            fail(outcome);
+        } else if (!closed) {
+            client.onNext(LeaseKeepAliveResponse.newBuilder()
+                    .setHeader(headers.at(done.revision()))
+                    .setID(lease)
+                    .setTTL(done.value())
+                    .build());
+            read();
+            endIfAnswered();
         }
-        if (failure != null) {
-            fail(failure);
-            return;
-        }
-        client.onNext(response);
-        listen();
-        endIfAnswered();
     }
 
-    /** Ends the stream with a failure, unless it has ended. */
-    synchronized void fail(Throwable failure) {
+    private void fail(Outcome<?> failure) {
         if (!closed) {
             closed = true;
-            client.onError(CallResults.visible(failure));
+            client.onError(EtcdErrors.failure(failure));
         }
     }
 
     @Override
     public void onError(Throwable gone) {
-        gone();
+        onGone();
     }
 
-    private synchronized void gone() {
+    private synchronized void onGone() {
         closed = true;
     }
 
     @Override
     public synchronized void onCompleted() {
-        closing = true;
+        halfClosed = true;
         endIfAnswered();
     }
 
     private void endIfAnswered() {
-        if (closing && unanswered == 0 && !closed) {
+        if (halfClosed && unanswered == 0 && !closed) {
             closed = true;
             client.onCompleted();
         }

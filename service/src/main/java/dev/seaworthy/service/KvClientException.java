@@ -41,15 +41,6 @@ public final class KvClientException extends RuntimeException {
         return new KvClientException(Kind.REFUSED, what, null);
     }
 
-    /** A call has failed in a way that no retry can change. */
-    static KvClientException refused(StatusRuntimeException failure) {
-        return new KvClientException(Kind.REFUSED, textOf(failure.getStatus()), failure);
-    }
-
-    private static String textOf(Status status) {
-        return status.getDescription() == null ? status.getCode().toString() : status.getDescription();
-    }
-
     /** Says that another cluster answers than before. */
     static String clusterReplaced(long before, long now) {
         return "the cluster id has changed from " + before + " to " + now + ", as after a restore from a backup";
@@ -67,8 +58,9 @@ public final class KvClientException extends RuntimeException {
             boolean notExecuted,
             boolean readOnly) {
         Status status = failure.getStatus();
+        String text = status.getDescription() == null ? status.getCode().toString() : status.getDescription();
         if (!notExecuted && !readOnly) {
-            String reason = isAnswer(failure) ? textOf(status) : plain(failure);
+            String reason = isAnswer(failure) ? text : plain(failure);
             return new KvClientException(
                     Kind.UNKNOWN,
                     "it is unknown whether the change was made: " + reason + ". Check before you repeat it",
@@ -77,7 +69,7 @@ public final class KvClientException extends RuntimeException {
         if (UNREACHABLE.contains(status.getCode())) {
             return new KvClientException(Kind.UNAVAILABLE, reasons(failures), failure);
         }
-        return refused(failure);
+        return new KvClientException(Kind.REFUSED, text, failure);
     }
 
     /** Whether a member gave this reason itself, as opposed to the library, which reports that none answered. */

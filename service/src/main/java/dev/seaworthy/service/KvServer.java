@@ -4,7 +4,6 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.HashAt;
 import dev.seaworthy.kv.KvCodec;
-import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.RaftNodeBuilder;
@@ -12,12 +11,12 @@ import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.http.HttpDoor;
 import dev.seaworthy.service.http.MessageLimits;
-import dev.seaworthy.service.ops.MeteredStateMachine;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.Ops;
 import dev.seaworthy.service.ops.OpsSubject;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.StoreIdentity;
+import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
@@ -39,20 +38,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A member of a replicated key-value store. It listens for the other members, and for clients, to which it offers
- * etcd's {@link Services} and {@code grpc.health.v1}.
+ * etcd's services and {@code grpc.health.v1}.
  *
  * <p>An instance is running once {@link #start} returns it. Thread-safe.
  */
 public final class KvServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
     private static final long DRAIN_MILLIS = 1_000;
+    private static final long OUTCOMES_MILLIS = 200;
 
     private final Leadership leadership;
     private final RaftNode node;
     private final ServerThreads threads;
-    private final Requests requests;
-    private final Services services;
-    private final AnswerMemory answers = new AnswerMemory(AnswerMemory.CONNECTION_BYTES_MAX, AnswerMemory.BYTES_MAX);
+    private final CoreRuntime core;
     private final Server server;
     private final Ops ops;
     /** Closes everything opened so far, the newest first. */
@@ -74,7 +72,7 @@ public final class KvServer implements AutoCloseable {
      * @throws IllegalArgumentException if the heap is too small for the limits in {@link ServiceTuning#api}
      */
     public static KvServer start(ServiceOptions options, ServiceTuning tuning) throws IOException {
-        return new KvServer(options, tuning, null);
+        return new KvServer(options, tuning, null, Capabilities.NONE);
     }
 
     /**
@@ -87,11 +85,15 @@ public final class KvServer implements AutoCloseable {
     public static KvServer start(
             ServiceOptions options, ServiceTuning tuning, Supplier<? extends StateMachine> application)
             throws IOException {
-        return new KvServer(options, tuning, Objects.requireNonNull(application.get(), "the state machine"));
+        return new KvServer(
+                options, tuning, Objects.requireNonNull(application.get(), "the state machine"), Capabilities.NONE);
     }
 
-    /** @param application null if there is none */
-    private KvServer(ServiceOptions options, ServiceTuning tuning, StateMachine application) throws IOException {
+    /**
+     * @param application null if there is none
+     * @param withheld the capabilities not to announce, so that tests can mix releases
+     */
+    KvServer(ServiceOptions options, ServiceTuning tuning, StateMachine application, int withheld) throws IOException {
         ApiOptions api = tuning.api();
         api.requireHeap(Runtime.getRuntime().maxMemory());
         StoreIdentity identity = DataDirectory.identityOf(options.data());
@@ -102,87 +104,23 @@ public final class KvServer implements AutoCloseable {
         Meters meters = new Meters();
         ends.push(threads::end);
         try {
-            MeteredStateMachine store = meters.store(new ServedStateMachine(addresses::on, application));
             Optional<DoorTls> tls = options.tls().isPresent()
                     ? Optional.of(DoorTls.load(
                             options.tls().get(), self, options.clientsWithoutCertificate(), threads.files()))
                     : Optional.empty();
-            ops = ops(options, tls, meters, store, self);
-            AppliedRevisions applied =
-                    new AppliedRevisions(store::view, threads.clients().next());
-            store.follow((before, now) -> applied.moved(now));
-            Watching watching = new Watching(store.view(), threads.watchers(), api.maxRequestBytes());
-            store.follow(watching::moved);
-            node = node(options, tuning, identity, addresses, store, meters);
+            CoreRuntime.Environment member = new CoreRuntime.Environment(identity, addresses, tls, threads, meters);
+            core = new CoreRuntime(options, tuning, application, member);
+            ends.push(core::close);
+            ops = ops(options, tls, meters, self);
+            node = node(options, tuning, member, withheld);
             ends.push(node::stopNow);
-            Forwarding forwarding = new Forwarding(
-                    identity.clusterId(),
-                    addresses::client,
-                    address -> Doors.connect(address, tls, threads.clients()),
-                    call -> Callers.forwardingToken(call, store.view().auth(), store.clusterNanos()));
-            ends.push(forwarding::close);
-            RequestLimits limits = RequestLimits.of(options.requestTimeout(), api);
-            requests = new Requests(node, forwarding, applied, threads::near, limits, meters);
-            UnreadAnswers unread = new UnreadAnswers(answers);
-            Headers headers = new Headers(identity.clusterId(), self, leadership);
-            Queries queries = new Queries(requests, store::view, threads.queries());
-            MemberLists lists = new MemberLists(node, requests, queries, headers, addresses);
-            MembershipChanges changes = new MembershipChanges(node, requests, addresses, lists);
-            services = new Services(
-                    options,
-                    tuning,
-                    node,
-                    store,
-                    watching,
-                    requests,
-                    queries,
-                    changes,
-                    lists,
-                    headers,
-                    leadership,
-                    threads,
-                    meters);
-            CaughtUp caughtUp = new CaughtUp(queries, () -> MeteredStateMachine.isFull(store.view()));
-            LeaderRequirement hasLeader =
-                    new LeaderRequirement(leadership, caughtUp::isReached, tuning.effectiveElectionTimeout());
-            // A call passes them from the last to the first.
-            List<ServerInterceptor> interceptors = List.of(
-                    unread,
-                    new CallMarks(identity.clusterId()),
-                    new Callers(store::view, services.tokens()),
-                    caughtUp,
-                    hasLeader,
-                    meters.calls(services.all().stream()
-                            .map(service -> service.bindService().getServiceDescriptor())
-                            .toList()));
-            HttpDoor http = new HttpDoor(
-                    ops,
-                    services.all().stream()
-                            .map(service -> ServerInterceptors.intercept(service, interceptors))
-                            .toList(),
-                    List.of(unread),
-                    MessageLimits.admitting(api.maxRequestBytes(), api.maxTxnOps()));
-            NettyServerBuilder building = Doors.listen(
-                            options.listenClient(),
-                            tls,
-                            options.plaintextAnywhere(),
-                            threads.clients(),
-                            meters.refusedConnections(),
-                            http)
-                    .addTransportFilter(unread)
-                    .fallbackHandlerRegistry(new NotThere());
-            interceptors.forEach(building::intercept);
-            Unreadable unreadable = new Unreadable();
-            services.all().forEach(service -> building.addService(unreadable.refusedBy(service)));
-            server = building.build();
+
+            server = server(options, api, member);
             listen(server, options.listenClient());
             ends.push(server::shutdownNow);
+
             CompletableFuture<Void> unused = node.status()
                     .thenAccept(now -> addresses.listen(now.replica().configuration(), node::addresses));
-            new Housekeeping(node, requests, changes, addresses, store).start(threads.timer());
-            services.start(threads.timer());
-            caughtUp.start(threads.timer(), services::caughtUp);
-            hasLeader.start(threads.timer(), services::endStreamsThatRequireLeader);
             addresses.keepSaved(threads.files());
         } catch (IOException | RuntimeException | Error e) {
             end();
@@ -190,6 +128,54 @@ public final class KvServer implements AutoCloseable {
         }
         ops.started(node);
         LOG.info("node {} serves clients at {}", self, clientAddress());
+    }
+
+    private List<BindableService> services(ServiceOptions options, ApiOptions api, Headers headers) {
+        UnaryCalls calls = new UnaryCalls(headers, threads.queries());
+        return List.of(
+                new KvService(calls, core::view, api),
+                new WatchService(core.watches(), headers, threads::near),
+                new LeaseService(calls),
+                new LockService(calls, api.maxRequestBytes()),
+                new AuthService(calls),
+                new ElectionService(calls, api.maxRequestBytes()),
+                new MaintenanceService(calls, options.data(), options.version(), threads.files()),
+                new StateMachineService(calls),
+                new ClusterService(calls),
+                leadership.healthService());
+    }
+
+    private Server server(ServiceOptions options, ApiOptions api, CoreRuntime.Environment member) throws IOException {
+        long clusterId = member.identity().clusterId();
+        Meters meters = member.meters();
+        List<BindableService> services = services(options, api, new Headers(clusterId, nodeId(), leadership));
+        CallInterceptor calls = new CallInterceptor(core.calls(), clusterId);
+        // A call passes them from the last to the first.
+        List<ServerInterceptor> interceptors = List.of(
+                calls,
+                meters.calls(services.stream()
+                        .map(service -> service.bindService().getServiceDescriptor())
+                        .toList()));
+        HttpDoor http = new HttpDoor(
+                ops,
+                services.stream()
+                        .map(service -> ServerInterceptors.intercept(service, interceptors))
+                        .toList(),
+                List.of(calls),
+                MessageLimits.admitting(api.maxRequestBytes(), api.maxTxnOps()));
+        NettyServerBuilder builder = Doors.listen(
+                        options.listenClient(),
+                        member.tls(),
+                        options.plaintextAnywhere(),
+                        threads.clients(),
+                        meters.refusedConnections(),
+                        http)
+                .addTransportFilter(calls)
+                .fallbackHandlerRegistry(new NotThere());
+        interceptors.forEach(builder::intercept);
+        Unreadable unreadable = new Unreadable();
+        services.forEach(service -> builder.addService(unreadable.refusedBy(service)));
+        return builder.build();
     }
 
     private static void listen(Server server, HostPort at) throws IOException {
@@ -200,15 +186,14 @@ public final class KvServer implements AutoCloseable {
         }
     }
 
-    private Ops ops(ServiceOptions options, Optional<DoorTls> tls, Meters meters, MeteredStateMachine store, long self)
-            throws IOException {
+    private Ops ops(ServiceOptions options, Optional<DoorTls> tls, Meters meters, long self) throws IOException {
         byte[] question = KvCodec.encodeQuery(new HashAt(0));
         OpsSubject subject = new OpsSubject(
                 self,
                 options.version(),
                 MaintenanceService.ETCD_VERSION,
                 options.data(),
-                store,
+                core::view,
                 question,
                 () -> tls.map(it -> it.expiry().getEpochSecond()).orElse(0L));
         Ops opened = Ops.open(options.ops(), tls.map(DoorTls::http), options.plaintextAnywhere(), meters, subject);
@@ -216,29 +201,18 @@ public final class KvServer implements AutoCloseable {
         return opened;
     }
 
-    private RaftNode node(
-            ServiceOptions options,
-            ServiceTuning tuning,
-            StoreIdentity identity,
-            MemberAddresses addresses,
-            MeteredStateMachine store,
-            Meters meters)
+    private RaftNode node(ServiceOptions options, ServiceTuning tuning, CoreRuntime.Environment member, int withheld)
             throws IOException {
-        RaftNodeBuilder builder = RaftNode.builder()
+        StoreIdentity identity = member.identity();
+        Meters meters = member.meters();
+        RaftNodeBuilder builder = core.runOn(RaftNode.builder(), meters, withheld)
                 .identity(identity.clusterId(), identity.member())
                 .directory(options.data())
-                .stateMachine(store)
-                .announcing(Capabilities.STORE_LEASES
-                        | Capabilities.STORE_USERS
-                        | Capabilities.STORE_LARGE_TRANSACTIONS
-                        | CapabilityGate.AUTHENTICATES_RENEWALS
-                        | (store.hasApplication() ? Capabilities.STATE_MACHINE : 0))
-                .requiring(store::requiredCapabilities)
                 .observer(meters.replica())
                 .syncObserver(meters.log())
                 .listen(options.listenPeer())
                 .advertised(options.peers().get(identity.member().nodeId()))
-                .addresses(addresses.others())
+                .addresses(member.addresses().others())
                 .limits(tuning.limits())
                 .listener(leadership)
                 // Callbacks run on a thread that writes responses: this saves thread switches and batches the writes.
@@ -299,7 +273,7 @@ public final class KvServer implements AutoCloseable {
 
     /** What answers occupy that are being built or that clients have not read yet, in bytes. */
     long answerBytes() {
-        return answers.bytes();
+        return core.calls().usage().join().responseBytes();
     }
 
     /** Waits until the replica halts, because its disk has failed or an invariant is broken. */
@@ -317,17 +291,23 @@ public final class KvServer implements AutoCloseable {
         ops.stopping();
         leadership.health().enterTerminalState();
         server.shutdown();
-        services.stop();
+        core.calls().beginShutdown();
         try {
             if (!server.awaitTermination(DRAIN_MILLIS, TimeUnit.MILLISECONDS)) {
                 LOG.info("node {} stops with calls under way", nodeId());
             }
+            // The writes that followers have forwarded.
+            core.calls().awaitDrained(TimeUnit.MILLISECONDS.toNanos(DRAIN_MILLIS));
         } catch (InterruptedException e) {
             interrupted = true;
         }
         node.close();
         // Requests that were waiting for a leader now fail as not executed.
-        requests.awaitAnswers();
+        try {
+            core.calls().awaitOutcomes(TimeUnit.MILLISECONDS.toNanos(OUTCOMES_MILLIS));
+        } catch (InterruptedException e) {
+            interrupted = true;
+        }
         end();
         if (interrupted) {
             Thread.currentThread().interrupt();

@@ -5,9 +5,7 @@ import dev.seaworthy.client.WatchSubscription;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.retry.RequestOutcome;
 import io.grpc.ManagedChannel;
-import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,14 +23,10 @@ public final class KvWatch implements AutoCloseable {
             WatchCreateRequest what,
             Predicate<WatchResponse> listener) {
         ClientLoop loop = KvClient.loopFor(members);
-        end = new WatchSubscription(what, listener, KvWatch::toException).start(loop);
+        end = new WatchSubscription(what, listener, failure -> KvClientException.lost(failure.reason())).start(loop);
         CompletableFuture<Void> unused = end.whenComplete((closed, failure) -> {
             CompletableFuture<Void> ignored = loop.close();
         });
-    }
-
-    private static KvClientException toException(RequestOutcome.Failure outcome, StatusRuntimeException cause) {
-        return cause == null ? KvClientException.lost(outcome.reason()) : KvClientException.refused(cause);
     }
 
     /**

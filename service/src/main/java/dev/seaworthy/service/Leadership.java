@@ -8,6 +8,12 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.NodeListener;
 import dev.seaworthy.service.ops.Health;
+import io.grpc.BindableService;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.util.List;
@@ -29,7 +35,6 @@ final class Leadership implements NodeListener {
 
     private volatile long term;
     private volatile long leader;
-    private long leaderLostNanos = System.nanoTime();
     private DiskCondition disk = DiskCondition.OK;
     private volatile NodeHalt halt;
 
@@ -49,17 +54,22 @@ final class Leadership implements NodeListener {
         return health;
     }
 
+    /** The health service. It does not ask the core, so that it answers while the replica's thread is busy. */
+    BindableService healthService() {
+        ServerInterceptor requiringLeader = new ServerInterceptor() {
+            @Override
+            public <Q, R> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+                return GrpcCall.current().origin().requiresLeader() && leader == 0
+                        ? CallResults.reject(call, EtcdErrors.NO_LEADER)
+                        : next.startCall(call, headers);
+            }
+        };
+        return () -> ServerInterceptors.intercept(health.getHealthService(), requiringLeader);
+    }
+
     long term() {
         return term;
-    }
-
-    boolean hasLeader() {
-        return leader != 0;
-    }
-
-    /** For how long this member has known no leader; 0 if it knows one. */
-    synchronized long leaderlessNanos() {
-        return hasLeader() ? 0 : System.nanoTime() - leaderLostNanos;
     }
 
     @Override
@@ -70,9 +80,6 @@ final class Leadership implements NodeListener {
     @Override
     public synchronized void onLeader(long id, long newTerm) {
         term = newTerm;
-        if (id == 0 && hasLeader()) {
-            leaderLostNanos = System.nanoTime();
-        }
         leader = id;
         tell();
     }

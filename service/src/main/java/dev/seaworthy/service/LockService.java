@@ -1,54 +1,48 @@
 package dev.seaworthy.service;
 
-import com.google.protobuf.ByteString;
-import dev.seaworthy.client.Certainty;
-import dev.seaworthy.etcd.TxnRequest;
-import dev.seaworthy.etcd.TxnResponse;
+import dev.seaworthy.etcd.DeleteRangeRequest;
 import dev.seaworthy.etcd.lock.LockGrpc;
 import dev.seaworthy.etcd.lock.LockRequest;
 import dev.seaworthy.etcd.lock.LockResponse;
 import dev.seaworthy.etcd.lock.UnlockRequest;
 import dev.seaworthy.etcd.lock.UnlockResponse;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.LockRequest.Acquire;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
-/** etcd's Lock service: whoever is first in the {@link WaitingLine} behind a name has the lock. */
+/** etcd's Lock service. */
 final class LockService extends LockGrpc.LockImplBase {
-    private final WaitingLine line;
-    private final Function<TxnRequest, CompletableFuture<TxnResponse>> transact;
-    private final Headers headers;
+    private final UnaryCalls calls;
+    private final int requestBytesMax;
 
-    LockService(WaitingLine line, Function<TxnRequest, CompletableFuture<TxnResponse>> transact, Headers headers) {
-        this.line = line;
-        this.transact = transact;
-        this.headers = headers;
+    LockService(UnaryCalls calls, int requestBytesMax) {
+        this.calls = calls;
+        this.requestBytesMax = requestBytesMax;
     }
 
     @Override
     public void lock(LockRequest request, StreamObserver<LockResponse> client) {
-        CallResults.give(
+        calls.serve(
+                request,
                 client,
-                () -> line.await(request.getName(), request.getLease(), ByteString.EMPTY)
-                        .thenApply(turn -> LockResponse.newBuilder()
-                                .setHeader(headers.at(turn.revision()))
-                                .setKey(turn.place().key())
-                                .build()));
+                () -> new Acquire(
+                        FromEtcd.bounded(request, requestBytesMax).getName().toByteArray(),
+                        request.getLease(),
+                        new byte[0]),
+                (entry, header) -> LockResponse.newBuilder()
+                        .setHeader(header)
+                        .setKey(ToEtcd.bytes(entry.key()))
+                        .build());
     }
 
     @Override
     public void unlock(UnlockRequest request, StreamObserver<UnlockResponse> client) {
-        CallResults.give(client, () -> {
-            if (request.getKey().isEmpty()) {
-                throw Certainty.notExecuted(EtcdErrors.KEY_NOT_PROVIDED);
-            }
-            TxnRequest removal = TxnRequest.newBuilder()
-                    .addSuccess(WaitingLine.delete(request.getKey()))
-                    .build();
-            return transact.apply(removal)
-                    .thenApply(response -> UnlockResponse.newBuilder()
-                            .setHeader(response.getHeader())
-                            .build());
-        });
+        DeleteRangeRequest delete =
+                DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
+        calls.serve(
+                request,
+                client,
+                () -> new KvRequest.Write(FromEtcd.delete(FromEtcd.bounded(delete, requestBytesMax))),
+                (reply, header) -> UnlockResponse.newBuilder().setHeader(header).build());
     }
 }

@@ -1,7 +1,6 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.node.transport.HostPort;
@@ -184,7 +183,7 @@ final class MemberAddresses {
         return known;
     }
 
-    /** The address at which this member reaches another as a client, or null if unknown. */
+    /** The address at which this member relays writes to a leader of an earlier release, or null if unknown. */
     HostPort client(long nodeId) {
         HostPort route = tuning.clientRoutes().get(nodeId);
         if (route != null) {
@@ -193,47 +192,6 @@ final class MemberAddresses {
         MemberRecord record = directory.of(nodeId);
         HostPort told = record == null ? null : MemberUrls.first(record.clientUrls());
         return told == null ? options.clients().get(nodeId) : told;
-    }
-
-    /** The latest member records known to this node. */
-    MemberDirectory directory() {
-        return directory;
-    }
-
-    /** The configuration in force, as far as this object has been notified. */
-    Configuration configuration() {
-        return configuration;
-    }
-
-    /** Describes a member by its record, completed from the configuration file. */
-    MemberRecord describe(MemberDirectory records, Member member) {
-        long node = member.nodeId();
-        MemberRecord record = records.of(node);
-        MemberRecord said = record == null || !record.member().equals(member) ? MemberRecord.nameless(member) : record;
-        List<String> peers = said.peerUrls().isEmpty() ? urls(options.peers().get(node)) : said.peerUrls();
-        List<String> clients =
-                said.clientUrls().isEmpty() ? urls(options.clients().get(node)) : said.clientUrls();
-        // Nodes in the configuration file are initial members, which have default names.
-        String name = said.name().isEmpty() && record == null && options.peers().containsKey(node)
-                ? defaultName(node)
-                : said.name();
-        return new MemberRecord(member, name, peers, clients, said.toVote());
-    }
-
-    /** The record that this node wants to have of itself. */
-    MemberRecord own(Member member) {
-        MemberRecord said = describe(directory, member);
-        List<String> clients = urls(options.clients().get(self));
-        return new MemberRecord(
-                member,
-                defaultName(self),
-                said.peerUrls(),
-                clients.isEmpty() ? said.clientUrls() : clients,
-                said.toVote());
-    }
-
-    private static String defaultName(long node) {
-        return "node-" + node;
     }
 
     private List<String> urls(HostPort address) {

@@ -1,8 +1,6 @@
 package dev.seaworthy.service;
 
-import dev.seaworthy.client.Certainty;
 import dev.seaworthy.node.transport.HostPort;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Converts between members' addresses and etcd's URLs: {@code http://host:port}, or https. */
@@ -16,40 +14,22 @@ final class MemberUrls {
         return (encrypted ? ENCRYPTED : PLAIN) + address;
     }
 
-    /**
-     * Parses a list of URLs.
-     *
-     * @throws io.grpc.StatusRuntimeException if the list is empty or contains an invalid URL
-     */
-    static List<HostPort> parse(List<String> urls) {
-        if (urls.isEmpty()) {
-            throw Certainty.notExecuted(EtcdErrors.BAD_MEMBER_URLS);
-        }
-        List<HostPort> addresses = new ArrayList<>();
-        for (String url : urls) {
-            addresses.add(parse(url));
-        }
-        return addresses;
-    }
-
-    private static HostPort parse(String url) {
-        try {
-            if (url.startsWith(PLAIN)) {
-                return HostPort.parse(url.substring(PLAIN.length()));
-            } else if (url.startsWith(ENCRYPTED)) {
-                return HostPort.parse(url.substring(ENCRYPTED.length()));
-            }
-        } catch (IllegalArgumentException noAddress) {
-            // Refused below, like any other invalid URL.
-        }
-        throw Certainty.notExecuted(EtcdErrors.BAD_MEMBER_URLS);
+    /** The address in a URL as {@code host:port}, or null if the URL is invalid. */
+    static String canonical(String url) {
+        HostPort address = parse(url);
+        return address == null ? null : address.toString();
     }
 
     /** The first address, or null if there is none or it is invalid. */
     static HostPort first(List<String> urls) {
+        return urls.isEmpty() ? null : parse(urls.get(0));
+    }
+
+    private static HostPort parse(String url) {
+        String scheme = url.startsWith(PLAIN) ? PLAIN : ENCRYPTED;
         try {
-            return urls.isEmpty() ? null : parse(urls.get(0));
-        } catch (io.grpc.StatusRuntimeException unreadable) {
+            return url.startsWith(scheme) ? HostPort.parse(url.substring(scheme.length())) : null;
+        } catch (IllegalArgumentException noAddress) {
             return null;
         }
     }

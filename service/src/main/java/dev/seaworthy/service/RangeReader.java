@@ -1,76 +1,124 @@
 package dev.seaworthy.service;
 
-import dev.seaworthy.etcd.ResponseHeader;
+import com.google.protobuf.MessageLite;
+import dev.seaworthy.etcd.RangeRequest;
+import dev.seaworthy.etcd.RangeStreamResponse;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KvOperation;
 import dev.seaworthy.kv.KvQuery;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.StoreView;
-import dev.seaworthy.service.http.IncrementalResponse;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.Request;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * Answers ranges and read-only transactions of any size. An answer up to {@link AnswerMemory#BUILT_BYTES_MAX} is built
+ * Answers ranges and read-only transactions of any size. A response up to {@link CoreLimits#BUILT_BYTES_MAX} is built
  * as a message; a larger one is sent as a {@link LargeAnswer}. Thread-safe.
+ *
+ * @param latest returns the store's latest state
  */
-final class RangeReader {
-    private final Queries queries;
-    private final Headers headers;
-
-    RangeReader(Queries queries, Headers headers) {
-        this.queries = queries;
-        this.headers = headers;
-    }
-
+record RangeReader(UnaryCalls calls, Supplier<StoreView> latest) {
     /**
-     * Answers the current unary call.
+     * An evaluated query.
      *
-     * @param bytes the size of the client's request
-     * @param form converts the reply to the client's answer; throws if the reply is a refusal
-     * @return the answer; or, after a large answer has been sent, a placeholder that the call ignores
+     * @param reply the whole reply; only its counts if there is a large answer or a failure
+     * @param large null unless the response is too large to be built
+     * @param failure null unless it is too large to be sent
      */
-    <Q extends KvQuery & KvOperation, R> CompletableFuture<R> answer(
-            Q query, long bytes, boolean serializable, BiFunction<KvReply, ResponseHeader, R> form) {
-        Identity caller = Callers.current();
-        IntFunction<IncrementalResponse> response = UnreadAnswers.incrementalResponse();
-        // Sending begins only if the read has not timed out meanwhile, so its result is a supplier.
-        CompletableFuture<Supplier<CompletableFuture<R>>> read = queries.read(query, bytes, serializable, state -> {
-            KvReply reply = state.answer(caller, query, AnswerMemory.BUILT_BYTES_MAX);
-            if (!(reply instanceof KvReply.Refusal refusal && refusal.reason() == KvReply.Reason.REPLY_TOO_LARGE)) {
-                return new Queries.Prepared<>(reply.footprint(), () -> {
-                    R answer = form.apply(reply, headers.at(reply.revision()));
-                    return () -> CompletableFuture.completedFuture(answer);
-                });
+    record Evaluated(KvReply reply, LargeAnswer large, StatusRuntimeException failure) {}
+
+    /** Answers the current unary call. */
+    <Q extends KvQuery & KvOperation, M> void answer(
+            MessageLite message,
+            StreamObserver<M> client,
+            Supplier<Q> convert,
+            boolean serializable,
+            UnaryCalls.Form<KvReply, M> form) {
+        GrpcCall call = GrpcCall.current();
+        Supplier<Request<Evaluated>> request = () -> {
+            Q query = convert.get();
+            return new KvRequest.Read<>(query, serializable, (state, by) -> evaluate(query, state, by));
+        };
+        calls.submit(message, client, request, (done, offloaded) -> {
+            Evaluated read = done.value();
+            Runnable send = () -> CallResults.send(
+                    client, () -> form.apply(read.reply(), calls.headers().at(done.revision())));
+            if (read.failure() != null) {
+                client.onError(read.failure());
+            } else if (read.large() != null) {
+                sendInParts(read.large(), call, client, send);
+            } else if (offloaded) {
+                calls.offload(client, send);
+            } else {
+                send.run();
             }
-            KvReply counts = count(state, caller, query);
-            ResponseHeader header = headers.at(counts.revision());
+        });
+    }
+
+    /** @param end ends the call with a message, which the call then ignores */
+    private void sendInParts(LargeAnswer large, GrpcCall call, StreamObserver<?> client, Runnable end) {
+        CompletableFuture<Void> unused = large.send(call::openIncrementalResponse, calls.builders())
+                .whenComplete((sent, failure) -> {
+                    if (failure == null) {
+                        end.run();
+                    } else {
+                        client.onError(CallResults.visible(failure));
+                    }
+                });
+    }
+
+    private <Q extends KvQuery & KvOperation> KvRequest.Result<Evaluated> evaluate(
+            Q query, StoreView state, Identity by) {
+        KvReply reply = state.answer(by, query, CoreLimits.BUILT_BYTES_MAX);
+        if (!(reply instanceof KvReply.Refusal refusal && refusal.reason() == KvReply.Reason.REPLY_TOO_LARGE)) {
+            return new KvRequest.Result<>(reply, reply.footprint(), new Evaluated(reply, null, null));
+        }
+        KvReply counts = count(query, state, by);
+        if (counts instanceof KvReply.Refusal) {
+            return new KvRequest.Result<>(counts, 0, null);
+        }
+        try {
             LargeAnswer large = new LargeAnswer(
-                    query, counts, header, (range, count) -> new RangeCursor(range, state, count, queries::latest));
-            R placeholder = form.apply(counts, header);
-            return new Queries.Prepared<>(
-                    large.memoryBytes(),
-                    () -> () -> large.send(response, queries.threads()).thenApply(sent -> placeholder));
-        });
-        return read.thenCompose(Supplier::get);
+                    query,
+                    counts,
+                    calls.headers().at(counts.revision()),
+                    (range, count) -> new RangeCursor(range, state, count, latest));
+            return new KvRequest.Result<>(counts, large.memoryBytes(), new Evaluated(counts, large, null));
+        } catch (StatusRuntimeException tooLarge) {
+            return new KvRequest.Result<>(counts, 0, new Evaluated(counts, null, tooLarge));
+        }
     }
 
-    /** Accepts the range of the current call of RangeStream, when there is memory for a batch. */
-    CompletableFuture<RangeStream.Source> open(Range range, long bytes, boolean serializable) {
-        Identity caller = Callers.current();
-        return queries.read(range, bytes, serializable, state -> {
-            KvReply.RangeReply counts = (KvReply.RangeReply) count(state, caller, range);
-            RangeCursor cursor = new RangeCursor(range, state, counts.count(), queries::latest);
-            ResponseHeader header = headers.at(counts.revision());
-            return new Queries.Prepared<>(cursor.memoryBytes(), () -> new RangeStream.Source(cursor, header));
-        });
+    /** Answers the current call of RangeStream. */
+    void stream(RangeRequest message, StreamObserver<RangeStreamResponse> client, Supplier<Range> convert) {
+        RangeStream stream = new RangeStream(client, calls.builders());
+        Supplier<Request<RangeCursor>> request = () -> {
+            Range range = convert.get();
+            return new KvRequest.Read<>(range, message.getSerializable(), (state, by) -> open(range, state, by));
+        };
+        calls.submit(
+                message,
+                client,
+                request,
+                (done, offloaded) -> stream.start(
+                        new RangeStream.Source(done.value(), calls.headers().at(done.revision()))));
     }
 
-    /** Counts the keys of a query's ranges. Throws if the query is refused. */
-    private static KvReply count(StoreView state, Identity caller, KvOperation query) {
-        return ToEtcd.as(KvReply.class, state.answer(caller, (KvQuery) LargeAnswer.counting(query)));
+    private KvRequest.Result<RangeCursor> open(Range range, StoreView state, Identity by) {
+        KvReply reply = count(range, state, by);
+        if (!(reply instanceof KvReply.RangeReply counts)) {
+            return new KvRequest.Result<>(reply, 0, null);
+        }
+        RangeCursor cursor = new RangeCursor(range, state, counts.count(), latest);
+        return new KvRequest.Result<>(counts, cursor.memoryBytes(), cursor);
+    }
+
+    private static KvReply count(KvOperation query, StoreView state, Identity by) {
+        return state.answer(by, (KvQuery) LargeAnswer.counting(query));
     }
 }

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.node.transport.Sockets;
+import dev.seaworthy.server.port.Workers;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
@@ -15,23 +16,28 @@ import java.util.concurrent.TimeUnit;
 
 /** The threads on which a member serves clients, all of them daemons. Thread-safe. */
 final class ServerThreads {
+    /** Half of the processors handle clients' connections; the replica and its disk need the others. */
+    static final int CLIENT_THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
+    static final int QUERY_THREADS = CLIENT_THREADS;
+
+    /** How many passwords the core lets be hashed at once. */
+    static final int PASSWORD_THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
+
     private static final long END_SECONDS = 1;
 
     private final EventLoopGroup clients;
-    private final ScheduledExecutorService timer;
     private final ScheduledExecutorService files;
     private final ExecutorService queries;
-    private final ExecutorService watchers;
-    private final Passwords passwords;
+    private final ScheduledExecutorService watchers;
+    private final ExecutorService passwords;
 
     ServerThreads(long nodeId) {
-        // Half of the processors handle clients' connections; the replica and its disk need the others.
-        int half = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        clients = new MultiThreadIoEventLoopGroup(half, daemons("seaworthy-clients-" + nodeId), Sockets.handlers());
-        timer = new ScheduledThreadPoolExecutor(1, daemons("seaworthy-timer-" + nodeId));
-        queries = Executors.newFixedThreadPool(half, daemons("seaworthy-queries-" + nodeId));
-        watchers = Executors.newSingleThreadExecutor(daemons("seaworthy-watchers-" + nodeId));
-        passwords = new Passwords(daemons("seaworthy-passwords-" + nodeId));
+        clients = new MultiThreadIoEventLoopGroup(
+                CLIENT_THREADS, daemons("seaworthy-clients-" + nodeId), Sockets.handlers());
+        queries = Executors.newFixedThreadPool(QUERY_THREADS, daemons("seaworthy-queries-" + nodeId));
+        watchers = WatchDispatcher.newExecutor(daemons("seaworthy-watchers-" + nodeId));
+        passwords = Executors.newCachedThreadPool(daemons("seaworthy-passwords-" + nodeId));
         files = new ScheduledThreadPoolExecutor(1, daemons("seaworthy-files-" + nodeId));
     }
 
@@ -48,10 +54,7 @@ final class ServerThreads {
         return clients;
     }
 
-    /**
-     * Runs timeouts and retries of requests: the thread of {@link #clients} that calls this, or any of them if called
-     * by another thread. The calling thread also reads and answers the request, so its timer wakes no other thread.
-     */
+    /** The thread of {@link #clients} that calls this, or any of them if called by another thread. */
     ScheduledExecutorService near() {
         for (EventExecutor thread : clients) {
             if (thread.inEventLoop()) {
@@ -67,18 +70,13 @@ final class ServerThreads {
     }
 
     /** Serves watchers, one piece of work after another. */
-    Executor watchers() {
+    ScheduledExecutorService watchers() {
         return watchers;
     }
 
-    /** Hashes and compares passwords. */
-    Passwords passwords() {
-        return passwords;
-    }
-
-    /** Runs periodic tasks, which must not block either. */
-    ScheduledExecutorService timer() {
-        return timer;
+    /** Runs the core's jobs of one kind. */
+    Executor workers(Workers.Kind kind) {
+        return kind == Workers.Kind.PASSWORD ? passwords : queries;
     }
 
     /** Accesses files, which may take long. */
@@ -89,10 +87,9 @@ final class ServerThreads {
     /** Shuts all threads down without waiting for their end. */
     void end() {
         files.shutdown();
-        timer.shutdownNow();
         queries.shutdown();
         watchers.shutdown();
-        passwords.end();
+        passwords.shutdown();
         Future<?> unused = clients.shutdownGracefully(0, END_SECONDS, TimeUnit.SECONDS);
     }
 }

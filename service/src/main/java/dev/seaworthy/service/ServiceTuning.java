@@ -12,7 +12,8 @@ import java.util.Objects;
  *
  * @param peerRoutes addresses to which this member connects instead of those on which other members listen, by node id:
  *     the near end of a tunnel or proxy, for example. They are not shared with other members
- * @param clientRoutes the same for the client addresses, to which requests are forwarded
+ * @param clientRoutes the same for the client addresses, which are used only while a member of release 0.2.0 or earlier
+ *     leads
  * @param snapshotEntries how many entries are applied between two snapshots; at least 1
  * @param electionTimeout the shortest silence after which a follower suspects its leader. The longest is twice that,
  *     and the heartbeat interval a third. At least 10 ms; should be the same on all members. With a raised

@@ -3,76 +3,49 @@ package dev.seaworthy.service;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.SnapshotResponse;
-import dev.seaworthy.node.CapturedState;
-import dev.seaworthy.node.RaftNode;
+import dev.seaworthy.server.api.MaintenanceRequest;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Streams the state to clients that back it up. Each stream has its own thread, which writes no faster than its client
- * reads. The state includes everything acknowledged before the request. Thread-safe.
- */
+/** Streams a captured state to a client that backs it up, on a thread that writes no faster than the client reads. */
 final class SnapshotSending {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSending.class);
-    private static final int AT_ONCE_MAX = 2;
 
-    private final RaftNode node;
-    private final Queries queries;
-    private final Headers headers;
+    private final GrpcCall call = GrpcCall.current();
+    private final Blobs blobs;
     private final String version;
-    private final Semaphore atOnce = new Semaphore(AT_ONCE_MAX);
 
-    SnapshotSending(RaftNode node, Queries queries, Headers headers, String version) {
-        this.node = node;
-        this.queries = queries;
-        this.headers = headers;
+    /** Must be created before the service's method returns. */
+    SnapshotSending(ServerCallStreamObserver<SnapshotResponse> client, String version) {
         this.version = version;
+        blobs = new Blobs(client);
     }
 
-    void send(ServerCallStreamObserver<SnapshotResponse> client) {
-        if (!atOnce.tryAcquire()) {
-            client.onError(EtcdErrors.TOO_MANY.asRuntimeException());
-            return;
-        }
-        Blobs blobs = new Blobs(client);
-        CompletableFuture<Void> unused = queries.stateForRoot(Callers.current(), false)
-                .thenCompose(state -> node.capture().thenAccept(captured -> {
-                    ResponseHeader header = headers.at(state.revision());
-                    Thread thread = new Thread(() -> send(captured, header, blobs), "seaworthy-snapshot");
-                    thread.setDaemon(true);
-                    thread.start();
-                }))
-                .exceptionally(failure -> {
-                    atOnce.release();
-                    client.onError(CallResults.visible(failure));
-                    return null;
-                });
+    void start(MaintenanceRequest.Captured captured, ResponseHeader header) {
+        Thread thread = new Thread(() -> send(captured, header), "seaworthy-snapshot");
+        thread.setDaemon(true);
+        thread.start();
     }
 
-    private void send(CapturedState captured, ResponseHeader header, Blobs blobs) {
+    private void send(MaintenanceRequest.Captured captured, ResponseHeader header) {
         try {
-            if (captured == null) {
-                blobs.fail(EtcdErrors.STOPPED.asRuntimeException());
-                return;
-            }
             long stateBytes = Backup.sizeOf(captured.view());
-            Backup backup = new Backup(headers.clusterId(), headers.nodeId(), captured.last(), stateBytes);
+            Backup backup = new Backup(header.getClusterId(), header.getMemberId(), captured.last(), stateBytes);
             blobs.begin(header, version, backup.bytes());
             backup.writeTo(blobs, captured.view());
             blobs.end();
         } catch (IOException gone) {
-            LOG.info("node {} stops sending a snapshot: {}", headers.nodeId(), gone.getMessage());
+            LOG.info("node {} stops sending a snapshot: {}", header.getMemberId(), gone.getMessage());
             blobs.fail(EtcdErrors.TIMED_OUT.asRuntimeException());
         } catch (RuntimeException e) {
             blobs.fail(CallResults.visible(e));
         } finally {
-            atOnce.release();
+            // gRPC does not report the end of the call while the client reads nothing.
+            call.close();
         }
     }
 

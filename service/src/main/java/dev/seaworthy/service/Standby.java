@@ -6,7 +6,9 @@ import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.UserCommand;
 import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.server.access.AccessRules;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,10 +22,6 @@ public final class Standby {
     public static final long LEASE = Lease.STANDBY;
 
     private Standby() {}
-
-    static boolean isOn(StoreView store) {
-        return store.lease(LEASE) != null;
-    }
 
     /**
      * Puts the state of a cluster that is yet to begin on standby.
@@ -39,7 +37,7 @@ public final class Standby {
     /** Ends the standby of such a state, if it is on, as in a backup made meanwhile. All leases begin anew. */
     public static EntryId end(ServedStateMachine state, EntryId last) {
         StoreView store = state.store().view();
-        if (!isOn(store)) {
+        if (store.lease(LEASE) == null) {
             return last;
         }
         List<LeaseCommand> commands = new ArrayList<>();
@@ -50,9 +48,12 @@ public final class Standby {
 
     private static EntryId apply(ServedStateMachine state, EntryId last, List<LeaseCommand> commands) {
         long index = last.index();
-        Identity root = Callers.root(state.store().view().auth());
+        Identity root = AccessRules.root(state.store().view().auth());
         for (LeaseCommand command : commands) {
-            byte[] unused = state.apply(++index, state.timeNanos(), KvCodec.encode(Callers.signed(root, command)));
+            byte[] unused = state.apply(
+                    ++index,
+                    state.timeNanos(),
+                    KvCodec.encode(root == null ? command : new UserCommand(root, command)));
         }
         return new EntryId(last.term(), index);
     }

@@ -2,7 +2,6 @@ package dev.seaworthy.service;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.seaworthy.etcd.CompactionResponse;
 import dev.seaworthy.etcd.DeleteRangeResponse;
 import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.etcd.RangeResponse;
@@ -10,43 +9,29 @@ import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.ResponseOp;
 import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.etcd.authpb.Permission;
+import dev.seaworthy.etcd.election.LeaderResponse;
 import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.kv.KvReply;
 
-/** Converts the store's replies to etcd's messages. A refusal is thrown as the status for the client. */
+/** Converts the store's replies to etcd's messages, none of which is a refusal. */
 final class ToEtcd {
     private ToEtcd() {}
 
     static RangeResponse range(KvReply reply, ResponseHeader header) {
-        return range(as(KvReply.RangeReply.class, reply)).setHeader(header).build();
+        return range((KvReply.RangeReply) reply).setHeader(header).build();
     }
 
     static PutResponse put(KvReply reply, ResponseHeader header) {
-        return put(as(KvReply.PutReply.class, reply)).setHeader(header).build();
+        return put((KvReply.PutReply) reply).setHeader(header).build();
     }
 
     static DeleteRangeResponse delete(KvReply reply, ResponseHeader header) {
-        return delete(as(KvReply.DeleteReply.class, reply)).setHeader(header).build();
+        return delete((KvReply.DeleteReply) reply).setHeader(header).build();
     }
 
     static TxnResponse transaction(KvReply reply, ResponseHeader header) {
-        return transaction(as(KvReply.TransactionReply.class, reply))
-                .setHeader(header)
-                .build();
-    }
-
-    static CompactionResponse compact(KvReply reply, ResponseHeader header) {
-        KvReply.CompactReply unused = as(KvReply.CompactReply.class, reply);
-        return CompactionResponse.newBuilder().setHeader(header).build();
-    }
-
-    /** Casts the reply to the expected type, or throws if it is a refusal. */
-    static <T extends KvReply> T as(Class<T> kind, KvReply reply) {
-        if (reply instanceof KvReply.Refusal refusal) {
-            throw EtcdErrors.of(refusal.reason());
-        }
-        return kind.cast(reply);
+        return transaction((KvReply.TransactionReply) reply).setHeader(header).build();
     }
 
     private static RangeResponse.Builder range(KvReply.RangeReply reply) {
@@ -89,7 +74,7 @@ final class ToEtcd {
             operation.setResponseDeleteRange(delete(delete).setHeader(header));
         } else {
             operation.setResponseTxn(
-                    transaction(as(KvReply.TransactionReply.class, reply)).setHeader(header));
+                    transaction((KvReply.TransactionReply) reply).setHeader(header));
         }
         return operation.build();
     }
@@ -103,6 +88,10 @@ final class ToEtcd {
                 .setVersion(pair.version())
                 .setLease(pair.lease())
                 .build();
+    }
+
+    static LeaderResponse leader(dev.seaworthy.kv.KeyValue pair, ResponseHeader header) {
+        return LeaderResponse.newBuilder().setHeader(header).setKv(pair(pair)).build();
     }
 
     static Permission permission(dev.seaworthy.kv.Permission permission) {
@@ -126,7 +115,7 @@ final class ToEtcd {
     }
 
     /** No copy is needed, because nobody modifies the bytes of a reply. */
-    private static ByteString bytes(byte[] bytes) {
+    static ByteString bytes(byte[] bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes);
     }
 }

@@ -77,7 +77,7 @@ class AccessAfterRestartTest {
     void anonymousForwardedRenewalIsAcceptedOnlyWhileAMemberRunsThePreviousRelease() throws Exception {
         assertEquals(OK, outcome(servers.channel(leader), "Lease/LeaseGrant", "ID: 1 TTL: 600"));
         Users.enable(servers.channel(leader));
-        Channel forwarded = Users.withHeader(servers.channel(leader), Forwarding.FORWARDED, "" + Servers.CLUSTER);
+        Channel forwarded = Users.withHeader(servers.channel(leader), RelayChannels.RELAYED, "" + Servers.CLUSTER);
         assertEquals(USER_EMPTY, outcome(forwarded, "Lease/SeaworthyRenew", "IDs: 1"));
 
         servers.stop(follower);
@@ -97,9 +97,9 @@ class AccessAfterRestartTest {
 
     @Test
     void leaderThatIgnoresHashedPasswordsDoesNotSetTheEmptyOne() throws Exception {
-        try (Relay olderLeader = new Relay(servers.address(leader), (request, member) -> {
+        try (InterceptingProxy olderLeader = new InterceptingProxy(servers.address(leader), (request, member) -> {
             if (request instanceof AuthUserAddRequest add) {
-                if (add.getPasswordBytes().size() > Passwords.BYTES_MAX) {
+                if (add.getPasswordBytes().size() > 72) {
                     throw Certainty.notExecuted(EtcdErrors.PASSWORD_TOO_LONG);
                 }
                 return AuthUserAddResponse.getDefaultInstance();
@@ -108,7 +108,7 @@ class AccessAfterRestartTest {
         })) {
             servers.stop(follower);
             Map<Long, HostPort> routes = Map.of(leader, olderLeader.address());
-            servers.start(follower, new ServiceTuning(Map.of(), routes, 100_000, Duration.ofMinutes(1)), null);
+            servers.startRelaying(follower, new ServiceTuning(Map.of(), routes, 100_000, Duration.ofMinutes(1)));
 
             String request = "name: 'ann' hashedPassword: '" + Users.hashed("pw") + "'";
             String outcome = outcome(servers.channel(follower), "Auth/UserAdd", request);

@@ -222,7 +222,7 @@ class AccessControlTest {
     void clientThatMarksItsRenewalAsForwardedStillNeedsPermission() throws Exception {
         long leader = servers.awaitLeader();
         for (String caller : Set.of("anonymous", "guest")) {
-            Channel marked = Users.withHeader(as(caller, leader), Forwarding.FORWARDED, "true");
+            Channel marked = Users.withHeader(as(caller, leader), RelayChannels.RELAYED, "true");
             String outcome = outcome(marked, "Lease/SeaworthyRenew", "IDs: 1");
             assertEquals(caller.equals("guest") ? DENIED : USER_EMPTY, outcome);
         }

@@ -169,7 +169,7 @@ class AuthAtMembersTest {
     void aFollowerAnswersAChangeWithoutANewRevisionOnlyWhenItHasAppliedIt(String method, String text) throws Exception {
         Message change = AnyMethod.request(method, text);
         CompletableFuture<Void> committed = new CompletableFuture<>();
-        try (Relay toLeader = new Relay(servers.address(leader), (request, member) -> {
+        try (InterceptingProxy toLeader = new InterceptingProxy(servers.address(leader), (request, member) -> {
             if (!request.equals(change)) {
                 return member.get();
             }
@@ -194,7 +194,7 @@ class AuthAtMembersTest {
                 .setHeader(ResponseHeader.newBuilder().setRevision(1_000))
                 .addTTLs(60)
                 .build();
-        try (Relay toLeader = new Relay(
+        try (InterceptingProxy toLeader = new InterceptingProxy(
                 servers.address(leader),
                 (request, member) -> request instanceof SeaworthyRenewRequest ? farAhead : member.get())) {
             restartFollowerToGetStuck(Map.of(leader, toLeader.address()));
@@ -217,7 +217,7 @@ class AuthAtMembersTest {
         ServiceTuning tuning =
                 new ServiceTuning(Map.of(), clientRoutes, ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1));
         servers.stop(follower);
-        servers.start(
+        servers.startRelaying(
                 follower,
                 tuning,
                 () -> new Idle(() -> {

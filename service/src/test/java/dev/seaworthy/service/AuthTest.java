@@ -40,6 +40,8 @@ import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.server.access.Tokens;
+import dev.seaworthy.server.api.Credentials.Token;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.nio.charset.StandardCharsets;
@@ -300,16 +302,16 @@ class AuthTest {
     void aTokenIsValidOnlyForItsUserItsTimeAndItsSecret() {
         AuthState auth = auth("one");
         long now = TimeUnit.DAYS.toNanos(1);
-        String token = Tokens.make(new Identity("root", 2), auth, now, 60);
+        Token token = Tokens.issue(new Identity("root", 2), auth, now, 60);
         long end = now + TimeUnit.SECONDS.toNanos(60);
         assertEquals(new Identity("root", 2), Tokens.verifyIgnoringExpiry(token, auth));
         assertTrue(Tokens.leftNanos(token, end) > 0);
         assertEquals(0, Tokens.leftNanos(token, end + TimeUnit.SECONDS.toNanos(1)));
         assertEquals(null, Tokens.verifyIgnoringExpiry(token, auth("other")));
-        assertEquals(null, Tokens.verifyIgnoringExpiry(token.replace(".2.", ".3."), auth));
-        assertEquals(null, Tokens.verifyIgnoringExpiry("nonsense", auth));
-        assertEquals(null, Tokens.verifyIgnoringExpiry("", auth));
-        String outdated = Tokens.make(new Identity("root", 3), auth, now, 60);
+        assertEquals(null, Tokens.verifyIgnoringExpiry(new Token(token.text().replace(".2.", ".3.")), auth));
+        assertEquals(null, Tokens.verifyIgnoringExpiry(new Token("nonsense"), auth));
+        assertEquals(null, Tokens.verifyIgnoringExpiry(new Token(""), auth));
+        Token outdated = Tokens.issue(new Identity("root", 3), auth, now, 60);
         assertNotEquals(token, outdated);
         assertEquals(null, Tokens.verifyIgnoringExpiry(outdated, auth));
     }

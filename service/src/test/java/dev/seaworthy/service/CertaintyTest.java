@@ -14,7 +14,6 @@ import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ops.Meters;
-import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -187,12 +186,11 @@ class CertaintyTest {
     }
 
     private static StatusRuntimeException forward(HostPort leader) throws Exception {
-        try (Forwarding forwarding =
-                new Forwarding(Servers.CLUSTER, node -> leader, CertaintyTest::connect, call -> null)) {
+        try (RelayChannels forwarding = new RelayChannels(Servers.CLUSTER, node -> leader, CertaintyTest::connect)) {
             ExecutionException failure = assertThrows(
                     ExecutionException.class,
                     () -> forwarding
-                            .send(1, KVGrpc.getPutMethod(), PUT, Context.ROOT, SECONDS_10)
+                            .send(1, KVGrpc.getPutMethod(), PUT, null, SECONDS_10)
                             .get());
             return assertInstanceOf(StatusRuntimeException.class, failure.getCause());
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberListRequest;
@@ -163,7 +164,7 @@ class DoorsTest {
     void aFollowerThatRefusesTheLeadersCertificateSaysSo(@TempDir Path other) throws Exception {
         Optional<TlsFiles> files =
                 Optional.of(new Certificates(other.resolve("c")).certificate("c", "ip:127.0.0.1", "-1H"));
-        try (Said said = new Said(Forwarding.class);
+        try (Said said = new Said(RelayChannels.class);
                 Servers three = new Servers(other, 3, Duration.ofSeconds(2), files)) {
             long follower = three.awaitFollower();
             three.stop(follower);
@@ -174,8 +175,11 @@ class DoorsTest {
                     Map.of(leader, elsewhere),
                     ServiceTuning.SNAPSHOT_ENTRIES,
                     ServiceTuning.ELECTION_TIMEOUT);
-            try (KvServer one =
-                    KvServer.start(three.options(follower, files, three.address(follower), false), tuning)) {
+            try (KvServer one = new KvServer(
+                    three.options(follower, files, three.address(follower), false),
+                    tuning,
+                    null,
+                    Capabilities.FORWARDING)) {
                 while (one.leaderId() != leader) {
                     Servers.pause();
                 }

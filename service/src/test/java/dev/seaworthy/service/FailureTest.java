@@ -22,7 +22,6 @@ import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.node.transport.HostPort;
-import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -119,9 +118,9 @@ class FailureTest {
     @Test
     void aWriteThatIsForwardedByAnotherClusterIsRefused() throws Exception {
         long leader = servers.awaitLeader();
-        try (Forwarding foreign = new Forwarding(
-                Servers.CLUSTER + 1, servers::address, address -> servers.channel(leader), call -> null)) {
-            Future<?> put = foreign.send(leader, KVGrpc.getPutMethod(), PUT, Context.ROOT, Long.MAX_VALUE);
+        try (RelayChannels foreign =
+                new RelayChannels(Servers.CLUSTER + 1, servers::address, address -> servers.channel(leader))) {
+            Future<?> put = foreign.send(leader, KVGrpc.getPutMethod(), PUT, null, Long.MAX_VALUE);
             Throwable refusal = assertThrows(ExecutionException.class, put::get).getCause();
             assertTrue(refusal.getMessage().contains("belongs to cluster 77, not to 78"), refusal::toString);
             assertTrue(Status.trailersFromThrowable(refusal).containsKey(Certainty.NOT_EXECUTED));
@@ -152,7 +151,7 @@ class FailureTest {
     @Test
     void whatWasForwardedIsNotForwardedAgain() throws Exception {
         Metadata forwarded = new Metadata();
-        forwarded.put(Forwarding.FORWARDED, "true");
+        forwarded.put(RelayChannels.RELAYED, "true");
         long follower = servers.awaitFollower();
         KVGrpc.KVBlockingStub stub =
                 servers.kv(follower).withInterceptors(MetadataUtils.newAttachHeadersInterceptor(forwarded));

@@ -249,14 +249,16 @@ class HostileClientTest {
                 }
                 assertEquals(Status.Code.RESOURCE_EXHAUSTED, refusalOf(channel, refused));
                 most = Math.max(most, servers.answerBytes(1));
-                assertTrue(most <= (i + 1) * AnswerMemory.CONNECTION_BYTES_MAX, most + " bytes of " + (i + 1));
+                assertTrue(most <= (i + 1) * CoreLimits.CONNECTION_BYTES_MAX, most + " bytes of " + (i + 1));
                 RangeRequest small = GET.toBuilder().setKeysOnly(true).build();
                 assertEquals(1, servers.kv(1).range(small).getKvsCount());
                 assertTrue(servers.kv(1).put(put(MEGABYTE)).hasHeader());
             }
-            assertTrue(most > 0 && most <= AnswerMemory.BYTES_MAX, most + " bytes");
+            assertTrue(most > 0 && most <= CoreLimits.RESPONSE_BYTES_MAX, most + " bytes");
             long grown = memory() - before;
-            assertTrue(grown < 2 * AnswerMemory.BYTES_MAX, grown + " bytes more than before, of which unread " + most);
+            assertTrue(
+                    grown < 2 * CoreLimits.RESPONSE_BYTES_MAX,
+                    grown + " bytes more than before, of which unread " + most);
             assertTrue(refused.get() > calls * clients / 2, refused + " refused");
             channels.forEach(ManagedChannel::shutdownNow);
             while (servers.answerBytes(1) > 0) {
@@ -333,9 +335,9 @@ class HostileClientTest {
             AtomicInteger refused = new AtomicInteger();
             Queue<Object> otherwise = new ConcurrentLinkedQueue<>();
             int sent = 0;
-            while (sent < RequestLimits.WAITING_MAX + more) {
+            while (sent < CoreLimits.WAITING_MAX + more) {
                 ManagedChannel channel = channel(servers.address(survivor));
-                for (int i = 0; i < Doors.CALLS_PER_CONNECTION_MAX && sent < RequestLimits.WAITING_MAX + more; i++) {
+                for (int i = 0; i < Doors.CALLS_PER_CONNECTION_MAX && sent < CoreLimits.WAITING_MAX + more; i++) {
                     ClientCalls.asyncUnaryCall(
                             channel.newCall(KVGrpc.getPutMethod(), CallOptions.DEFAULT),
                             put(10),

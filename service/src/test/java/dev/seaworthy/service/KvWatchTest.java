@@ -240,16 +240,6 @@ class KvWatchTest {
     }
 
     @Test
-    void refusedWatchHasTheMembersStatusAsItsCause() {
-        script.add(client -> client.onError(
-                Status.UNIMPLEMENTED.withDescription("no watches").asRuntimeException()));
-        KvWatch watch = watch(List.of(Map.entry(address, channel)));
-        Throwable end = assertThrows(ExecutionException.class, watch.end()::get).getCause();
-        assertEquals("no watches", end.getMessage());
-        assertEquals(Status.Code.UNIMPLEMENTED, Status.fromThrowable(end).getCode());
-    }
-
-    @Test
     void aMemberThatHangsIsLeftForTheNext() throws Exception {
         script.add(client -> client.onNext(events(false, "a5")));
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

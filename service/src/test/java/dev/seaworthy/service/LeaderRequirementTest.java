@@ -3,15 +3,12 @@ package dev.seaworthy.service;
 import static dev.seaworthy.service.AnyMethod.OK;
 import static dev.seaworthy.service.AnyMethod.outcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.grpc.Channel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +41,7 @@ class LeaderRequirementTest {
     }
 
     private Channel requiring(long node) {
-        return CallMarks.requiringLeader(servers.channel(node));
+        return Users.withHeader(servers.channel(node), CallInterceptor.HAS_LEADER, "true");
     }
 
     private static AnyMethod.Call open(Channel member, String method, String request) throws Exception {
@@ -76,20 +73,12 @@ class LeaderRequirementTest {
     }
 
     @Test
-    void streamsOutlastThreeOfTheConfiguredElectionTimeouts() throws Exception {
-        Leadership leaderless = new Leadership(configuration -> {});
-        var timer = Executors.newSingleThreadScheduledExecutor();
-        try {
-            CompletableFuture<Void> slow = new CompletableFuture<>();
-            CompletableFuture<Long> quick = new CompletableFuture<>();
-            new LeaderRequirement(leaderless, () -> true, Duration.ofHours(1)).start(timer, () -> slow.complete(null));
-            new LeaderRequirement(leaderless, () -> true, Duration.ofMillis(1_100))
-                    .start(timer, () -> quick.complete(leaderless.leaderlessNanos()));
-            assertTrue(quick.get() >= Duration.ofMillis(3_300).toNanos());
-            assertFalse(slow.isDone());
-        } finally {
-            timer.shutdownNow();
-        }
+    void streamsOutlastThreeOfTheConfiguredElectionTimeouts() {
+        ServiceTuning slow = new ServiceTuning(Map.of(), Map.of(), 1, Duration.ofMillis(1_100));
+
+        assertEquals(
+                3_300_000_000L,
+                CoreLimits.of(Duration.ofSeconds(5), slow).calls().leaderGraceNanos());
     }
 
     @Test

@@ -29,13 +29,13 @@ class LeaseGrantTest {
         try (Servers servers = new Servers(home, 3, Duration.ofSeconds(20))) {
             long leader = servers.awaitLeader();
             long follower = leader % 3 + 1;
-            try (Relay dying = new Relay(servers.address(leader), (request, member) -> {
+            try (InterceptingProxy dying = new InterceptingProxy(servers.address(leader), (request, member) -> {
                 throw Status.UNAVAILABLE.asException();
             })) {
                 servers.stop(follower);
                 // Whoever leads is reached through the relay, and this member does not come to lead.
                 var routes = Map.of(leader, dying.address(), 6 - leader - follower, dying.address());
-                servers.start(
+                servers.startRelaying(
                         follower,
                         new ServiceTuning(Map.of(), routes, ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1)),
                         null);

@@ -39,8 +39,8 @@ class LoginTest {
     private final CompletableFuture<Void> lateArrived = new CompletableFuture<>();
     private final CompletableFuture<Void> lateRefused = new CompletableFuture<>();
 
-    private Relay server() throws IOException {
-        return new Relay(HostPort.anyLoopback(), (request, nobody) -> {
+    private InterceptingProxy server() throws IOException {
+        return new InterceptingProxy(HostPort.anyLoopback(), (request, nobody) -> {
             if (request instanceof AuthenticateRequest) {
                 String token = "token-" + logins.incrementAndGet();
                 loginArrived.complete(null);
@@ -65,7 +65,7 @@ class LoginTest {
         });
     }
 
-    private static KvClient client(Relay server) throws IOException {
+    private static KvClient client(InterceptingProxy server) throws IOException {
         return new KvClient(
                 List.of(server.address()),
                 Optional.empty(),
@@ -82,7 +82,7 @@ class LoginTest {
     @Test
     void aJwtFromBeforeAChangeOfRolesIsReplaced() throws Exception {
         admitting.complete(null);
-        try (Relay server = server();
+        try (InterceptingProxy server = server();
                 KvClient client = client(server)) {
             client.change(
                     KVGrpc.getPutMethod(),
@@ -95,7 +95,7 @@ class LoginTest {
 
     @Test
     void callsAtTheSameTimeShareOneLogin() throws Exception {
-        try (Relay server = server();
+        try (InterceptingProxy server = server();
                 KvClient client = client(server)) {
             var answers =
                     Stream.generate(() -> put(client, "welcome")).limit(20).toList();
@@ -108,7 +108,7 @@ class LoginTest {
     @Test
     void aLateRefusalOfTheOldTokenLeavesTheNewOne() throws Exception {
         admitting.complete(null);
-        try (Relay server = server();
+        try (InterceptingProxy server = server();
                 KvClient client = client(server)) {
             CompletableFuture<PutResponse> late = put(client, "late");
             lateArrived.get();
@@ -126,7 +126,7 @@ class LoginTest {
         PutRequest put = PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("welcome"))
                 .build();
-        try (Relay server = server()) {
+        try (InterceptingProxy server = server()) {
             ManagedChannel channel = Doors.connect(server.address(), Optional.empty());
             try {
                 Interrupting member = new Interrupting(channel);

@@ -135,7 +135,7 @@ class MirrorTest {
         ServedStateMachine state = new ServedStateMachine(records -> {});
         EntryId last = clusters.snapshot(state);
         EntryId begun = Standby.begin(state, last);
-        assertTrue(Standby.isOn(state.store().view()));
+        assertTrue(state.store().view().lease(Standby.LEASE) != null);
         assertEquals(last.index() + 2, begun.index());
         EntryId ended = Standby.end(state, begun);
         assertEquals(
@@ -177,7 +177,7 @@ class MirrorTest {
     void aWriteOfOthersBetweenTwoRevisionsIsNoticed() {
         clusters.put("a", "1", 0);
         clusters.put("b", "1", 0);
-        Relay.Passage strangerFirst = (request, member) -> {
+        InterceptingProxy.Passage strangerFirst = (request, member) -> {
             if (puts(request, "a")) {
                 target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
             }
@@ -191,7 +191,7 @@ class MirrorTest {
     @Test
     void aWriteOfOthersIsNotTakenForARevisionWhoseAnswerIsLost() {
         clusters.put("a", "1", 0);
-        Relay.Passage strangerInstead = (request, member) -> {
+        InterceptingProxy.Passage strangerInstead = (request, member) -> {
             if (puts(request, "a")) {
                 target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
                 throw Status.UNAVAILABLE.asRuntimeException();
@@ -206,7 +206,7 @@ class MirrorTest {
     @Test
     void aWriteOfOthersAfterTheLastRevisionIsNoticed() {
         clusters.put("a", "1", 0);
-        Relay.Passage strangerLast = (request, member) -> {
+        InterceptingProxy.Passage strangerLast = (request, member) -> {
             Message answer = member.get();
             if (puts(request, "a")) {
                 target.change(KVGrpc.getPutMethod(), pair("stranger", "1", 0));
@@ -228,8 +228,8 @@ class MirrorTest {
                         .equals(key);
     }
 
-    private long follow(Relay.Passage passage) throws Exception {
-        try (Relay relay = new Relay(clusters.standby.clientAddress(), passage);
+    private long follow(InterceptingProxy.Passage passage) throws Exception {
+        try (InterceptingProxy relay = new InterceptingProxy(clusters.standby.clientAddress(), passage);
                 KvClient relayed = client(relay.address())) {
             return new Mirror(source, relayed, NOBODY).follow(0, false);
         }
@@ -253,7 +253,7 @@ class MirrorTest {
     }
 
     /** Holds the put of "slow" back until that of "fast" has been answered, if that is sent meanwhile. */
-    private static Relay.Passage overtaking() {
+    private static InterceptingProxy.Passage overtaking() {
         CompletableFuture<Void> overtaken = new CompletableFuture<>();
         return (request, member) -> {
             if (puts(request, "slow")) {

@@ -85,13 +85,13 @@ class MirrorVerificationTest implements Mirror.Listener {
     @Test
     void theOldClusterMayChangeDuringTheComparison() throws Exception {
         AtomicBoolean isFirstPage = new AtomicBoolean(true);
-        Relay.Passage lateWrite = (request, member) -> {
+        InterceptingProxy.Passage lateWrite = (request, member) -> {
             if (request instanceof RangeRequest range && range.getLimit() > 0 && isFirstPage.getAndSet(false)) {
                 clusters.put("late", "1", 0);
             }
             return member.get();
         };
-        try (Relay relay = new Relay(clusters.standby.clientAddress(), lateWrite);
+        try (InterceptingProxy relay = new InterceptingProxy(clusters.standby.clientAddress(), lateWrite);
                 KvClient relayed = MirroredClusters.client(relay.address())) {
             assertEquals(5, follow(relayed));
         }
@@ -146,13 +146,13 @@ class MirrorVerificationTest implements Mirror.Listener {
             throws Exception {
         PutRequest large = pair("report", "1", 0);
         clusters.source.change(KVGrpc.getPutMethod(), large);
-        Relay.Passage limited = (request, member) -> {
+        InterceptingProxy.Passage limited = (request, member) -> {
             if (request instanceof TxnRequest) {
                 throw code.toStatus().withDescription(reason).asRuntimeException();
             }
             return member.get();
         };
-        try (Relay relay = new Relay(clusters.standby.clientAddress(), limited);
+        try (InterceptingProxy relay = new InterceptingProxy(clusters.standby.clientAddress(), limited);
                 KvClient relayed = MirroredClusters.client(relay.address())) {
             assertRefused(relayed, "\"report\", exceeds a limit of the new cluster: restart its nodes with " + option);
         }

@@ -105,7 +105,7 @@ class RequestSizeOptionsTest {
     }
 
     @Test
-    void writeNeedsTheConsentOfTheMemberThatIsAskedAndOfTheLeader() throws Exception {
+    void limitsOfTheMemberThatIsAskedApply() throws Exception {
         startCluster(3, ApiOptions.DEFAULT);
         long raised = servers.awaitFollower();
         servers.stop(raised);
@@ -113,15 +113,15 @@ class RequestSizeOptionsTest {
         assertEquals(0, count(raised));
         long lower = raised % 3 + 1;
         moveLeader(lower);
-        assertRefused(TOO_LARGE, () -> servers.kv(raised).put(putOf(2 * MIB - 100)));
-        assertRefused(TOO_LARGE, () -> servers.kv(raised).put(putOf(5 * MIB)));
-        assertRefused(TOO_MANY, () -> servers.kv(raised).txn(puts(129)));
 
-        moveLeader(raised);
+        assertRefused(TOO_LARGE, () -> servers.kv(lower).put(putOf(2 * MIB - 100)));
         assertRefused(TOO_MANY, () -> servers.kv(lower).txn(puts(129)));
         assertTrue(servers.kv(raised).put(putOf(5 * MIB)).hasHeader());
         assertTrue(servers.kv(raised).txn(puts(2000)).getSucceeded());
         assertEquals(2001, count(lower));
+
+        moveLeader(raised);
+        assertRefused(TOO_MANY, () -> servers.kv(lower).txn(puts(129)));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.client.Login;
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.StateMachine;
@@ -152,6 +153,17 @@ final class Servers implements AutoCloseable {
     void start(long node, ServiceTuning tuning, Supplier<StateMachine> machine) throws IOException {
         ServiceOptions options = options(node, tls, clients.get(node), false);
         running.put(node, machine == null ? KvServer.start(options, tuning) : KvServer.start(options, tuning, machine));
+    }
+
+    /** Starts a node that sends and takes writes at client ports, as release 0.2.0 does, and not in frames. */
+    void startRelaying(long node, ServiceTuning tuning) throws IOException {
+        startRelaying(node, tuning, application);
+    }
+
+    void startRelaying(long node, ServiceTuning tuning, Supplier<StateMachine> machine) throws IOException {
+        ServiceOptions options = options(node, tls, clients.get(node), false);
+        running.put(
+                node, new KvServer(options, tuning, machine == null ? null : machine.get(), Capabilities.FORWARDING));
     }
 
     /**

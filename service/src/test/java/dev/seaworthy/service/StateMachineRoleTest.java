@@ -93,7 +93,7 @@ class StateMachineRoleTest {
             Map<Long, HostPort> routes = Map.of(leader, new HostPort("127.0.0.1", deposed.getPort()));
             servers.stop(follower);
             // With a long election timeout, so that it does not come to lead on a busy machine.
-            servers.start(
+            servers.startRelaying(
                     follower,
                     new ServiceTuning(Map.of(), routes, ServiceTuning.SNAPSHOT_ENTRIES, Duration.ofMinutes(1)),
                     Counter::new);

@@ -41,7 +41,7 @@ class TokenLifetimeTest {
             var stream = AnyMethod.start(Users.withToken(member, streaming), "Lease/LeaseKeepAlive", "ID: 1");
 
             // A forwarded call does not count as a use. The idle token is the youngest, so the others are due, too.
-            Channel probe = Users.withHeader(Users.withToken(member, idle), Forwarding.FORWARDED, "true");
+            Channel probe = Users.withHeader(Users.withToken(member, idle), RelayChannels.RELAYED, "true");
             while (status(probe).equals(OK)) {
                 assertEquals(OK, status(Users.withToken(member, unary)));
                 assertEquals(OK, stream.next());
@@ -56,7 +56,7 @@ class TokenLifetimeTest {
             assertEquals(0, leases.getLeasesCount());
 
             // By now the first extension of root's token has ended, too, unless it was renewed.
-            probe = Users.withHeader(Users.withToken(member, streaming), Forwarding.FORWARDED, "true");
+            probe = Users.withHeader(Users.withToken(member, streaming), RelayChannels.RELAYED, "true");
             while (status(probe).equals(OK)) {
                 assertEquals(OK, status(root));
                 Servers.pause();

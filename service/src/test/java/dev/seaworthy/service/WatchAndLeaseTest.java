@@ -339,7 +339,8 @@ class WatchAndLeaseTest {
             two.awaitLeader();
             LockRequest request = LockRequest.newBuilder().setName(text("cut")).build();
             other.change(LockGrpc.getLockMethod(), request);
-            Future<LockResponse> waits = LockGrpc.newFutureStub(CallMarks.requiringLeader(two.channel(1)))
+            Future<LockResponse> waits = LockGrpc.newFutureStub(
+                            Users.withHeader(two.channel(1), CallInterceptor.HAS_LEADER, "true"))
                     .lock(request);
             RangeRequest all = RangeRequest.newBuilder()
                     .setKey(text("cut/"))

@@ -165,8 +165,9 @@ public final class NodeCommand implements Callable<Integer> {
             names = "--client-routes",
             paramLabel = "1=HOST:PORT,...",
             converter = AddressMap.Converter.class,
-            description = "The addresses at which to reach the client ports of other members, to forward "
-                    + "requests, if they differ from those at which the members listen.")
+            description = "The addresses at which to reach the client ports of other members, if they differ "
+                    + "from those at which the members listen. Used only while a member of release 0.2.0 or "
+                    + "earlier leads.")
     private AddressMap clientRoutes = AddressMap.NONE;
 
     @Option(

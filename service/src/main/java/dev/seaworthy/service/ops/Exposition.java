@@ -72,7 +72,7 @@ final class Exposition {
     }
 
     private List<MetricSnapshot> member(NodeStatus now) {
-        StoreView store = subject.store().view();
+        StoreView store = subject.store().get();
         return new Families()
                 .gauge(
                         "etcd_server_id",
@@ -110,7 +110,7 @@ final class Exposition {
                 .gauge(
                         "seaworthy_kv_memory_max_bytes",
                         "If the store takes more of the heap, writes that add data are refused.",
-                        MeteredStateMachine.FOOTPRINT_MAX)
+                        StoreQuota.BYTES_MAX)
                 .all();
     }
 }

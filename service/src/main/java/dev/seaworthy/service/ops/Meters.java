@@ -2,9 +2,9 @@ package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.KvReply.LeaseReply;
 import dev.seaworthy.kv.LeaseCommand;
-import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.storage.thread.SyncObserver;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServiceDescriptor;
@@ -105,7 +105,7 @@ public final class Meters {
     }
 
     /** Observes a store. */
-    public MeteredStateMachine store(ServedStateMachine store) {
+    public StateMachine store(StateMachine store) {
         return new MeteredStateMachine(store, applies::observe);
     }
 

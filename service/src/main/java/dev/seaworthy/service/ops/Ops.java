@@ -69,9 +69,7 @@ public final class Ops implements Pages, AutoCloseable {
 
     /** @param listen null for no server */
     private Ops(HostPort listen, SslContext tls, Meters meters, OpsSubject subject) throws IOException {
-        probes = new Probes(
-                subject.question(),
-                () -> MeteredStateMachine.isFull(subject.store().view()));
+        probes = new Probes(subject.question(), () -> subject.store().get().footprint() > StoreQuota.BYTES_MAX);
         exposition = new Exposition(meters, subject);
         collector = () -> new MetricSnapshots(exposition.own(probes.status().join()));
         version = Reply.version(subject.etcdVersion(), subject.version());

@@ -1,7 +1,9 @@
 package dev.seaworthy.service.ops;
 
+import dev.seaworthy.kv.StoreView;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The member that is observed.
@@ -19,6 +21,6 @@ public record OpsSubject(
         String version,
         String etcdVersion,
         Path data,
-        MeteredStateMachine store,
+        Supplier<StoreView> store,
         byte[] question,
         LongSupplier certificateExpiry) {}

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests forwarding to a leader that was unreachable, or that does not read for a while. */
 @Timeout(60)
-class ForwardingTest {
+class RelayChannelsTest {
     private static final long LONG = TimeUnit.SECONDS.toNanos(30);
     private static final long SHORT = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int SMALL_BUFFER = 4 << 10;
@@ -53,11 +53,10 @@ class ForwardingTest {
     void aLeaderThatWasAwayIsNotLeftAloneForLongerAndLonger() throws Exception {
         AtomicInteger knocks = new AtomicInteger();
         try (ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                Forwarding forwarding = new Forwarding(
+                RelayChannels forwarding = new RelayChannels(
                         Servers.CLUSTER,
                         node -> new HostPort("127.0.0.1", door.getLocalPort()),
-                        ForwardingTest::connect,
-                        call -> null)) {
+                        RelayChannelsTest::connect)) {
             begin(() -> {
                 while (true) {
                     door.accept().close();
@@ -69,7 +68,7 @@ class ForwardingTest {
                 assertThrows(
                         ExecutionException.class,
                         () -> forwarding
-                                .send(1, KVGrpc.getPutMethod(), put("k"), Context.ROOT, LONG)
+                                .send(1, KVGrpc.getPutMethod(), put("k"), null, LONG)
                                 .get());
                 Servers.pause();
             }
@@ -82,13 +81,12 @@ class ForwardingTest {
         ServerThreads threads = new ServerThreads(1);
         Server leader = leader(executed, threads);
         try (Context.CancellableContext call = Context.ROOT.withCancellation();
-                Forwarding forwarding = new Forwarding(
+                RelayChannels forwarding = new RelayChannels(
                         Servers.CLUSTER,
                         node -> new HostPort("127.0.0.1", leader.getPort()),
-                        ForwardingTest::connect,
-                        any -> null)) {
+                        RelayChannelsTest::connect)) {
             call.cancel(null);
-            call.call(() -> forwarding.send(1, KVGrpc.getPutMethod(), put("k"), call, LONG))
+            call.call(() -> forwarding.send(1, KVGrpc.getPutMethod(), put("k"), null, LONG))
                     .get();
             assertEquals(Set.of("k"), executed);
         } finally {
@@ -104,11 +102,10 @@ class ForwardingTest {
         Server leader = leader(executed, threads);
         CountDownLatch reads = new CountDownLatch(1);
         try (ServerSocket door = new ServerSocket();
-                Forwarding forwarding = new Forwarding(
+                RelayChannels forwarding = new RelayChannels(
                         Servers.CLUSTER,
                         node -> new HostPort("127.0.0.1", door.getLocalPort()),
-                        ForwardingTest::connectNarrowly,
-                        call -> null)) {
+                        RelayChannelsTest::connectNarrowly)) {
             door.setReceiveBufferSize(SMALL_BUFFER);
             door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             begin(() -> {
@@ -125,15 +122,13 @@ class ForwardingTest {
                     }
                 }
             });
-            forwarding
-                    .send(1, KVGrpc.getPutMethod(), put("first"), Context.ROOT, LONG)
-                    .get();
+            forwarding.send(1, KVGrpc.getPutMethod(), put("first"), null, LONG).get();
             Set<String> lost = new ConcurrentSkipListSet<>();
             CompletableFuture<?>[] all = new CompletableFuture<?>[100];
             for (int i = 0; i < all.length; i++) {
                 String key = "key " + i;
                 all[i] = forwarding
-                        .send(1, KVGrpc.getPutMethod(), put(key), Context.ROOT, SHORT)
+                        .send(1, KVGrpc.getPutMethod(), put(key), null, SHORT)
                         // The leader may have read the first few.
                         .handle((answer, failure) -> failure instanceof StatusRuntimeException refusal
                                 && refusal.getTrailers() != null
@@ -143,9 +138,7 @@ class ForwardingTest {
             CompletableFuture.allOf(all).get();
             reads.countDown();
             // The last request on the connection is read last.
-            forwarding
-                    .send(1, KVGrpc.getPutMethod(), put("last"), Context.ROOT, LONG)
-                    .get();
+            forwarding.send(1, KVGrpc.getPutMethod(), put("last"), null, LONG).get();
             assertFalse(executed.size() == 2, "some of them were executed");
             lost.retainAll(executed);
             assertEquals(Set.of(), lost);
@@ -162,11 +155,10 @@ class ForwardingTest {
         AtomicInteger silenced = new AtomicInteger();
         AtomicInteger accepted = new AtomicInteger();
         try (ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                Forwarding forwarding = new Forwarding(
+                RelayChannels forwarding = new RelayChannels(
                         Servers.CLUSTER,
                         node -> new HostPort("127.0.0.1", door.getLocalPort()),
-                        ForwardingTest::connect,
-                        call -> null)) {
+                        RelayChannelsTest::connect)) {
             begin(() -> {
                 while (true) {
                     Socket caller = door.accept();
@@ -176,12 +168,10 @@ class ForwardingTest {
                     begin(() -> pass(called, caller, () -> number > silenced.get()));
                 }
             });
-            forwarding
-                    .send(1, KVGrpc.getPutMethod(), put("first"), Context.ROOT, LONG)
-                    .get();
+            forwarding.send(1, KVGrpc.getPutMethod(), put("first"), null, LONG).get();
             silenced.set(accepted.get());
             while (forwarding
-                    .send(1, KVGrpc.getPutMethod(), put("next"), Context.ROOT, SHORT)
+                    .send(1, KVGrpc.getPutMethod(), put("next"), null, SHORT)
                     .handle((answer, failure) -> failure != null)
                     .get()) {
                 Servers.pause();

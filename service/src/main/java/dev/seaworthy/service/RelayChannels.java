@@ -30,17 +30,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards requests that only the leader can execute to the leader's client address. Forwarded requests are marked, and
- * are not forwarded again. Thread-safe.
+ * The connections to the client ports of leaders that take no forwarded frames. Calls on them are marked, so that they
+ * are not relayed again. Thread-safe.
  *
  * <p>A connection can go silent without being closed, for example if a firewall has forgotten it. Requests that were
  * sent on it end with an unknown outcome; later ones use a new connection.
  */
-final class Forwarding implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Forwarding.class);
+final class RelayChannels implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RelayChannels.class);
 
     /** Present on a request that another member has forwarded: the id of its cluster, or "true" from 0.1.0. */
-    static final Metadata.Key<String> FORWARDED =
+    static final Metadata.Key<String> RELAYED =
             Metadata.Key.of("seaworthy-forwarded", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -76,7 +76,6 @@ final class Forwarding implements AutoCloseable {
 
     private final LongFunction<HostPort> clientAddresses;
     private final Function<HostPort, ManagedChannel> connect;
-    private final Function<Context, String> tokens;
     private final Map<HostPort, Route> routes = new ConcurrentHashMap<>();
     /** Silent channels with requests that have not ended. */
     private final Set<ManagedChannel> replaced = ConcurrentHashMap.newKeySet();
@@ -85,41 +84,28 @@ final class Forwarding implements AutoCloseable {
     private final Metadata mark = new Metadata();
     private final AtomicLong lastHurriedNanos = new AtomicLong(System.nanoTime() - PAUSE_NANOS);
 
-    /**
-     * @param clientAddresses returns the address on which a node listens for clients, or null if unknown
-     * @param tokens returns what proves to the leader who sent a call, or null if nobody has said
-     */
-    Forwarding(
-            long clusterId,
-            LongFunction<HostPort> clientAddresses,
-            Function<HostPort, ManagedChannel> connect,
-            Function<Context, String> tokens) {
-        this.tokens = tokens;
+    /** @param clientAddresses returns the address on which a node listens for clients, or null if unknown */
+    RelayChannels(long clusterId, LongFunction<HostPort> clientAddresses, Function<HostPort, ManagedChannel> connect) {
         this.clientAddresses = clientAddresses;
         this.connect = connect;
-        mark.put(FORWARDED, Long.toString(clusterId));
-    }
-
-    /** Whether the client address of this node is known. */
-    boolean knows(long nodeId) {
-        return clientAddresses.apply(nodeId) != null;
+        mark.put(RELAYED, Long.toString(clusterId));
     }
 
     /**
      * Forwards a request.
      *
-     * @param call the client's call, which may have ended
+     * @param token null if the request is anonymous
      * @return the response, or a {@link StatusRuntimeException}: the original status with the trailer
      *     {@link Certainty#NOT_EXECUTED} if the request was certainly not executed ("no leader" if certificates prevent
      *     a connection), otherwise {@link EtcdErrors#OUTCOME_UNKNOWN}
      */
     <Q, R> CompletableFuture<R> send(
-            long leaderId, MethodDescriptor<Q, R> method, Q request, Context call, long timeoutNanos) {
+            long leaderId, MethodDescriptor<Q, R> method, Q request, String token, long timeoutNanos) {
         HostPort address = clientAddresses.apply(leaderId);
         if (address == null) {
             return CompletableFuture.failedFuture(Certainty.notExecuted(EtcdErrors.NO_LEADER));
         }
-        Metadata marks = marks(call);
+        Metadata marks = marks(token);
         Route route = routes.compute(address, this::usable);
         hurry(route.channel);
         Certainty certainty = new Certainty();
@@ -146,8 +132,7 @@ final class Forwarding implements AutoCloseable {
         return answer;
     }
 
-    private Metadata marks(Context call) {
-        String token = tokens.apply(call);
+    private Metadata marks(String token) {
         if (token == null) {
             return mark;
         }
@@ -185,7 +170,7 @@ final class Forwarding implements AutoCloseable {
 
     private StatusRuntimeException judge(Throwable failure, Certainty certainty, long leaderId, HostPort address) {
         StatusRuntimeException status =
-                failure instanceof StatusRuntimeException received ? Doors.translateOversized(received) : null;
+                failure instanceof StatusRuntimeException received ? Certainty.translateOversized(received) : null;
         if (status == null || !certainty.isNotExecuted(status)) {
             return EtcdErrors.OUTCOME_UNKNOWN.withCause(failure).asRuntimeException();
         }
@@ -193,12 +178,6 @@ final class Forwarding implements AutoCloseable {
         String explained = EtcdErrors.noLeader("").getDescription();
         if (text.startsWith(explained)) {
             complain(text.substring(explained.length()));
-        }
-        // The client gets etcd's text, which cannot say that this member has accepted the request.
-        if (EtcdErrors.says(status.getStatus(), EtcdErrors.TOO_LARGE)) {
-            complain("node " + leaderId + " leads, and has a lower --max-request-bytes than this node");
-        } else if (EtcdErrors.says(status.getStatus(), EtcdErrors.TOO_MANY_OPERATIONS)) {
-            complain("node " + leaderId + " leads, and has a lower --max-txn-ops than this node");
         }
         Throwable innermost = failure;
         while (innermost.getCause() != null) {

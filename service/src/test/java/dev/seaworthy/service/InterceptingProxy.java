@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Stands before a member, and passes calls on when a test lets it. Headers and streams are not passed on. */
-final class Relay implements AutoCloseable {
+final class InterceptingProxy implements AutoCloseable {
     /** What happens to each request, on a thread that may wait. */
     interface Passage {
         Message answer(Message request, Supplier<Message> member) throws Exception;
@@ -29,7 +29,7 @@ final class Relay implements AutoCloseable {
     private final Passage passage;
     private final Server server;
 
-    Relay(HostPort to, Passage passage) throws IOException {
+    InterceptingProxy(HostPort to, Passage passage) throws IOException {
         this.passage = passage;
         member = new KvClient(List.of(to), Optional.empty(), Duration.ofSeconds(20));
         NettyServerBuilder building =

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests membership changes while the cluster serves clients. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
-class MembershipViewTest {
+class ClusterServiceTest {
     private static final PutRequest PUT = PutRequest.newBuilder()
             .setKey(ByteString.copyFromUtf8("k"))
             .setValue(ByteString.copyFromUtf8("v"))
@@ -251,7 +251,7 @@ class MembershipViewTest {
                 Status.Code.FAILED_PRECONDITION,
                 "etcdserver: Peer URLs already exists",
                 () -> add(follower, List.of(taken), true));
-        for (int i = 0; i < MembershipView.LEARNERS_MAX; i++) {
+        for (int i = 0; i < 4; i++) {
             add(follower, List.of("http://10.0.0.1:" + (1 + i)), true);
         }
         refused(

@@ -1,0 +1,77 @@
+package dev.seaworthy.service;
+
+import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.port.ServerObserver;
+import dev.seaworthy.service.ops.Meters;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes the events of the server core on to watchers, metrics and the log, and publishes the store's latest state. */
+final class CoreEvents implements ServerObserver {
+    private static final Logger LOG = LoggerFactory.getLogger(CoreEvents.class);
+
+    private final long nodeId;
+    private final Meters meters;
+    private final WatchDispatcher watches;
+    private final MemberAddresses addresses;
+    private volatile StoreView view;
+    private boolean warnedOfMove;
+
+    CoreEvents(long nodeId, StoreView first, Meters meters, WatchDispatcher watches, MemberAddresses addresses) {
+        this.nodeId = nodeId;
+        this.meters = meters;
+        this.watches = watches;
+        this.addresses = addresses;
+        view = first;
+    }
+
+    /** The store after the last command applied. May be called by any thread. */
+    StoreView view() {
+        return view;
+    }
+
+    @Override
+    public void onStoreChanged(StoreView before, StoreView now) {
+        view = now;
+        watches.onStoreChanged(before, now);
+    }
+
+    @Override
+    public void onProposalOutcome(ProposalOutcome outcome, long nanos) {
+        meters.proposed(outcome, nanos);
+    }
+
+    @Override
+    public void onLeaseCommand(LeaseCommand command, KvReply.LeaseReply reply) {
+        meters.committed(command, reply);
+    }
+
+    @Override
+    public void onPromoting(long learnerId) {
+        LOG.info("promoting learner {}: it has caught up", learnerId);
+    }
+
+    @Override
+    public void onPeerUrlAnnounced(Cause failure) {
+        if (failure == null) {
+            addresses.announced();
+            LOG.info("node {} has moved to {}", nodeId, addresses.configuredUrls());
+        } else if (!warnedOfMove) {
+            warnedOfMove = true;
+            LOG.warn(
+                    "node {} has moved to {}, but the cluster does not know it yet: {}",
+                    nodeId,
+                    addresses.configuredUrls(),
+                    EtcdErrors.of(failure, 0).getDescription());
+        }
+    }
+
+    @Override
+    public void onBug(RuntimeException bug) {
+        LOG.error("a request has failed unexpectedly", bug);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.seaworthy.service;
+
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.node.RaftNodeBuilder;
+import dev.seaworthy.node.ServiceChannel;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.ServerCore;
+import dev.seaworthy.server.port.Relay;
+import dev.seaworthy.server.port.ServerLimits;
+import dev.seaworthy.server.port.ServerOptions;
+import dev.seaworthy.server.port.ServerPorts;
+import dev.seaworthy.server.port.Workers;
+import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.storage.StoreIdentity;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A {@link ServerCore} with the ports of production, and the hand-offs to it and to the watch core. */
+final class CoreRuntime implements AutoCloseable {
+    private final ServerCore core;
+    private final ServiceChannel channel;
+    private final CoreCalls calls;
+    private final CoreEvents events;
+    private final WatchDispatcher watches;
+    private final RelayChannels relays;
+
+    /** What the runtime shares with the rest of its member. */
+    record Environment(
+            StoreIdentity identity,
+            MemberAddresses addresses,
+            Optional<DoorTls> tls,
+            ServerThreads threads,
+            Meters meters) {}
+
+    /** @param application null if there is none */
+    CoreRuntime(ServiceOptions options, ServiceTuning tuning, StateMachine application, Environment member) {
+        ServerThreads threads = member.threads();
+        MemberAddresses addresses = member.addresses();
+        long clusterId = member.identity().clusterId();
+        ServedStateMachine machine = new ServedStateMachine(addresses::on, application);
+        StoreView empty = machine.store().view();
+        watches = new WatchDispatcher(empty, threads.watchers(), tuning.api(), member.meters());
+        events = new CoreEvents(member.identity().member().nodeId(), empty, member.meters(), watches, addresses);
+        relays = new RelayChannels(
+                clusterId, addresses::client, address -> Doors.connect(address, member.tls(), threads.clients()));
+
+        Workers workers = (kind, work, done) -> threads.workers(kind).execute(() -> {
+            work.run();
+            execute(done);
+        });
+        Relay relay = new GrpcRelay(relays, threads.clients(), this::execute);
+        ServerLimits limits = CoreLimits.of(options.requestTimeout(), tuning);
+        boolean encrypted = options.tls().isPresent();
+        core = new ServerCore(
+                new ServerOptions(
+                        clusterId,
+                        new SecureRandom().nextLong(),
+                        limits,
+                        urls(options.peers(), encrypted),
+                        urls(options.clients(), encrypted),
+                        addresses.moved()),
+                machine,
+                new ServerPorts(workers, relay, new Passwords(), MemberUrls::canonical, events));
+        channel = new ServiceChannel(core);
+        // What the core itself admits of reads and of writes.
+        calls = new CoreCalls(core, channel, 2 * limits.calls().waitingBytesMax());
+    }
+
+    private static SortedMap<Long, String> urls(Map<Long, HostPort> addresses, boolean encrypted) {
+        SortedMap<Long, String> urls = new TreeMap<>();
+        addresses.forEach((node, address) -> urls.put(node, MemberUrls.of(address, encrypted)));
+        return urls;
+    }
+
+    private void execute(Runnable completion) {
+        calls.execute(completion);
+    }
+
+    /** Lets a node run the core, and announce its capabilities except those that are {@code withheld}. */
+    RaftNodeBuilder runOn(RaftNodeBuilder node, Meters meters, int withheld) {
+        return node.stateMachine(meters.store(core.stateMachine()))
+                .service(channel)
+                .announcing(core.capabilities() & ~withheld)
+                .requiring(core::requiredCapabilities);
+    }
+
+    CoreCalls calls() {
+        return calls;
+    }
+
+    WatchDispatcher watches() {
+        return watches;
+    }
+
+    /** The store after the last command applied. */
+    StoreView view() {
+        return events.view();
+    }
+
+    @Override
+    public void close() {
+        relays.close();
+    }
+}
