@@ -1,13 +1,11 @@
 package dev.seaworthy.server.leader;
 
 import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.UserCommand;
-import dev.seaworthy.server.access.AccessRules;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.leader.LeaderTask.Trait;
@@ -65,18 +63,13 @@ public final class CommandExecution {
     }
 
     private Cause objection() {
-        AuthState auth = server.view().auth();
         if (has(Trait.ADDS_DATA) && server.isStoreFull()) {
             return Cause.NO_SPACE;
         }
-        if (has(Trait.ROOT_ONLY)) {
-            return AccessRules.requireRoot(auth, command.user());
+        if (has(Trait.APPLICATION) && !server.store().hasApplication()) {
+            return Cause.NO_STATE_MACHINE;
         }
-        if (has(Trait.APPLICATION)) {
-            Cause denied = AccessRules.requireApplicationRole(auth, command.user());
-            return denied == null && !server.store().hasApplication() ? Cause.NO_STATE_MACHINE : denied;
-        }
-        return null;
+        return command.objection(server.view().auth());
     }
 
     private void ifAllSupport(int capability, Runnable next) {

@@ -1,6 +1,7 @@
 package dev.seaworthy.server.leader;
 
 import dev.seaworthy.kv.AuthCommand;
+import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Compact;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KvCodec;
@@ -9,6 +10,8 @@ import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.server.access.AccessRules;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.MemberRequest;
 import java.util.EnumSet;
 import java.util.Set;
@@ -18,11 +21,27 @@ public sealed interface LeaderTask {
     /** The user who wants it; null if anonymous. */
     Identity user();
 
+    /** Why the user may not have this task executed, beyond what the state machine checks; null if it may. */
+    Cause objection(AuthState auth);
+
     /** A command for the log. Its result is that of the state machine. */
-    record Command(byte[] bytes, Identity user, Set<Trait> traits) implements LeaderTask {}
+    record Command(byte[] bytes, Identity user, Set<Trait> traits) implements LeaderTask {
+        @Override
+        public Cause objection(AuthState auth) {
+            if (traits.contains(Trait.ROOT_ONLY)) {
+                return AccessRules.requireRoot(auth, user);
+            }
+            return traits.contains(Trait.APPLICATION) ? AccessRules.requireApplicationRole(auth, user) : null;
+        }
+    }
 
     /** A change of the members. Its result is an encoded list of them. */
-    record MemberChange(MemberRequest.Change change, Identity user) implements LeaderTask {}
+    record MemberChange(MemberRequest.Change change, Identity user) implements LeaderTask {
+        @Override
+        public Cause objection(AuthState auth) {
+            return AccessRules.requireRoot(auth, user);
+        }
+    }
 
     /** What the leader has to know of a command without decoding it. Frames carry the ordinals: only append. */
     enum Trait {

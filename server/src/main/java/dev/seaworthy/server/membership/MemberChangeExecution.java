@@ -8,7 +8,6 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.kv.members.MemberCodec;
 import dev.seaworthy.kv.members.MemberCommand;
 import dev.seaworthy.kv.members.MemberRecord;
-import dev.seaworthy.server.access.AccessRules;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
@@ -71,7 +70,7 @@ public final class MemberChangeExecution {
                     server.store().directory(),
                     descriptions,
                     server.ports().parseUrl());
-            Cause denied = AccessRules.requireRoot(server.view().auth(), task.user());
+            Cause denied = task.objection(server.view().auth());
             Cause objection = denied == null ? rules.objection(task.change()) : denied;
             if (objection == null) {
                 execute(task.change(), ids);

@@ -123,9 +123,12 @@ final class WriteOperation<R> {
     private void relay(long leaderId) {
         AuthState auth = server.view().auth();
         Identity user = auth.enabled() ? write.task().user() : null;
-        if (user != null && auth.user(user.user()) == null) {
-            // A certificate may name somebody who is no user, and for whom there is no token.
-            end(new Outcome.Rejected<>(Cause.PERMISSION_DENIED));
+        // A certificate may name somebody who is no user, and for whom there is no token.
+        Cause objection = user != null && auth.user(user.user()) == null
+                ? Cause.PERMISSION_DENIED
+                : write.task().objection(auth);
+        if (objection != null) {
+            end(new Outcome.Rejected<>(objection));
             return;
         }
         phase = Phase.EXECUTING;
