@@ -7,6 +7,8 @@ import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.port.ServerObserver;
 import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.watch.WatchDispatcher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

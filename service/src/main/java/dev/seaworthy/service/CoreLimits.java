@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.kv.KvLimits;
 import dev.seaworthy.server.port.ServerLimits;
+import dev.seaworthy.service.call.ResponseLimits;
 import dev.seaworthy.service.ops.StoreQuota;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -10,18 +11,6 @@ import java.util.concurrent.TimeUnit;
 final class CoreLimits {
     /** How many writes, and as many reads, may wait in one member. */
     static final int WAITING_MAX = 8192;
-
-    /** The size of the largest response that counts as small. */
-    static final long SMALL_RESPONSE_BYTES = 64L << 10;
-
-    /** How much the responses of one connection may occupy. */
-    static final long CONNECTION_BYTES_MAX = partOfHeap(16, 8L << 20, 64L << 20);
-
-    /** How much all responses may occupy. */
-    static final long RESPONSE_BYTES_MAX = partOfHeap(4, 32L << 20, 512L << 20);
-
-    /** The largest response to a range that is built as a whole: a connection's budget for large responses. */
-    static final long BUILT_BYTES_MAX = CONNECTION_BYTES_MAX / 2;
 
     private static final int GRACE_ELECTION_TIMEOUTS = 3;
 
@@ -69,9 +58,9 @@ final class CoreLimits {
                         CAPABILITY_WAIT_NANOS),
                 // Two jobs for each thread, so that it has work while a result is handed back.
                 new ServerLimits.Responses(
-                        RESPONSE_BYTES_MAX,
-                        CONNECTION_BYTES_MAX,
-                        SMALL_RESPONSE_BYTES,
+                        ResponseLimits.BYTES_MAX,
+                        ResponseLimits.CONNECTION_BYTES_MAX,
+                        ResponseLimits.SMALL_BYTES,
                         FREE_RESPONSE_BYTES,
                         SHORT_PAIRS_MAX,
                         2 * ServerThreads.QUERY_THREADS,
@@ -86,10 +75,6 @@ final class CoreLimits {
                         KvLimits.RENEWALS_MAX),
                 new ServerLimits.Users(api.authTokenTtl().toNanos(), ServerThreads.PASSWORD_THREADS, LOGINS_MAX),
                 StoreQuota.BYTES_MAX);
-    }
-
-    private static long partOfHeap(int part, long least, long most) {
-        return Math.min(most, Math.max(least, Runtime.getRuntime().maxMemory() / part));
     }
 
     private static long millis(long count) {

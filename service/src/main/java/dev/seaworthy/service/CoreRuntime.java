@@ -12,7 +12,15 @@ import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.server.port.ServerOptions;
 import dev.seaworthy.server.port.ServerPorts;
 import dev.seaworthy.server.port.Workers;
+import dev.seaworthy.server.watch.WatchLimits;
+import dev.seaworthy.service.call.CoreCalls;
+import dev.seaworthy.service.net.ClientTls;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.service.protocol.Passwords;
+import dev.seaworthy.service.relay.GrpcRelay;
+import dev.seaworthy.service.relay.RelayChannels;
+import dev.seaworthy.service.watch.WatchDispatcher;
 import dev.seaworthy.storage.StoreIdentity;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -33,7 +41,7 @@ final class CoreRuntime implements AutoCloseable {
     record Environment(
             StoreIdentity identity,
             MemberAddresses addresses,
-            Optional<DoorTls> tls,
+            Optional<ClientTls> tls,
             ServerThreads threads,
             Meters meters) {}
 
@@ -44,10 +52,15 @@ final class CoreRuntime implements AutoCloseable {
         long clusterId = member.identity().clusterId();
         ServedStateMachine machine = new ServedStateMachine(addresses::on, application);
         StoreView empty = machine.store().view();
-        watches = new WatchDispatcher(empty, threads.watchers(), tuning.api(), member.meters());
+        WatchLimits watchLimits = WatchLimits.of(
+                tuning.api().maxRequestBytes(),
+                tuning.api().watchProgressNotifyInterval().toNanos());
+        watches = new WatchDispatcher(empty, threads.watchers(), watchLimits, member.meters());
         events = new CoreEvents(member.identity().member().nodeId(), empty, member.meters(), watches, addresses);
         relays = new RelayChannels(
-                clusterId, addresses::client, address -> Doors.connect(address, member.tls(), threads.clients()));
+                clusterId,
+                addresses::client,
+                address -> GrpcEndpoints.connect(address, member.tls(), threads.clients()));
 
         Workers workers = (kind, work, done) -> threads.workers(kind).execute(() -> {
             work.run();

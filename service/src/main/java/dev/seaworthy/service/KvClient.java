@@ -12,6 +12,7 @@ import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.retry.RetryPolicy;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -60,7 +61,7 @@ public final class KvClient implements AutoCloseable {
         this.endpoints = endpoints.stream().distinct().toList();
         this.timeout = timeout;
         for (HostPort endpoint : this.endpoints) {
-            channels.put(endpoint, Doors.connect(endpoint, tls, login));
+            channels.put(endpoint, GrpcEndpoints.connect(endpoint, tls, login));
         }
         loop = loopFor(List.copyOf(channels.entrySet()));
     }

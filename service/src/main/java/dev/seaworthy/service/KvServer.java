@@ -9,11 +9,21 @@ import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.RaftNodeBuilder;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.http.HttpDoor;
+import dev.seaworthy.service.call.CallInterceptor;
+import dev.seaworthy.service.call.UnaryCalls;
+import dev.seaworthy.service.grpc.GrpcServices;
+import dev.seaworthy.service.grpc.HealthTracker;
+import dev.seaworthy.service.grpc.MalformedRequestHandler;
+import dev.seaworthy.service.grpc.UnimplementedMethods;
+import dev.seaworthy.service.http.HttpGateway;
 import dev.seaworthy.service.http.MessageLimits;
+import dev.seaworthy.service.net.ClientTls;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.Ops;
 import dev.seaworthy.service.ops.OpsSubject;
+import dev.seaworthy.service.protocol.Headers;
+import dev.seaworthy.service.watch.WatchService;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.StoreIdentity;
 import io.grpc.BindableService;
@@ -25,6 +35,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +58,7 @@ public final class KvServer implements AutoCloseable {
     private static final long DRAIN_MILLIS = 1_000;
     private static final long OUTCOMES_MILLIS = 200;
 
-    private final Leadership leadership;
+    private final HealthTracker health;
     private final RaftNode node;
     private final ServerThreads threads;
     private final CoreRuntime core;
@@ -100,12 +111,12 @@ public final class KvServer implements AutoCloseable {
         long self = identity.member().nodeId();
         threads = new ServerThreads(self);
         MemberAddresses addresses = new MemberAddresses(self, options, tuning, threads.files());
-        leadership = new Leadership(addresses::on);
+        health = new HealthTracker(addresses::on);
         Meters meters = new Meters();
         ends.push(threads::end);
         try {
-            Optional<DoorTls> tls = options.tls().isPresent()
-                    ? Optional.of(DoorTls.load(
+            Optional<ClientTls> tls = options.tls().isPresent()
+                    ? Optional.of(ClientTls.load(
                             options.tls().get(), self, options.clientsWithoutCertificate(), threads.files()))
                     : Optional.empty();
             CoreRuntime.Environment member = new CoreRuntime.Environment(identity, addresses, tls, threads, meters);
@@ -132,23 +143,18 @@ public final class KvServer implements AutoCloseable {
 
     private List<BindableService> services(ServiceOptions options, ApiOptions api, Headers headers) {
         UnaryCalls calls = new UnaryCalls(headers, threads.queries());
-        return List.of(
-                new KvService(calls, core::view, api),
-                new WatchService(core.watches(), headers, threads::near),
-                new LeaseService(calls),
-                new LockService(calls, api.maxRequestBytes()),
-                new AuthService(calls),
-                new ElectionService(calls, api.maxRequestBytes()),
-                new MaintenanceService(calls, options.data(), options.version(), threads.files()),
-                new StateMachineService(calls),
-                new ClusterService(calls),
-                leadership.healthService());
+        List<BindableService> services =
+                new ArrayList<>(new GrpcServices(calls, core::view, api.maxRequestBytes(), api.maxTxnOps())
+                        .create(options.data(), options.version(), threads.files()));
+        services.add(new WatchService(core.watches(), headers, threads::near));
+        services.add(health.healthService());
+        return services;
     }
 
     private Server server(ServiceOptions options, ApiOptions api, CoreRuntime.Environment member) throws IOException {
         long clusterId = member.identity().clusterId();
         Meters meters = member.meters();
-        List<BindableService> services = services(options, api, new Headers(clusterId, nodeId(), leadership));
+        List<BindableService> services = services(options, api, new Headers(clusterId, nodeId(), health::term));
         CallInterceptor calls = new CallInterceptor(core.calls(), clusterId);
         // A call passes them from the last to the first.
         List<ServerInterceptor> interceptors = List.of(
@@ -156,14 +162,14 @@ public final class KvServer implements AutoCloseable {
                 meters.calls(services.stream()
                         .map(service -> service.bindService().getServiceDescriptor())
                         .toList()));
-        HttpDoor http = new HttpDoor(
+        HttpGateway http = new HttpGateway(
                 ops,
                 services.stream()
                         .map(service -> ServerInterceptors.intercept(service, interceptors))
                         .toList(),
                 List.of(calls),
                 MessageLimits.admitting(api.maxRequestBytes(), api.maxTxnOps()));
-        NettyServerBuilder builder = Doors.listen(
+        NettyServerBuilder builder = GrpcEndpoints.listen(
                         options.listenClient(),
                         member.tls(),
                         options.plaintextAnywhere(),
@@ -171,9 +177,9 @@ public final class KvServer implements AutoCloseable {
                         meters.refusedConnections(),
                         http)
                 .addTransportFilter(calls)
-                .fallbackHandlerRegistry(new NotThere());
+                .fallbackHandlerRegistry(new UnimplementedMethods());
         interceptors.forEach(builder::intercept);
-        Unreadable unreadable = new Unreadable();
+        MalformedRequestHandler unreadable = new MalformedRequestHandler();
         services.forEach(service -> builder.addService(unreadable.refusedBy(service)));
         return builder.build();
     }
@@ -186,17 +192,17 @@ public final class KvServer implements AutoCloseable {
         }
     }
 
-    private Ops ops(ServiceOptions options, Optional<DoorTls> tls, Meters meters, long self) throws IOException {
+    private Ops ops(ServiceOptions options, Optional<ClientTls> tls, Meters meters, long self) throws IOException {
         byte[] question = KvCodec.encodeQuery(new HashAt(0));
         OpsSubject subject = new OpsSubject(
                 self,
                 options.version(),
-                MaintenanceService.ETCD_VERSION,
+                GrpcServices.ETCD_VERSION,
                 options.data(),
                 core::view,
                 question,
                 () -> tls.map(it -> it.expiry().getEpochSecond()).orElse(0L));
-        Ops opened = Ops.open(options.ops(), tls.map(DoorTls::http), options.plaintextAnywhere(), meters, subject);
+        Ops opened = Ops.open(options.ops(), tls.map(ClientTls::http), options.plaintextAnywhere(), meters, subject);
         ends.push(opened::close);
         return opened;
     }
@@ -214,7 +220,7 @@ public final class KvServer implements AutoCloseable {
                 .advertised(options.peers().get(identity.member().nodeId()))
                 .addresses(member.addresses().others())
                 .limits(tuning.limits())
-                .listener(leadership)
+                .listener(health)
                 // Callbacks run on a thread that writes responses: this saves thread switches and batches the writes.
                 .callbacks(threads.clients().next())
                 // Notifies the replica after everything that has arrived from clients has been read.
@@ -278,7 +284,7 @@ public final class KvServer implements AutoCloseable {
 
     /** Waits until the replica halts, because its disk has failed or an invariant is broken. */
     public NodeHalt awaitHalt() throws InterruptedException {
-        return leadership.awaitHalt();
+        return health.awaitHalt();
     }
 
     /**
@@ -289,7 +295,7 @@ public final class KvServer implements AutoCloseable {
     public void close() {
         boolean interrupted = Thread.interrupted();
         ops.stopping();
-        leadership.health().enterTerminalState();
+        health.onShutdown();
         server.shutdown();
         core.calls().beginShutdown();
         try {

@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.node.transport.Sockets;
 import dev.seaworthy.server.port.Workers;
+import dev.seaworthy.service.watch.WatchDispatcher;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;

@@ -3,6 +3,7 @@ package dev.seaworthy.service;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.SnapshotRequest;
+import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.storage.Directories;
 import java.io.FileOutputStream;
 import java.io.IOException;

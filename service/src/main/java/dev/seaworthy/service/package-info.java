@@ -15,20 +15,20 @@
  *
  * <p>The membership can change while the cluster serves clients: see {@link dev.seaworthy.service.MembershipChanges}.
  * The complete state can be exported as a stream, from which new clusters can be started: see
- * {@link dev.seaworthy.service.Backup}.
+ * {@link dev.seaworthy.service.backup.Backup}.
  *
  * <p>The memory that clients can occupy is bounded. Beyond the bounds for waiting requests
- * ({@link dev.seaworthy.node.Backlog}), connections and messages ({@link dev.seaworthy.service.Doors}), they are
- * refused immediately. Answers wait for their turn ({@link dev.seaworthy.service.AnswerMemory}), and reads are answered
- * beside the replica ({@link dev.seaworthy.service.Queries}).
+ * ({@link dev.seaworthy.node.Backlog}), connections and messages ({@link dev.seaworthy.service.net.GrpcEndpoints}),
+ * they are refused immediately. Answers wait for their turn ({@link dev.seaworthy.service.AnswerMemory}), and reads are
+ * answered beside the replica ({@link dev.seaworthy.service.Queries}).
  *
  * <p>Watches are served by every member from its own state, beside the replica
  * ({@link dev.seaworthy.service.Watching}). Locks and elections are lines of keys with leases
  * ({@link dev.seaworthy.service.WaitingLine}). Users and roles are part of the replicated state
- * ({@link dev.seaworthy.service.AuthService}).
+ * ({@link dev.seaworthy.service.grpc.AuthService}).
  *
- * <p>A user's own state machine can be served beside the store: see {@link dev.seaworthy.service.StateMachineService}.
- * {@link dev.seaworthy.service.KvClient} is the store's client.
+ * <p>A user's own state machine can be served beside the store: see
+ * {@link dev.seaworthy.service.grpc.StateMachineService}. {@link dev.seaworthy.service.KvClient} is the store's client.
  *
  * <p>Start reading at {@link dev.seaworthy.service.KvServer}.
  */

@@ -11,6 +11,8 @@ import dev.seaworthy.etcd.AuthUserAddRequest;
 import dev.seaworthy.etcd.AuthUserAddResponse;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.relay.RelayChannels;
 import io.grpc.Channel;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.util.JsonFormat;
+import dev.seaworthy.service.relay.RelayChannels;
 import io.grpc.Channel;
 import java.net.URI;
 import java.net.http.HttpClient;

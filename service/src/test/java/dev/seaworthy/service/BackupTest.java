@@ -15,6 +15,9 @@ import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.backup.MemberData;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
@@ -87,7 +90,7 @@ class BackupTest {
                 "test",
                 Optional.empty());
         try (KvServer server = KvServer.start(options)) {
-            ManagedChannel channel = Doors.connect(server.clientAddress(), Optional.empty());
+            ManagedChannel channel = GrpcEndpoints.connect(server.clientAddress(), Optional.empty());
             KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(channel).withDeadlineAfter(60, TimeUnit.SECONDS);
             RangeRequest last = RangeRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8("k299"))

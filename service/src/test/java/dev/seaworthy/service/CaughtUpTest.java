@@ -14,6 +14,7 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.StatusRequest;
+import dev.seaworthy.service.protocol.EtcdErrors;
 import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.Status;

@@ -13,7 +13,10 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.relay.RelayChannels;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -198,7 +201,7 @@ class CertaintyTest {
 
     private static ManagedChannel connect(HostPort address) {
         try {
-            return Doors.connect(address, Optional.empty());
+            return GrpcEndpoints.connect(address, Optional.empty());
         } catch (IOException e) {
             throw new AssertionError(e);
         }
@@ -212,7 +215,7 @@ class CertaintyTest {
     }
 
     private HostPort server(Consumer<StreamObserver<PutResponse>> answer) throws IOException {
-        server = Doors.listen(
+        server = GrpcEndpoints.listen(
                         new HostPort("127.0.0.1", 0),
                         Optional.empty(),
                         false,

@@ -14,6 +14,7 @@ import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.kv.members.StateSummary;
+import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.bolt.BoltWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;

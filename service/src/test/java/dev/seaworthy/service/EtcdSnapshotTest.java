@@ -17,6 +17,8 @@ import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Permission;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.backup.EtcdSnapshot;
 import dev.seaworthy.service.bolt.BoltWriter;
 import java.io.IOException;
 import java.io.InputStream;

@@ -22,6 +22,7 @@ import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.relay.RelayChannels;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -9,6 +9,7 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import io.grpc.ManagedChannel;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -56,7 +57,7 @@ class FewFilesTest {
         try (BufferedReader out =
                 new BufferedReader(new InputStreamReader(member.getInputStream(), StandardCharsets.UTF_8))) {
             HostPort address = HostPort.parse(out.readLine());
-            channel = Doors.connect(address, Optional.empty());
+            channel = GrpcEndpoints.connect(address, Optional.empty());
             write(channel);
             for (int i = 0; i < FILES_MAX; i++) {
                 clients.add(greeted(address));

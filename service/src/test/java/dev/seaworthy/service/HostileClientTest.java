@@ -13,7 +13,12 @@ import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.call.ResponseLimits;
+import dev.seaworthy.service.net.ConnectionLimit;
+import dev.seaworthy.service.net.FileDescriptors;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.service.protocol.EtcdErrors;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -102,7 +107,7 @@ class HostileClientTest {
     }
 
     private ManagedChannel channel(HostPort address) throws IOException {
-        ManagedChannel channel = Doors.connect(address, Optional.empty());
+        ManagedChannel channel = GrpcEndpoints.connect(address, Optional.empty());
         channels.add(channel);
         return channel;
     }
@@ -249,16 +254,15 @@ class HostileClientTest {
                 }
                 assertEquals(Status.Code.RESOURCE_EXHAUSTED, refusalOf(channel, refused));
                 most = Math.max(most, servers.answerBytes(1));
-                assertTrue(most <= (i + 1) * CoreLimits.CONNECTION_BYTES_MAX, most + " bytes of " + (i + 1));
+                assertTrue(most <= (i + 1) * ResponseLimits.CONNECTION_BYTES_MAX, most + " bytes of " + (i + 1));
                 RangeRequest small = GET.toBuilder().setKeysOnly(true).build();
                 assertEquals(1, servers.kv(1).range(small).getKvsCount());
                 assertTrue(servers.kv(1).put(put(MEGABYTE)).hasHeader());
             }
-            assertTrue(most > 0 && most <= CoreLimits.RESPONSE_BYTES_MAX, most + " bytes");
+            assertTrue(most > 0 && most <= ResponseLimits.BYTES_MAX, most + " bytes");
             long grown = memory() - before;
             assertTrue(
-                    grown < 2 * CoreLimits.RESPONSE_BYTES_MAX,
-                    grown + " bytes more than before, of which unread " + most);
+                    grown < 2 * ResponseLimits.BYTES_MAX, grown + " bytes more than before, of which unread " + most);
             assertTrue(refused.get() > calls * clients / 2, refused + " refused");
             channels.forEach(ManagedChannel::shutdownNow);
             while (servers.answerBytes(1) > 0) {
@@ -337,7 +341,9 @@ class HostileClientTest {
             int sent = 0;
             while (sent < CoreLimits.WAITING_MAX + more) {
                 ManagedChannel channel = channel(servers.address(survivor));
-                for (int i = 0; i < Doors.CALLS_PER_CONNECTION_MAX && sent < CoreLimits.WAITING_MAX + more; i++) {
+                for (int i = 0;
+                        i < GrpcEndpoints.CALLS_PER_CONNECTION_MAX && sent < CoreLimits.WAITING_MAX + more;
+                        i++) {
                     ClientCalls.asyncUnaryCall(
                             channel.newCall(KVGrpc.getPutMethod(), CallOptions.DEFAULT),
                             put(10),
@@ -397,7 +403,7 @@ class HostileClientTest {
     private static void withRoomFor(int connectionsMax, FileDescriptors descriptors, Crowd crowd) throws Exception {
         ServerThreads threads = new ServerThreads(1);
         ConnectionLimit limit = new ConnectionLimit(connectionsMax, descriptors, new Meters().refusedConnections());
-        Server server = Doors.listen(
+        Server server = GrpcEndpoints.listen(
                         HostPort.anyLoopback(), Optional.empty(), false, threads.clients(), limit, Servers.noHttp())
                 // No connection may be closed for another reason, however slow the test is.
                 .handshakeTimeout(10, TimeUnit.MINUTES)

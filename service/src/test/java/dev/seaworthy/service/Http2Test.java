@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.PutRequest;
+import dev.seaworthy.service.grpc.GrpcServices;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -150,7 +151,7 @@ class Http2Test {
         assertMatches("200 .*\"revision\":\"2\".*", post("/v3/kv/put", "{\"key\":\"YQ==\"}"));
         assertMatches(".*\"events\".*", watch.events.take());
         assertMatches(
-                "200 .*" + MaintenanceService.ETCD_VERSION + ".*0 ",
+                "200 .*" + GrpcServices.ETCD_VERSION + ".*0 ",
                 post(
                         "/etcdserverpb.Maintenance/Status",
                         "\0".repeat(5),

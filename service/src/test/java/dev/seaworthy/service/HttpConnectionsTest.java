@@ -10,7 +10,8 @@ import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.http.HttpDoor;
+import dev.seaworthy.service.http.HttpGateway;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -360,12 +361,12 @@ class HttpConnectionsTest {
     @Test
     void servicesSeeWhoAsksAndTheirBugsAreAnswered() throws Exception {
         WhoAsks service = new WhoAsks();
-        HttpDoor http = new HttpDoor(
+        HttpGateway http = new HttpGateway(
                 (wanted, accept) -> new CompletableFuture<>(),
                 List.of(ServerInterceptors.intercept(service, service)),
                 List.of());
         ServerThreads threads = new ServerThreads(1);
-        Server server = Doors.listen(
+        Server server = GrpcEndpoints.listen(
                         HostPort.anyLoopback(),
                         Optional.empty(),
                         false,

@@ -11,6 +11,7 @@ import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
+import dev.seaworthy.service.protocol.EtcdErrors;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;

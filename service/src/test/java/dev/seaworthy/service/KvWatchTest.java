@@ -15,6 +15,7 @@ import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -130,7 +131,7 @@ class KvWatchTest {
                 .build()
                 .start();
         address = new HostPort("127.0.0.1", server.getPort());
-        channel = Doors.connect(address, Optional.empty());
+        channel = GrpcEndpoints.connect(address, Optional.empty());
     }
 
     @AfterEach
@@ -214,7 +215,7 @@ class KvWatchTest {
     @Test
     void aWatchGoesOnAtOnceWhenAMemberIsBackAfterALongOutage() throws Exception {
         script.add(client -> client.onNext(events(false, "a5")));
-        ManagedChannel resting = new Resting(channel, Doors.connect(address, Optional.empty()));
+        ManagedChannel resting = new Resting(channel, GrpcEndpoints.connect(address, Optional.empty()));
         try (KvWatch watch = watch(List.of(Map.entry(address, resting)))) {
             seesNext("a5");
         }
@@ -244,7 +245,7 @@ class KvWatchTest {
         script.add(client -> client.onNext(events(false, "a5")));
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             HostPort hangs = new HostPort("127.0.0.1", silent.getLocalPort());
-            ManagedChannel toIt = Doors.connect(hangs, Optional.empty());
+            ManagedChannel toIt = GrpcEndpoints.connect(hangs, Optional.empty());
             try (KvWatch watch = watch(List.of(Map.entry(hangs, toIt), Map.entry(address, channel)))) {
                 assertNotNull(seen.poll(15, TimeUnit.SECONDS));
             } finally {

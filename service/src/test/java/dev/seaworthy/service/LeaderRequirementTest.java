@@ -4,6 +4,7 @@ import static dev.seaworthy.service.AnyMethod.OK;
 import static dev.seaworthy.service.AnyMethod.outcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seaworthy.service.call.CallInterceptor;
 import io.grpc.Channel;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -12,6 +12,7 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -127,7 +128,7 @@ class LoginTest {
                 .setKey(ByteString.copyFromUtf8("welcome"))
                 .build();
         try (InterceptingProxy server = server()) {
-            ManagedChannel channel = Doors.connect(server.address(), Optional.empty());
+            ManagedChannel channel = GrpcEndpoints.connect(server.address(), Optional.empty());
             try {
                 Interrupting member = new Interrupting(channel);
                 var kv = KVGrpc.newFutureStub(member).withInterceptors(new Login(new Credentials("ann", "pw")));

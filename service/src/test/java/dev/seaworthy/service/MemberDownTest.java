@@ -11,6 +11,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.etcd.LeaseGrantRequest;
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.node.RaftNode;
+import dev.seaworthy.service.backup.InitialState;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;

@@ -284,7 +284,7 @@ class OpsTest {
                     StatusRuntimeException.class,
                     () -> ClientCalls.blockingUnaryCall(
                             servers.channel(1),
-                            NotThereTest.method(name, MethodDescriptor.MethodType.UNARY),
+                            UnimplementedMethodsTest.method(name, MethodDescriptor.MethodType.UNARY),
                             CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS),
                             Empty.getDefaultInstance()));
         }

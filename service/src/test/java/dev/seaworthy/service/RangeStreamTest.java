@@ -16,6 +16,8 @@ import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.RangeRequest.SortOrder;
 import dev.seaworthy.etcd.RangeRequest.SortTarget;
 import dev.seaworthy.etcd.RangeResponse;
+import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.range.RangeCursor;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

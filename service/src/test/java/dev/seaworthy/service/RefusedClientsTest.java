@@ -12,6 +12,11 @@ import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.grpc.MalformedRequestHandler;
+import dev.seaworthy.service.net.ClientTls;
+import dev.seaworthy.service.net.ConnectionLimit;
+import dev.seaworthy.service.net.FileDescriptors;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.RefusedConnections;
 import io.grpc.CallOptions;
@@ -127,18 +132,18 @@ class RefusedClientsTest {
                 String port = " at the port for " + (address.equals(clients) ? "clients: " : "metrics: ");
                 assertRefused(withoutCertificate(address));
                 said.await(port + "it shows no certificate");
-                assertRefused(Doors.connect(address, Optional.empty()));
+                assertRefused(GrpcEndpoints.connect(address, Optional.empty()));
                 said.await(port + "it speaks plaintext");
-                assertRefused(Doors.connect(address, Optional.of(expired)));
+                assertRefused(GrpcEndpoints.connect(address, Optional.of(expired)));
                 said.await(port + "its certificate is not valid now");
-                assertRefused(Doors.connect(address, Optional.of(forged)));
+                assertRefused(GrpcEndpoints.connect(address, Optional.of(forged)));
                 said.await(port + "its certificate is not signed by one of the authorities");
-                assertRefused(Doors.connect(address, Optional.of(suspicious)));
+                assertRefused(GrpcEndpoints.connect(address, Optional.of(suspicious)));
                 said.await(port + "it does not accept this node's certificate");
                 said.await("refused /127.0.0.1:");
             }
         }
-        String page = DoorsTest.get(URI.create("https://" + metrics + "/metrics"), ours)
+        String page = GrpcEndpointsTest.get(URI.create("https://" + metrics + "/metrics"), ours)
                 .body();
         for (String port : List.of("clients", "metrics")) {
             for (String reason : List.of("plaintext", "no_certificate", "invalid_certificate", "refused_by_client")) {
@@ -156,9 +161,9 @@ class RefusedClientsTest {
     void thoseWithoutACertificateMakeRoomForAClientWithOne() throws Exception {
         ServerThreads threads = new ServerThreads(1);
         RefusedConnections refused = new Meters().refusedConnections();
-        Server server = Doors.listen(
+        Server server = GrpcEndpoints.listen(
                         HostPort.anyLoopback(),
-                        Optional.of(DoorTls.load(ours, 1, false, threads.files())),
+                        Optional.of(ClientTls.load(ours, 1, false, threads.files())),
                         false,
                         threads.clients(),
                         new ConnectionLimit(8, FileDescriptors.OF_PROCESS, refused),
@@ -171,7 +176,7 @@ class RefusedClientsTest {
         List<Socket> strangers = new ArrayList<>();
         try {
             HostPort address = new HostPort("127.0.0.1", server.getPort());
-            ManagedChannel before = opened(Doors.connect(address, Optional.of(ours)));
+            ManagedChannel before = opened(GrpcEndpoints.connect(address, Optional.of(ours)));
             assertEquals(Status.OK, statusOf(before));
             for (int i = 0; i < 100; i++) {
                 Socket stranger = new Socket(address.host(), address.port());
@@ -181,7 +186,7 @@ class RefusedClientsTest {
                 }
             }
             assertRefused(withoutCertificate(address));
-            assertEquals(Status.OK, statusOf(opened(Doors.connect(address, Optional.of(ours)))));
+            assertEquals(Status.OK, statusOf(opened(GrpcEndpoints.connect(address, Optional.of(ours)))));
             assertEquals(Status.OK, statusOf(before));
         } finally {
             for (Socket stranger : strangers) {
@@ -194,11 +199,11 @@ class RefusedClientsTest {
 
     @Test
     void aRequestThatCannotBeDecodedIsCertainlyNotExecutedAndLoggedOnce() throws Exception {
-        ManagedChannel channel = opened(Doors.connect(servers.address(1), Optional.of(ours)));
+        ManagedChannel channel = opened(GrpcEndpoints.connect(servers.address(1), Optional.of(ours)));
         Logger library = Logger.getLogger("io.grpc");
         Outbursts outbursts = new Outbursts();
         library.addHandler(outbursts);
-        try (Said said = new Said(Unreadable.class)) {
+        try (Said said = new Said(MalformedRequestHandler.class)) {
             for (int i = 0; i < 20; i++) {
                 assertUnreadable(() -> ClientCalls.blockingUnaryCall(
                         channel, anything("etcdserverpb.KV/Put"), CallOptions.DEFAULT, new byte[] {-1, -1}));
@@ -218,7 +223,7 @@ class RefusedClientsTest {
 
     @Test
     void aCallWithoutARequestIsCertainlyNotExecuted() throws Exception {
-        ManagedChannel channel = opened(Doors.connect(servers.address(1), Optional.of(ours)));
+        ManagedChannel channel = opened(GrpcEndpoints.connect(servers.address(1), Optional.of(ours)));
         CompletableFuture<Status> answer = new CompletableFuture<>();
         ClientCall<byte[], byte[]> call = channel.newCall(anything("etcdserverpb.KV/Compact"), CallOptions.DEFAULT);
         call.start(
@@ -239,7 +244,7 @@ class RefusedClientsTest {
         broken.register(new NotCompressing());
         ManagedChannel channel = opened(NettyChannelBuilder.forAddress(
                         servers.address(1).host(), servers.address(1).port())
-                .sslContext(DoorTls.client(ours))
+                .sslContext(ClientTls.client(ours))
                 .compressorRegistry(broken)
                 .build());
         assertUnreadable(() -> KVGrpc.newBlockingStub(channel)

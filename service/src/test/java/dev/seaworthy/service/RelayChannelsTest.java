@@ -10,7 +10,9 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.PutResponse;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.service.relay.RelayChannels;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -194,7 +196,7 @@ class RelayChannelsTest {
     }
 
     private static Server leader(Set<String> executed, ServerThreads threads) throws IOException {
-        return Doors.listen(
+        return GrpcEndpoints.listen(
                         new HostPort("127.0.0.1", 0),
                         Optional.empty(),
                         false,
@@ -215,7 +217,7 @@ class RelayChannelsTest {
 
     private static ManagedChannel connect(HostPort address) {
         try {
-            return Doors.connect(address, Optional.empty());
+            return GrpcEndpoints.connect(address, Optional.empty());
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -14,7 +14,8 @@ import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
-import dev.seaworthy.service.http.HttpDoor;
+import dev.seaworthy.service.http.HttpGateway;
+import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.DataDirectory;
 import io.grpc.Channel;
@@ -255,8 +256,8 @@ final class Servers implements AutoCloseable {
     }
 
     /** For servers of gRPC alone. */
-    static HttpDoor noHttp() {
-        return new HttpDoor((wanted, accept) -> new CompletableFuture<>(), List.of(), List.of());
+    static HttpGateway noHttp() {
+        return new HttpGateway((wanted, accept) -> new CompletableFuture<>(), List.of(), List.of());
     }
 
     /** The metrics page of a running node. */
@@ -292,7 +293,7 @@ final class Servers implements AutoCloseable {
     ManagedChannel channel(long node) {
         return channels.computeIfAbsent(node, id -> {
             try {
-                return Doors.connect(clients.get(id), tls);
+                return GrpcEndpoints.connect(clients.get(id), tls);
             } catch (IOException e) {
                 throw new AssertionError(e);
             }

@@ -19,6 +19,7 @@ import dev.seaworthy.etcd.machine.OpenResponse;
 import dev.seaworthy.etcd.machine.QueryRequest;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.protocol.EtcdErrors;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.etcd.LeaseGrpc;
 import dev.seaworthy.etcd.LeaseLeasesRequest;
+import dev.seaworthy.service.relay.RelayChannels;
 import io.grpc.Channel;
 import java.nio.file.Path;
 import java.time.Duration;

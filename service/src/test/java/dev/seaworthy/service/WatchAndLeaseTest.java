@@ -29,6 +29,7 @@ import dev.seaworthy.etcd.lock.LockRequest;
 import dev.seaworthy.etcd.lock.LockResponse;
 import dev.seaworthy.etcd.lock.UnlockRequest;
 import dev.seaworthy.etcd.mvccpb.Event;
+import dev.seaworthy.service.call.CallInterceptor;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;

@@ -19,7 +19,7 @@ import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.kv.members.StateSummary;
-import dev.seaworthy.service.MemberData;
+import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.service.bolt.BoltWriter;
 import io.grpc.Context;
 import io.grpc.Server;

@@ -8,7 +8,7 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.RaftNode;
-import dev.seaworthy.service.MemberData;
+import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.storage.StoreException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.node.RaftNode;
-import dev.seaworthy.service.MemberData;
+import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;

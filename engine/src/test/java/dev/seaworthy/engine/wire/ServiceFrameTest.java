@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.Member;
 import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ServiceFrameTest {
@@ -25,7 +27,7 @@ class ServiceFrameTest {
         assertTrue(ServiceFrame.is(encoded()));
         assertEquals(FRAME, ServiceFrame.decode(encoded()));
         assertEquals(8, FrameHead.decode(encoded()).capabilities());
-        assertEquals(FrameRank.values()[0], FrameRank.of(encoded()));
+        assertEquals(Collections.min(List.of(FrameRank.values())), FrameRank.of(encoded()));
         assertThrows(FrameException.class, () -> FrameCodec.decode(encoded()));
     }
 

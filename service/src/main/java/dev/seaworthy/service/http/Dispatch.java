@@ -38,10 +38,10 @@ final class Dispatch {
             .toList();
 
     private final Exchange exchange;
-    private final HttpDoor door;
+    private final HttpGateway door;
     private final Attributes attributes;
 
-    Dispatch(Exchange exchange, HttpDoor door, Attributes attributes) {
+    Dispatch(Exchange exchange, HttpGateway door, Attributes attributes) {
         this.exchange = exchange;
         this.door = door;
         this.attributes = attributes;

@@ -77,7 +77,7 @@ final class Exchange {
     private boolean responseSent;
 
     /** @param attributes those of the connection */
-    Exchange(HttpDoor door, Transport transport, HttpRequest request, Attributes attributes) {
+    Exchange(HttpGateway door, Transport transport, HttpRequest request, Attributes attributes) {
         this.transport = transport;
         this.request = request;
         body = new Body(door.room(), door.limits().jsonBytesMax());

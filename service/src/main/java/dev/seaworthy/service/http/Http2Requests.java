@@ -28,7 +28,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     private static final String GRPC = "application/grpc";
 
     private final Http2ConnectionHandler grpc;
-    private final HttpDoor door;
+    private final HttpGateway door;
     private final Supplier<Attributes> greeting;
     private final Http2Connection.PropertyKey exchanges;
     /** Null until the first exchange. */
@@ -36,7 +36,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
 
     private int lastStreamId;
 
-    private Http2Requests(Http2ConnectionHandler grpc, HttpDoor door, Supplier<Attributes> greeting) {
+    private Http2Requests(Http2ConnectionHandler grpc, HttpGateway door, Supplier<Attributes> greeting) {
         super(grpc.decoder().frameListener());
         this.grpc = grpc;
         this.door = door;
@@ -45,7 +45,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     }
 
     /** @param greeting returns the connection's attributes */
-    static void install(Http2ConnectionHandler grpc, HttpDoor door, Supplier<Attributes> greeting) {
+    static void install(Http2ConnectionHandler grpc, HttpGateway door, Supplier<Attributes> greeting) {
         Http2Requests requests = new Http2Requests(grpc, door, greeting);
         grpc.decoder().frameListener(requests);
         grpc.connection().addListener(new Http2ConnectionAdapter() {

@@ -46,7 +46,7 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
     /** As with gRPC. */
     private static final int IDLE_SECONDS = 600;
 
-    private final HttpDoor door;
+    private final HttpGateway door;
     private final OneRequest requests;
     private final Supplier<Attributes> greeting;
     /** Null until the handshake is complete, which is the head of the first request. */
@@ -71,7 +71,7 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
      *
      * @param greeting completes the handshake and returns the connection's attributes
      */
-    static ChannelHandler[] handlers(HttpDoor door, Supplier<Attributes> greeting) {
+    static ChannelHandler[] handlers(HttpGateway door, Supplier<Attributes> greeting) {
         OneRequest requests = new OneRequest();
         return new ChannelHandler[] {
             new IdleStateHandler(true, 0, Exchange.UNREAD_SECONDS, IDLE_SECONDS, TimeUnit.SECONDS),
@@ -83,7 +83,7 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
         };
     }
 
-    private HttpConnection(HttpDoor door, OneRequest requests, Supplier<Attributes> greeting) {
+    private HttpConnection(HttpGateway door, OneRequest requests, Supplier<Attributes> greeting) {
         this.requests = requests;
         this.greeting = greeting;
         this.door = door;

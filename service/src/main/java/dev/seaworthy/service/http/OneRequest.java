@@ -23,7 +23,7 @@ final class OneRequest extends HttpRequestDecoder {
     private boolean paused;
 
     OneRequest() {
-        super(HttpConventions.decoderConfig(LINE_BYTES_MAX, HttpDoor.HEADERS_BYTES_MAX));
+        super(HttpConventions.decoderConfig(LINE_BYTES_MAX, HttpGateway.HEADERS_BYTES_MAX));
     }
 
     @Override

@@ -36,12 +36,12 @@ final class ProtocolChoice implements InternalProtocolNegotiator.ProtocolNegotia
     /** HTTP/1.1 has no pings, so TCP has to notice clients that have vanished. */
     private static final int PING_SECONDS = 20;
 
-    private final HttpDoor door;
+    private final HttpGateway door;
     private final Optional<SslContext> tls;
     private final List<ServerTransportFilter> filters;
 
     /** @param filters complete the attributes of connections for JSON and pages, as gRPC's do for its calls */
-    ProtocolChoice(HttpDoor door, Optional<SslContext> tls, List<ServerTransportFilter> filters) {
+    ProtocolChoice(HttpGateway door, Optional<SslContext> tls, List<ServerTransportFilter> filters) {
         this.door = door;
         this.tls = tls;
         this.filters = filters;

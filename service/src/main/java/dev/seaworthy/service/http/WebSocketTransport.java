@@ -47,7 +47,7 @@ final class WebSocketTransport implements Exchange.Transport {
     private ChannelFuture closed;
 
     /** @param upgrade a request that has been {@linkplain #accept accepted} */
-    WebSocketTransport(HttpConnection connection, HttpDoor door, HttpRequest upgrade, Attributes attributes) {
+    WebSocketTransport(HttpConnection connection, HttpGateway door, HttpRequest upgrade, Attributes attributes) {
         this.connection = connection;
         takesOneMessage = door.routes().methodAt(upgrade.uri()).type().clientSendsOneMessage();
         HttpRequest post =

@@ -2,7 +2,7 @@ package dev.seaworthy.service.move;
 
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
-import dev.seaworthy.service.Standby;
+import dev.seaworthy.service.backup.Standby;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

@@ -40,7 +40,8 @@ class Http2TransportTest {
     @Test
     void aStreamIsResetWhenItsClientStopsReadingButNotWhileItIsSlow() {
         Reply page = new Reply(200, "text/plain", new byte[1 << 20]);
-        HttpDoor door = new HttpDoor((wanted, accept) -> CompletableFuture.completedFuture(page), List.of(), List.of());
+        HttpGateway door =
+                new HttpGateway((wanted, accept) -> CompletableFuture.completedFuture(page), List.of(), List.of());
         int pagesFree = door.pagesAtOnce().availablePermits();
         Http2ConnectionHandler server = new Http2ConnectionHandlerBuilder()
                 .server(true)

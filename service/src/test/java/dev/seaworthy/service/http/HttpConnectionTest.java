@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class HttpConnectionTest {
     private static final String GET = "GET /version HTTP/1.1\r\nHost: x\r\n\r\n";
 
-    private final HttpDoor door = new HttpDoor(
+    private final HttpGateway door = new HttpGateway(
             (wanted, accept) ->
                     CompletableFuture.completedFuture(new Reply(200, "text/plain", new byte[] {'f', 'i', 'n', 'e'})),
             List.of(new SilentLeases().bindService()),

@@ -1,0 +1,279 @@
+package dev.seaworthy.service.backup;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.kv.members.StateSummary;
+import dev.seaworthy.storage.Directories;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/**
+ * The complete state of a cluster as a stream of bytes that is independent of any member, as sent by
+ * Maintenance/Snapshot. It is not an etcd database file, and etcd's tools cannot restore it. But its length is aligned
+ * like etcd's, and it ends with the checksum that they expect. {@link #read} also reads etcd's own snapshots, and
+ * {@link #convert} makes one kind of file from the other.
+ *
+ * <pre>
+ *   head      64 bytes, big-endian: "SEASAVE" and the format's version, 1, as a byte; then as 64 bits each: cluster id,
+ *             id of the node that wrote it, term and index of the last entry in it, size of the state, two zeros
+ *   state     the snapshot of a {@link ServedStateMachine}
+ *   zeros     up to a multiple of 512 bytes
+ *   checksum  SHA-256 of everything before
+ * </pre>
+ *
+ * @param clusterId the cluster whose state it is; 0 if that is one of etcd
+ * @param nodeId the node that wrote it; 0 if that was etcd
+ * @param last the index of the last entry applied to the state, and that entry's term or a later one
+ * @param stateBytes the size of the state
+ */
+public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes) {
+    private static final long MAGIC = 0x5345_4153_4156_4501L;
+    static final int HEAD_BYTES = 8 * Long.BYTES;
+    static final int BLOCK_BYTES = 512;
+    public static final int CHECKSUM_BYTES = 32;
+    /** What a state from etcd is taken to include. Its own log has nothing to do with the new cluster's. */
+    private static final EntryId FIRST = new EntryId(1, 1);
+
+    /** The size of the stream. */
+    public long bytes() {
+        return contentBytes() + CHECKSUM_BYTES;
+    }
+
+    private long contentBytes() {
+        return (HEAD_BYTES + stateBytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
+    }
+
+    /** Computes the serialized size of a state. */
+    public static long sizeOf(SnapshotView state) throws IOException {
+        Counting counting = new Counting();
+        state.writeTo(counting);
+        return counting.bytes;
+    }
+
+    /**
+     * Writes the stream.
+     *
+     * @throws IOException if writing to {@code out} fails
+     */
+    public void writeTo(OutputStream out, SnapshotView state) throws IOException {
+        MessageDigest digest = sha256();
+        DigestOutputStream summed = new DigestOutputStream(out, digest);
+        summed.write(ByteBuffer.allocate(HEAD_BYTES)
+                .putLong(MAGIC)
+                .putLong(clusterId)
+                .putLong(nodeId)
+                .putLong(last.term())
+                .putLong(last.index())
+                .putLong(stateBytes)
+                .array());
+        state.writeTo(summed);
+        summed.write(new byte[(int) (contentBytes() - HEAD_BYTES - stateBytes)]);
+        out.write(digest.digest());
+        out.flush();
+    }
+
+    /**
+     * Reads and verifies a file of this form, a snapshot of etcd, or etcd's database {@code member/snap/db}: all bytes
+     * against the checksum, which only the last of these lacks, and the state by restoring it.
+     *
+     * @param state receives the state; null if it is not needed
+     * @throws IOException if the file cannot be read or is not a valid backup; the message says what is wrong
+     */
+    public static Backup read(Path file, ServedStateMachine state) throws IOException {
+        return read(file, state, false);
+    }
+
+    /**
+     * The same, optionally without comparing the checksum. The structure of the content is verified in any case.
+     *
+     * @throws IOException if the file cannot be read or is not a valid backup; the message says what is wrong
+     */
+    public static Backup read(Path file, ServedStateMachine state, boolean skipChecksum) throws IOException {
+        long content = BackupFile.contentBytes(file);
+        if (!skipChecksum && hasChecksum(file)) {
+            BackupFile.verifyChecksum(file);
+        }
+        ServedStateMachine restored = state == null ? new ServedStateMachine(records -> {}) : state;
+        return decode(
+                file,
+                (backup, in) -> {
+                    restored.restore(in);
+                    if (restored.lastApplied() > backup.last.index()) {
+                        throw new IllegalArgumentException("its head and its state do not go together");
+                    }
+                    return backup;
+                },
+                () -> {
+                    restored.become(EtcdSnapshot.read(file, content));
+                    return new Backup(0, 0, FIRST, content);
+                });
+    }
+
+    /**
+     * Whether a file that {@link #read} accepts ends with a checksum. If not, it is etcd's database rather than a
+     * snapshot, and may lack the last writes, which etcd keeps in its write-ahead log.
+     *
+     * @throws IOException if the size of the file cannot be read
+     */
+    public static boolean hasChecksum(Path file) throws IOException {
+        return Files.size(file) % BLOCK_BYTES == CHECKSUM_BYTES;
+    }
+
+    /** The head of a backup and the totals of its state. */
+    public record Summary(Backup backup, StateSummary state) {}
+
+    /**
+     * Summarizes a file without loading its state. Verifies neither the checksum nor all of the content.
+     *
+     * @throws IOException if the file cannot be read or is not a backup; the message says what is wrong
+     */
+    public static Summary summarize(Path file) throws IOException {
+        long content = BackupFile.contentBytes(file);
+        return decode(
+                file,
+                (backup, in) -> new Summary(backup, StateSummary.read(in)),
+                () -> new Summary(new Backup(0, 0, FIRST, content), EtcdSnapshot.summarize(file, content)));
+    }
+
+    private interface StateDecoder<T> {
+        T decode(Backup head, InputStream state) throws IOException;
+    }
+
+    private interface DatabaseDecoder<T> {
+        T decode() throws IOException;
+    }
+
+    private static <T> T decode(Path file, StateDecoder<T> ours, DatabaseDecoder<T> etcds) throws IOException {
+        DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
+        try (in) {
+            long magic = in.readLong();
+            if (!isOurs(magic)) {
+                return etcds.decode();
+            }
+            if (magic != MAGIC) {
+                throw new IOException("it has format " + (magic & 0xFF) + ", which needs a later release");
+            }
+            Backup backup =
+                    new Backup(in.readLong(), in.readLong(), new EntryId(in.readLong(), in.readLong()), in.readLong());
+            in.skipNBytes(2 * Long.BYTES);
+            if (backup.stateBytes < 0 || backup.bytes() != Files.size(file)) {
+                throw new IOException("it has " + Files.size(file) + " bytes, and its head says " + backup.bytes());
+            }
+            return ours.decode(backup, new Limited(in, backup.stateBytes));
+        } catch (EOFException e) {
+            throw new IOException(file + " is cut short", e);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + " holds no state: " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /** Whether a file that begins with these eight bytes has our format, in any version. */
+    static boolean isOurs(long magic) {
+        return magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE;
+    }
+
+    /**
+     * Writes the content of a snapshot of etcd as one of ours, or that of one of ours as one of etcd.
+     *
+     * @param from a file that {@link #read} accepts
+     * @param to the file to create, or to replace; only its owner can read it
+     * @throws IOException if a file cannot be read or written, or is not a valid snapshot
+     */
+    public static void convert(Path from, Path to) throws IOException {
+        ServedStateMachine state = new ServedStateMachine(records -> {});
+        Backup read = read(from, state);
+        if (state.hasApplicationState()) {
+            throw new IOException(from + " holds a state machine beside the store, which a file for etcd would lose");
+        }
+        boolean isOurs;
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(from))) {
+            isOurs = in.readLong() == MAGIC;
+        }
+        try (FileChannel file = FileChannel.open(to, CREATE, TRUNCATE_EXISTING, WRITE)) {
+            Directories.keepPrivate(to);
+            OutputStream out = Channels.newOutputStream(file);
+            if (isOurs) {
+                EtcdSnapshot.write(file, state.store().view());
+                long bytes = file.size();
+                try (InputStream written = new BufferedInputStream(Files.newInputStream(to))) {
+                    file.position(bytes);
+                    out.write(BackupFile.checksum(to, written, bytes));
+                }
+            } else {
+                SnapshotView view = state.snapshot();
+                new Backup(read.clusterId, read.nodeId, read.last, sizeOf(view)).writeTo(out, view);
+            }
+            file.force(true);
+        }
+    }
+
+    /** Returns a new digest of the kind that ends a backup. */
+    public static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java has SHA-256", impossible);
+        }
+    }
+
+    private static final class Counting extends OutputStream {
+        private long bytes;
+
+        @Override
+        public void write(int octet) {
+            bytes++;
+        }
+
+        @Override
+        public void write(byte[] content, int from, int count) {
+            bytes += count;
+        }
+    }
+
+    /** Limits a stream to a number of bytes. */
+    private static final class Limited extends FilterInputStream {
+        private long left;
+
+        Limited(InputStream in, long bytes) {
+            super(in);
+            left = bytes;
+        }
+
+        @Override
+        public int read() throws IOException {
+            int octet = left > 0 ? super.read() : -1;
+            left -= octet < 0 ? 0 : 1;
+            return octet;
+        }
+
+        @Override
+        public int read(byte[] into, int from, int count) throws IOException {
+            if (left <= 0) {
+                return count == 0 ? 0 : -1;
+            }
+            int read = super.read(into, from, (int) Math.min(count, left));
+            left -= Math.max(0, read);
+            return read;
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.seaworthy.service.backup;
+
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.kv.Identity;
+import dev.seaworthy.kv.KvCodec;
+import dev.seaworthy.kv.Lease;
+import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.kv.members.ServedStateMachine;
+import dev.seaworthy.server.access.AccessRules;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A cluster on standby follows another one, which alone decides when leases end: they are not renewed here. What says
+ * so is a lease that nobody else uses. It is therefore known to every member, outlasts restarts, and has no revision.
+ * Revoking it ends the standby.
+ */
+public final class Standby {
+    /** The id of that lease. */
+    public static final long LEASE = Lease.STANDBY;
+
+    private Standby() {}
+
+    /**
+     * Puts the state of a cluster that is yet to begin on standby.
+     *
+     * @param last the last entry that the state is taken to include
+     * @return what it is from now on
+     */
+    public static EntryId begin(ServedStateMachine state, EntryId last) {
+        return apply(
+                state, last, List.of(new LeaseCommand.Enable(), new LeaseCommand.Grant(LEASE, Lease.TTL_SECONDS_MAX)));
+    }
+
+    /** Ends the standby of such a state, if it is on, as in a backup made meanwhile. All leases begin anew. */
+    public static EntryId end(ServedStateMachine state, EntryId last) {
+        StoreView store = state.store().view();
+        if (store.lease(LEASE) == null) {
+            return last;
+        }
+        List<LeaseCommand> commands = new ArrayList<>();
+        store.leases().forEach(lease -> commands.add(new LeaseCommand.Renew(List.of(lease.id()))));
+        commands.add(new LeaseCommand.Revoke(LEASE));
+        return apply(state, last, commands);
+    }
+
+    private static EntryId apply(ServedStateMachine state, EntryId last, List<LeaseCommand> commands) {
+        long index = last.index();
+        Identity root = AccessRules.root(state.store().view().auth());
+        for (LeaseCommand command : commands) {
+            byte[] unused = state.apply(
+                    ++index,
+                    state.timeNanos(),
+                    KvCodec.encode(root == null ? command : new UserCommand(root, command)));
+        }
+        return new EntryId(last.term(), index);
+    }
+}

@@ -1,0 +1,151 @@
+package dev.seaworthy.service.call;
+
+import dev.seaworthy.client.Login;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.service.http.IncrementalResponse;
+import dev.seaworthy.service.protocol.CallResults;
+import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.relay.RelayChannels;
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerTransportFilter;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.naming.InvalidNameException;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
+/**
+ * Reads the connection and the headers of every call into a {@link GrpcCall}, and closes that at the end. Thread-safe.
+ */
+public final class CallInterceptor extends ServerTransportFilter implements ServerInterceptor {
+    /** etcd's clients send it for calls that are to end when there is no leader. */
+    public static final Metadata.Key<String> HAS_LEADER =
+            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** The header with the token of a request that has arrived as HTTP with JSON. */
+    private static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final String BEARER = "Bearer ";
+    private static final Attributes.Key<Connection> CONNECTION = Attributes.Key.create("connection");
+
+    private final CoreCalls core;
+    private final String clusterId;
+    private final AtomicLong connections = new AtomicLong();
+
+    /** @param certificate {@link Credentials#NONE} if the client has none */
+    private record Connection(long id, Credentials certificate) {}
+
+    /** Creates the interceptor of a member; it must also be installed as a transport filter. */
+    public CallInterceptor(CoreCalls core, long clusterId) {
+        this.core = core;
+        this.clusterId = Long.toString(clusterId);
+    }
+
+    @Override
+    public Attributes transportReady(Attributes attributes) {
+        String name = commonName(attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+        Credentials certificate = name.isEmpty() ? Credentials.NONE : new Credentials.Certificate(name);
+        return attributes.toBuilder()
+                .set(CONNECTION, new Connection(connections.incrementAndGet(), certificate))
+                .build();
+    }
+
+    /** Empty if there is none. */
+    private static String commonName(SSLSession session) {
+        try {
+            return session == null
+                    ? ""
+                    : new LdapName(session.getPeerPrincipal().getName())
+                            .getRdns().stream()
+                                    .filter(part -> part.getType().equalsIgnoreCase("CN"))
+                                    .map(Rdn::getValue)
+                                    .map(Object::toString)
+                                    .findFirst()
+                                    .orElse("");
+        } catch (SSLPeerUnverifiedException | InvalidNameException none) {
+            return "";
+        }
+    }
+
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        String relayedBy = headers.get(RelayChannels.RELAYED);
+        if (relayedBy != null && !relayedBy.equals(clusterId) && !relayedBy.equals("true")) {
+            String why = "the leader's client address belongs to cluster " + clusterId + ", not to " + relayedBy;
+            return CallResults.reject(call, EtcdErrors.noLeader(why));
+        }
+        Incremental<Q, R> response = new Incremental<>(call, headers);
+        GrpcCall current = new GrpcCall(core, origin(call, headers, relayedBy != null), response::open);
+        Context context = Context.current().withValue(GrpcCall.CURRENT, current);
+        return new SimpleForwardingServerCallListener<Q>(Contexts.interceptCall(context, response, headers, next)) {
+            @Override
+            public void onComplete() {
+                current.close();
+                super.onComplete();
+            }
+
+            @Override
+            public void onCancel() {
+                current.close();
+                super.onCancel();
+            }
+        };
+    }
+
+    private static GrpcCall.Origin origin(ServerCall<?, ?> call, Metadata headers, boolean relayed) {
+        Connection connection = call.getAttributes().get(CONNECTION);
+        boolean hasTokenHeader = headers.containsKey(Login.TOKEN);
+        String token = headers.get(hasTokenHeader ? Login.TOKEN : AUTHORIZATION);
+        if (token != null && token.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+            token = token.substring(BEARER.length());
+        }
+        return new GrpcCall.Origin(
+                connection.id(),
+                token == null ? connection.certificate() : new Credentials.Token(token),
+                "true".equals(headers.get(HAS_LEADER)),
+                relayed,
+                hasTokenHeader);
+    }
+
+    /** A call that ignores its service's message once an {@link IncrementalResponse} is open. */
+    private static final class Incremental<Q, R> extends SimpleForwardingServerCall<Q, R> {
+        private final Metadata requestHeaders;
+        private boolean opened;
+
+        Incremental(ServerCall<Q, R> call, Metadata requestHeaders) {
+            super(call);
+            this.requestHeaders = requestHeaders;
+        }
+
+        IncrementalResponse open(int bytes) {
+            opened = true;
+            return getAttributes().get(IncrementalResponse.FACTORY).open(delegate(), requestHeaders, bytes);
+        }
+
+        @Override
+        public void sendHeaders(Metadata headers) {
+            if (!opened) {
+                super.sendHeaders(headers);
+            }
+        }
+
+        @Override
+        public void sendMessage(R message) {
+            if (!opened) {
+                super.sendMessage(message);
+            }
+        }
+    }
+}

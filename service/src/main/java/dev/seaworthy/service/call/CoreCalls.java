@@ -1,0 +1,140 @@
+package dev.seaworthy.service.call;
+
+import dev.seaworthy.node.Backlog;
+import dev.seaworthy.node.ServiceChannel;
+import dev.seaworthy.server.ServerCore;
+import dev.seaworthy.server.ServerUsage;
+import dev.seaworthy.server.api.Call;
+import dev.seaworthy.server.api.CallHandle;
+import dev.seaworthy.server.api.CallListener;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.Outcome;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The hand-off between gRPC's threads and the {@link ServerCore}, which runs on the replica's thread. Every call gets
+ * exactly one outcome, also when the node stops. Thread-safe.
+ */
+public final class CoreCalls {
+    /** A call that was submitted. */
+    public interface Submitted {
+        /** Reports that the client has received the response, or has gone. */
+        void close();
+    }
+
+    private final ServerCore core;
+    private final ServiceChannel channel;
+
+    /** The calls that the core has not seen yet, and so cannot count: the replica's thread may be busy for long. */
+    private final Backlog handOff;
+
+    /** Creates a hand-off that rejects calls while so many bytes wait for the replica's thread. */
+    public CoreCalls(ServerCore core, ServiceChannel channel, long handOffBytesMax) {
+        this.core = core;
+        this.channel = channel;
+        handOff = new Backlog(Integer.MAX_VALUE, handOffBytesMax);
+    }
+
+    /** Submits a call. The listener is called by a thread for clients, or at once if the core cannot be reached. */
+    public <R> Submitted submit(Call<R> call, CallListener<R> listener) {
+        if (!handOff.enter(call.bytes())) {
+            listener.onOutcome(new Outcome.Rejected<>(Cause.TOO_MANY_REQUESTS), false);
+            return () -> {};
+        }
+        Transit<R> transit = new Transit<>(call, listener);
+        if (!channel.post(transit::arrive)) {
+            handOff.leave(call.bytes());
+            transit.deliver(new Outcome.Rejected<>(Cause.STOPPED), false);
+        }
+        return transit;
+    }
+
+    /** See {@link ServerCore#recordTokenUse}. */
+    public void recordTokenUse(Credentials.Verified caller) {
+        if (caller.token() != null) {
+            channel.post(() -> core.recordTokenUse(caller));
+        }
+    }
+
+    /** See {@link ServerCore#execute}. */
+    public void execute(Runnable completion) {
+        channel.post(() -> core.execute(completion));
+    }
+
+    /** See {@link ServerCore#beginShutdown}. */
+    public void beginShutdown() {
+        channel.post(core::beginShutdown);
+    }
+
+    /** Waits until this member has no proposal without an outcome, or the time is over. */
+    public void awaitDrained(long nanos) throws InterruptedException {
+        CountDownLatch drained = new CountDownLatch(1);
+        if (channel.post(() -> core.whenDrained(drained::countDown))) {
+            boolean unused = drained.await(nanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** Waits until every outcome has been delivered, or the time is over. */
+    public void awaitOutcomes(long nanos) throws InterruptedException {
+        handOff.awaitAnswers(nanos);
+    }
+
+    /** What the core holds; null if it has stopped. */
+    public CompletableFuture<ServerUsage> usage() {
+        CompletableFuture<ServerUsage> usage = new CompletableFuture<>();
+        if (!channel.post(() -> usage.complete(core.usage()))) {
+            usage.complete(null);
+        }
+        return usage;
+    }
+
+    private final class Transit<R> implements Submitted, CallListener<R> {
+        private final Call<R> call;
+        private final CallListener<R> listener;
+
+        /** Used only on the core's thread. */
+        private CallHandle handle;
+
+        /** Whether the call has ended and holds nothing, which saves most calls a second hand-off. */
+        private volatile boolean settled;
+
+        Transit(Call<R> call, CallListener<R> listener) {
+            this.call = call;
+            this.listener = listener;
+        }
+
+        void arrive() {
+            handOff.leave(call.bytes());
+            handle = core.submit(call, this);
+        }
+
+        @Override
+        public void onStreamOpened(Credentials.Verified caller) {
+            channel.callback(() -> listener.onStreamOpened(caller));
+        }
+
+        @Override
+        public void onOutcome(Outcome<R> outcome, boolean reserved) {
+            channel.callback(() -> deliver(outcome, reserved));
+        }
+
+        void deliver(Outcome<R> outcome, boolean reserved) {
+            settled = !reserved;
+            try {
+                listener.onOutcome(outcome, reserved);
+            } finally {
+                handOff.answered();
+            }
+        }
+
+        @Override
+        public void close() {
+            if (!settled) {
+                channel.post(() -> core.close(handle));
+            }
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package dev.seaworthy.service.call;
+
+import dev.seaworthy.server.api.Call;
+import dev.seaworthy.server.api.CallListener;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.Request;
+import dev.seaworthy.service.http.IncrementalResponse;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+
+/** A client's call as gRPC presents it, which becomes a {@link Call} for the core. Thread-safe. */
+public final class GrpcCall {
+    static final Context.Key<GrpcCall> CURRENT = Context.key("call");
+
+    private final CoreCalls core;
+    private final Origin origin;
+    private final Deadline deadline = Context.current().getDeadline();
+    private final IntFunction<IncrementalResponse> incremental;
+
+    // This object's lock guards both.
+    private CoreCalls.Submitted submitted;
+    private boolean closed;
+
+    /** What the connection and the headers say about a call. */
+    public record Origin(
+            long connection,
+            Credentials credentials,
+            boolean requiresLeader,
+            boolean relayed,
+            boolean hasTokenHeader) {}
+
+    GrpcCall(CoreCalls core, Origin origin, IntFunction<IncrementalResponse> incremental) {
+        this.core = core;
+        this.origin = origin;
+        this.incremental = incremental;
+    }
+
+    /** The call whose service method is running. */
+    public static GrpcCall current() {
+        return CURRENT.get();
+    }
+
+    /** The hand-off to the core, for the messages of a stream. */
+    public CoreCalls core() {
+        return core;
+    }
+
+    /** What the connection and the headers say about this call. */
+    public Origin origin() {
+        return origin;
+    }
+
+    /** Opens a response of so many bytes that is sent in parts. The message that the service then sends is ignored. */
+    public IncrementalResponse openIncrementalResponse(int bytes) {
+        return incremental.apply(bytes);
+    }
+
+    /** Submits this call's one request to the core. */
+    public <R> void submit(Request<R> request, long bytes, CallListener<R> listener) {
+        long timeoutNanos =
+                deadline == null ? Call.NO_TIMEOUT : Math.max(0, deadline.timeRemaining(TimeUnit.NANOSECONDS));
+        Call<R> call = new Call<>(
+                request,
+                origin.credentials(),
+                origin.connection(),
+                bytes,
+                timeoutNanos,
+                origin.requiresLeader(),
+                origin.relayed());
+        CoreCalls.Submitted started = core.submit(call, listener);
+        synchronized (this) {
+            submitted = started;
+            if (!closed) {
+                return;
+            }
+        }
+        started.close();
+    }
+
+    /** Called when the client has received the response, or has gone. */
+    public void close() {
+        CoreCalls.Submitted started;
+        synchronized (this) {
+            closed = true;
+            started = submitted;
+        }
+        if (started != null) {
+            started.close();
+        }
+    }
+}

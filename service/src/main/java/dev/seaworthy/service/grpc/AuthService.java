@@ -1,0 +1,270 @@
+package dev.seaworthy.service.grpc;
+
+import dev.seaworthy.client.Certainty;
+import dev.seaworthy.etcd.AuthDisableRequest;
+import dev.seaworthy.etcd.AuthDisableResponse;
+import dev.seaworthy.etcd.AuthEnableRequest;
+import dev.seaworthy.etcd.AuthEnableResponse;
+import dev.seaworthy.etcd.AuthGrpc;
+import dev.seaworthy.etcd.AuthRoleAddRequest;
+import dev.seaworthy.etcd.AuthRoleAddResponse;
+import dev.seaworthy.etcd.AuthRoleDeleteRequest;
+import dev.seaworthy.etcd.AuthRoleDeleteResponse;
+import dev.seaworthy.etcd.AuthRoleGetRequest;
+import dev.seaworthy.etcd.AuthRoleGetResponse;
+import dev.seaworthy.etcd.AuthRoleGrantPermissionRequest;
+import dev.seaworthy.etcd.AuthRoleGrantPermissionResponse;
+import dev.seaworthy.etcd.AuthRoleListRequest;
+import dev.seaworthy.etcd.AuthRoleListResponse;
+import dev.seaworthy.etcd.AuthRoleRevokePermissionRequest;
+import dev.seaworthy.etcd.AuthRoleRevokePermissionResponse;
+import dev.seaworthy.etcd.AuthStatusRequest;
+import dev.seaworthy.etcd.AuthStatusResponse;
+import dev.seaworthy.etcd.AuthUserAddRequest;
+import dev.seaworthy.etcd.AuthUserAddResponse;
+import dev.seaworthy.etcd.AuthUserChangePasswordRequest;
+import dev.seaworthy.etcd.AuthUserChangePasswordResponse;
+import dev.seaworthy.etcd.AuthUserDeleteRequest;
+import dev.seaworthy.etcd.AuthUserDeleteResponse;
+import dev.seaworthy.etcd.AuthUserGetRequest;
+import dev.seaworthy.etcd.AuthUserGetResponse;
+import dev.seaworthy.etcd.AuthUserGrantRoleRequest;
+import dev.seaworthy.etcd.AuthUserGrantRoleResponse;
+import dev.seaworthy.etcd.AuthUserListRequest;
+import dev.seaworthy.etcd.AuthUserListResponse;
+import dev.seaworthy.etcd.AuthUserRevokeRoleRequest;
+import dev.seaworthy.etcd.AuthUserRevokeRoleResponse;
+import dev.seaworthy.etcd.AuthenticateRequest;
+import dev.seaworthy.etcd.AuthenticateResponse;
+import dev.seaworthy.kv.AuthCommand;
+import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.service.call.UnaryCalls;
+import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.protocol.FromEtcd;
+import dev.seaworthy.service.protocol.Passwords;
+import dev.seaworthy.service.protocol.ToEtcd;
+import io.grpc.stub.StreamObserver;
+
+/** etcd's Auth service: users, their roles, and what these permit. */
+final class AuthService extends AuthGrpc.AuthImplBase {
+    private final UnaryCalls calls;
+
+    AuthService(UnaryCalls calls) {
+        this.calls = calls;
+    }
+
+    @Override
+    public void authenticate(AuthenticateRequest request, StreamObserver<AuthenticateResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new AuthRequest.Authenticate(request.getName(), request.getPassword()),
+                (token, header) -> AuthenticateResponse.newBuilder()
+                        .setHeader(header)
+                        .setToken(token.text())
+                        .build());
+    }
+
+    @Override
+    public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> client) {
+        calls.serve(
+                request,
+                client,
+                AuthRequest.GetAuthStatus::new,
+                (status, header) -> AuthStatusResponse.newBuilder()
+                        .setHeader(header)
+                        .setEnabled(status.enabled())
+                        .setAuthRevision(status.revision())
+                        .build());
+    }
+
+    @Override
+    public void authEnable(AuthEnableRequest request, StreamObserver<AuthEnableResponse> client) {
+        calls.serve(
+                request,
+                client,
+                AuthRequest.Enable::new,
+                (none, header) ->
+                        AuthEnableResponse.newBuilder().setHeader(header).build());
+    }
+
+    @Override
+    public void authDisable(AuthDisableRequest request, StreamObserver<AuthDisableResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new AuthRequest.Change(new AuthCommand.Disable()),
+                (none, header) ->
+                        AuthDisableResponse.newBuilder().setHeader(header).build());
+    }
+
+    @Override
+    public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> addUser(request),
+                (none, header) ->
+                        AuthUserAddResponse.newBuilder().setHeader(header).build());
+    }
+
+    private static AuthRequest.AddUser addUser(AuthUserAddRequest request) {
+        if (request.getName().isEmpty()) {
+            throw Certainty.notExecuted(EtcdErrors.USER_EMPTY);
+        }
+        AuthRequest.Password password = Passwords.of(request.getPassword(), request.getHashedPassword());
+        return new AuthRequest.AddUser(request.getName(), request.getOptions().getNoPassword() ? null : password);
+    }
+
+    @Override
+    public void userChangePassword(
+            AuthUserChangePasswordRequest request, StreamObserver<AuthUserChangePasswordResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new AuthRequest.ChangePassword(
+                        request.getName(), Passwords.of(request.getPassword(), request.getHashedPassword())),
+                (none, header) -> AuthUserChangePasswordResponse.newBuilder()
+                        .setHeader(header)
+                        .build());
+    }
+
+    @Override
+    public void userDelete(AuthUserDeleteRequest request, StreamObserver<AuthUserDeleteResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new AuthRequest.Change(new AuthCommand.DeleteUser(request.getName())),
+                (none, header) ->
+                        AuthUserDeleteResponse.newBuilder().setHeader(header).build());
+    }
+
+    @Override
+    public void userGrantRole(AuthUserGrantRoleRequest request, StreamObserver<AuthUserGrantRoleResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new AuthRequest.Change(new AuthCommand.GrantRole(request.getUser(), request.getRole())),
+                (none, header) ->
+                        AuthUserGrantRoleResponse.newBuilder().setHeader(header).build());
+    }
+
+    @Override
+    public void userRevokeRole(AuthUserRevokeRoleRequest request, StreamObserver<AuthUserRevokeRoleResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new AuthRequest.Change(new AuthCommand.RevokeRole(request.getName(), request.getRole())),
+                (none, header) -> AuthUserRevokeRoleResponse.newBuilder()
+                        .setHeader(header)
+                        .build());
+    }
+
+    @Override
+    public void roleAdd(AuthRoleAddRequest request, StreamObserver<AuthRoleAddResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> addRole(request),
+                (none, header) ->
+                        AuthRoleAddResponse.newBuilder().setHeader(header).build());
+    }
+
+    private static AuthRequest.Change addRole(AuthRoleAddRequest request) {
+        if (request.getName().isEmpty()) {
+            throw Certainty.notExecuted(EtcdErrors.ROLE_EMPTY);
+        }
+        return new AuthRequest.Change(new AuthCommand.AddRole(request.getName()));
+    }
+
+    @Override
+    public void roleDelete(AuthRoleDeleteRequest request, StreamObserver<AuthRoleDeleteResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new AuthRequest.Change(new AuthCommand.DeleteRole(request.getRole())),
+                (none, header) ->
+                        AuthRoleDeleteResponse.newBuilder().setHeader(header).build());
+    }
+
+    @Override
+    public void roleGrantPermission(
+            AuthRoleGrantPermissionRequest request, StreamObserver<AuthRoleGrantPermissionResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> grantPermission(request),
+                (none, header) -> AuthRoleGrantPermissionResponse.newBuilder()
+                        .setHeader(header)
+                        .build());
+    }
+
+    private static AuthRequest.Change grantPermission(AuthRoleGrantPermissionRequest request) {
+        if (!request.hasPerm()) {
+            throw Certainty.notExecuted(EtcdErrors.PERMISSION_NOT_GIVEN);
+        }
+        return new AuthRequest.Change(
+                new AuthCommand.GrantPermission(request.getName(), FromEtcd.permission(request.getPerm())));
+    }
+
+    @Override
+    public void roleRevokePermission(
+            AuthRoleRevokePermissionRequest request, StreamObserver<AuthRoleRevokePermissionResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new AuthRequest.Change(new AuthCommand.RevokePermission(
+                        request.getRole(), FromEtcd.permitted(request.getKey(), request.getRangeEnd()))),
+                (none, header) -> AuthRoleRevokePermissionResponse.newBuilder()
+                        .setHeader(header)
+                        .build());
+    }
+
+    @Override
+    public void userGet(AuthUserGetRequest request, StreamObserver<AuthUserGetResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new AuthRequest.GetUser(request.getName()),
+                (roles, header) -> AuthUserGetResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllRoles(roles)
+                        .build());
+    }
+
+    @Override
+    public void userList(AuthUserListRequest request, StreamObserver<AuthUserListResponse> client) {
+        calls.serve(
+                request,
+                client,
+                AuthRequest.ListUsers::new,
+                (users, header) -> AuthUserListResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllUsers(users)
+                        .build());
+    }
+
+    @Override
+    public void roleGet(AuthRoleGetRequest request, StreamObserver<AuthRoleGetResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new AuthRequest.GetRole(request.getRole()),
+                (permissions, header) -> AuthRoleGetResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllPerm(permissions.stream().map(ToEtcd::permission).toList())
+                        .build());
+    }
+
+    @Override
+    public void roleList(AuthRoleListRequest request, StreamObserver<AuthRoleListResponse> client) {
+        calls.serve(
+                request,
+                client,
+                AuthRequest.ListRoles::new,
+                (roles, header) -> AuthRoleListResponse.newBuilder()
+                        .setHeader(header)
+                        .addAllRoles(roles)
+                        .build());
+    }
+}

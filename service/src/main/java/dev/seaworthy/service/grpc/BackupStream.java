@@ -1,0 +1,154 @@
+package dev.seaworthy.service.grpc;
+
+import com.google.protobuf.ByteString;
+import dev.seaworthy.etcd.ResponseHeader;
+import dev.seaworthy.etcd.SnapshotResponse;
+import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.call.GrpcCall;
+import dev.seaworthy.service.protocol.CallResults;
+import dev.seaworthy.service.protocol.EtcdErrors;
+import io.grpc.stub.ServerCallStreamObserver;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Streams a captured state to a client that backs it up, on a thread that writes no faster than the client reads. */
+final class BackupStream {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupStream.class);
+
+    private final GrpcCall call = GrpcCall.current();
+    private final Blobs blobs;
+    private final String version;
+
+    /** Must be created before the service's method returns. */
+    BackupStream(ServerCallStreamObserver<SnapshotResponse> client, String version) {
+        this.version = version;
+        blobs = new Blobs(client);
+    }
+
+    void start(MaintenanceRequest.Captured captured, ResponseHeader header) {
+        Thread thread = new Thread(() -> send(captured, header), "seaworthy-snapshot");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void send(MaintenanceRequest.Captured captured, ResponseHeader header) {
+        try {
+            long stateBytes = Backup.sizeOf(captured.view());
+            Backup backup = new Backup(header.getClusterId(), header.getMemberId(), captured.last(), stateBytes);
+            blobs.begin(header, version, backup.bytes());
+            backup.writeTo(blobs, captured.view());
+            blobs.end();
+        } catch (IOException gone) {
+            LOG.info("node {} stops sending a snapshot: {}", header.getMemberId(), gone.getMessage());
+            blobs.fail(EtcdErrors.TIMED_OUT.asRuntimeException());
+        } catch (RuntimeException e) {
+            blobs.fail(CallResults.visible(e));
+        } finally {
+            // gRPC does not report the end of the call while the client reads nothing.
+            call.close();
+        }
+    }
+
+    /** Sends bytes to a client in messages; writing blocks while the client does not read. */
+    private static final class Blobs extends OutputStream {
+        private static final int BLOB_BYTES = 64 << 10;
+        /** A client that reads nothing for this long is disconnected, because its captured state occupies memory. */
+        private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+        private final ServerCallStreamObserver<SnapshotResponse> client;
+        private final Object moved = new Object();
+        private final byte[] blob = new byte[BLOB_BYTES];
+        private SnapshotResponse form;
+        private long left;
+        private int filled;
+
+        Blobs(ServerCallStreamObserver<SnapshotResponse> client) {
+            this.client = client;
+            client.setOnReadyHandler(this::move);
+            client.setOnCancelHandler(this::move);
+        }
+
+        void begin(ResponseHeader header, String version, long bytes) {
+            form = SnapshotResponse.newBuilder()
+                    .setHeader(header)
+                    .setVersion(version)
+                    .build();
+            left = bytes;
+        }
+
+        private void move() {
+            synchronized (moved) {
+                moved.notifyAll();
+            }
+        }
+
+        @Override
+        public void write(int octet) throws IOException {
+            write(new byte[] {(byte) octet}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] content, int from, int count) throws IOException {
+            int done = 0;
+            while (done < count) {
+                int part = Math.min(count - done, BLOB_BYTES - filled);
+                System.arraycopy(content, from + done, blob, filled, part);
+                filled += part;
+                done += part;
+                if (filled == BLOB_BYTES) {
+                    send();
+                }
+            }
+        }
+
+        private void send() throws IOException {
+            awaitReady();
+            left -= filled;
+            client.onNext(form.toBuilder()
+                    .setBlob(ByteString.copyFrom(blob, 0, filled))
+                    .setRemainingBytes(left)
+                    .build());
+            filled = 0;
+        }
+
+        private void awaitReady() throws IOException {
+            long deadline = System.nanoTime() + PATIENCE_NANOS;
+            synchronized (moved) {
+                while (!client.isReady() && !client.isCancelled()) {
+                    long nanos = deadline - System.nanoTime();
+                    if (nanos <= 0) {
+                        throw new IOException("the client has not read for too long");
+                    }
+                    try {
+                        TimeUnit.NANOSECONDS.timedWait(moved, nanos);
+                    } catch (InterruptedException e) {
+                        throw new IOException("interrupted", e);
+                    }
+                }
+            }
+            if (client.isCancelled()) {
+                throw new IOException("the client is gone");
+            }
+        }
+
+        void end() throws IOException {
+            if (filled > 0) {
+                send();
+            }
+            if (left != 0) {
+                throw new IllegalStateException("the state was written out differently the second time");
+            }
+            client.onCompleted();
+        }
+
+        void fail(Throwable failure) {
+            if (!client.isCancelled()) {
+                client.onError(failure);
+            }
+        }
+    }
+}

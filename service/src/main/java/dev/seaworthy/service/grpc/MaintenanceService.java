@@ -1,0 +1,194 @@
+package dev.seaworthy.service.grpc;
+
+import dev.seaworthy.client.Certainty;
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.etcd.AlarmMember;
+import dev.seaworthy.etcd.AlarmRequest;
+import dev.seaworthy.etcd.AlarmResponse;
+import dev.seaworthy.etcd.AlarmType;
+import dev.seaworthy.etcd.DefragmentRequest;
+import dev.seaworthy.etcd.DefragmentResponse;
+import dev.seaworthy.etcd.DowngradeRequest;
+import dev.seaworthy.etcd.DowngradeResponse;
+import dev.seaworthy.etcd.HashKVRequest;
+import dev.seaworthy.etcd.HashKVResponse;
+import dev.seaworthy.etcd.HashRequest;
+import dev.seaworthy.etcd.HashResponse;
+import dev.seaworthy.etcd.MaintenanceGrpc;
+import dev.seaworthy.etcd.MoveLeaderRequest;
+import dev.seaworthy.etcd.MoveLeaderResponse;
+import dev.seaworthy.etcd.SnapshotRequest;
+import dev.seaworthy.etcd.SnapshotResponse;
+import dev.seaworthy.etcd.StatusRequest;
+import dev.seaworthy.etcd.StatusResponse;
+import dev.seaworthy.etcd.TakeSnapshotRequest;
+import dev.seaworthy.etcd.TakeSnapshotResponse;
+import dev.seaworthy.kv.HashAt;
+import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.call.UnaryCalls;
+import dev.seaworthy.service.ops.DiskUse;
+import dev.seaworthy.service.ops.StoreQuota;
+import dev.seaworthy.service.protocol.CallResults;
+import dev.seaworthy.service.protocol.EtcdErrors;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.concurrent.Executor;
+
+/** etcd's Maintenance service. Each request concerns the member that receives it. */
+final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
+    private static final String STORAGE_VERSION = "3.5.0";
+
+    private final UnaryCalls calls;
+    private final Path data;
+    private final String version;
+    private final Executor files;
+
+    /** @param files runs the scan of the data directory, which may take long */
+    MaintenanceService(UnaryCalls calls, Path data, String version, Executor files) {
+        this.calls = calls;
+        this.data = data;
+        this.version = version;
+        this.files = files;
+    }
+
+    /** Sends a {@link Backup} that includes everything acknowledged before the request. */
+    @Override
+    public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> client) {
+        BackupStream sending = new BackupStream((ServerCallStreamObserver<SnapshotResponse>) client, version);
+        calls.submit(
+                request,
+                client,
+                MaintenanceRequest.Capture::new,
+                done -> sending.start(done.value(), calls.headers().at(done.revision())));
+    }
+
+    @Override
+    public void takeSnapshot(TakeSnapshotRequest request, StreamObserver<TakeSnapshotResponse> client) {
+        calls.serve(
+                request,
+                client,
+                MaintenanceRequest.TakeSnapshot::new,
+                (index, header) -> TakeSnapshotResponse.newBuilder()
+                        .setHeader(header)
+                        .setIndex(index)
+                        .build());
+    }
+
+    @Override
+    public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
+        UnaryCalls onFiles = new UnaryCalls(calls.headers(), files);
+        calls.submit(
+                request,
+                client,
+                MaintenanceRequest.GetStatus::new,
+                done -> onFiles.offload(client, () -> CallResults.send(client, () -> status(done))));
+    }
+
+    private StatusResponse status(Outcome.Done<MaintenanceRequest.MemberStatus> done) {
+        Status replica = done.value().replica();
+        long bytes = DiskUse.bytes(data);
+        StatusResponse.Builder response = StatusResponse.newBuilder()
+                .setHeader(calls.headers().at(done.revision()))
+                .setVersion(GrpcServices.ETCD_VERSION)
+                .setStorageVersion(STORAGE_VERSION)
+                .setRelease(version)
+                .setDbSize(bytes)
+                .setDbSizeInUse(bytes)
+                .setDbSizeQuota(StoreQuota.BYTES_MAX)
+                .setLeader(replica.leaderId())
+                .setRaftIndex(replica.commitIndex())
+                .setRaftTerm(replica.term())
+                .setRaftAppliedIndex(done.value().appliedIndex())
+                .setDiskCondition(replica.disk().name().toLowerCase(Locale.ROOT))
+                .setIsLearner(replica.configuration().learners().contains(replica.self()));
+        if (!replica.configuration().contains(replica.self())) {
+            response.addErrors("it is no member of the cluster, or not yet");
+        }
+        if (replica.leaderId() == 0) {
+            response.addErrors(EtcdErrors.NO_LEADER.getDescription());
+        }
+        if (replica.disk() != DiskCondition.OK) {
+            response.addErrors("the disk is " + replica.disk());
+        }
+        if (replica.recovering()) {
+            response.addErrors("this member's disk has lost entries that it is being given back");
+        }
+        return response.build();
+    }
+
+    /** Returns the hash of the keys at the latest revision: there is no database file to hash. */
+    @Override
+    public void hash(HashRequest request, StreamObserver<HashResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> KvRequest.Read.of(new HashAt(0), true),
+                (reply, header) -> HashResponse.newBuilder()
+                        .setHeader(header)
+                        .setHash((int) ((KvReply.HashReply) reply).hash().low())
+                        .build());
+    }
+
+    @Override
+    public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> client) {
+        HashAt query = new HashAt(Math.max(0, request.getRevision()));
+        calls.serve(request, client, () -> KvRequest.Read.of(query, true), (reply, header) -> {
+            KvReply.HashReply hash = (KvReply.HashReply) reply;
+            return HashKVResponse.newBuilder()
+                    .setHeader(header)
+                    .setHash((int) hash.hash().low())
+                    .setCompactRevision(hash.compactedRevision())
+                    .setHashRevision(hash.hashRevision())
+                    .build();
+        });
+    }
+
+    @Override
+    public void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> client) {
+        calls.serve(request, client, MaintenanceRequest.CheckRoot::new, (none, header) -> {
+            throw Certainty.notExecuted(EtcdErrors.NO_DOWNGRADE);
+        });
+    }
+
+    @Override
+    public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> client) {
+        boolean modifies = request.getAction() != AlarmRequest.AlarmAction.GET;
+        calls.serve(request, client, () -> new MaintenanceRequest.Alarm(modifies), (full, header) -> {
+            AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(header);
+            if (full) {
+                response.addAlarms(AlarmMember.newBuilder()
+                        .setMemberID(header.getMemberId())
+                        .setAlarm(AlarmType.NOSPACE));
+            }
+            return response.build();
+        });
+    }
+
+    /** Does nothing: the store releases unused space by itself. */
+    @Override
+    public void defragment(DefragmentRequest request, StreamObserver<DefragmentResponse> client) {
+        calls.serve(
+                request,
+                client,
+                MaintenanceRequest.CheckRoot::new,
+                (none, header) ->
+                        DefragmentResponse.newBuilder().setHeader(header).build());
+    }
+
+    @Override
+    public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new MaintenanceRequest.MoveLeader(request.getTargetID()),
+                (none, header) ->
+                        MoveLeaderResponse.newBuilder().setHeader(header).build());
+    }
+}

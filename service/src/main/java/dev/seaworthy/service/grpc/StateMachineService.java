@@ -1,0 +1,114 @@
+package dev.seaworthy.service.grpc;
+
+import com.google.protobuf.ByteString;
+import dev.seaworthy.client.Certainty;
+import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.engine.session.SessionCommand;
+import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.etcd.machine.CloseRequest;
+import dev.seaworthy.etcd.machine.CloseResponse;
+import dev.seaworthy.etcd.machine.ExecuteRequest;
+import dev.seaworthy.etcd.machine.ExecuteResponse;
+import dev.seaworthy.etcd.machine.OpenRequest;
+import dev.seaworthy.etcd.machine.OpenResponse;
+import dev.seaworthy.etcd.machine.QueryRequest;
+import dev.seaworthy.etcd.machine.QueryResponse;
+import dev.seaworthy.etcd.machine.StateMachineGrpc;
+import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.service.call.UnaryCalls;
+import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.protocol.ToEtcd;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.util.function.Supplier;
+
+/** Passes commands and queries on to the application: the state machine beside the store. */
+final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
+    private final UnaryCalls calls;
+
+    StateMachineService(UnaryCalls calls) {
+        this.calls = calls;
+    }
+
+    @Override
+    public void open(OpenRequest request, StreamObserver<OpenResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> submit(() -> new SessionCommand.Open(0), 0),
+                (opened, header) -> OpenResponse.newBuilder()
+                        .setHeader(header)
+                        .setSession(opened.reply().clientId())
+                        .setLeader(opened.leaderId())
+                        .build());
+    }
+
+    @Override
+    public void execute(ExecuteRequest request, StreamObserver<ExecuteResponse> client) {
+        Supplier<SessionCommand> command = () -> new SessionCommand.Execute(
+                request.getSession(),
+                request.getSequence(),
+                request.getFirstUnanswered(),
+                bounded(request.getCommand()));
+        calls.serve(
+                request,
+                client,
+                () -> submit(command, request.getClusterId()),
+                (executed, header) -> response(executed).setHeader(header).build());
+    }
+
+    private static ExecuteResponse.Builder response(ApplicationRequest.Submitted executed) {
+        SessionReply reply = executed.reply();
+        if (reply == null) {
+            return ExecuteResponse.newBuilder().setOutcome(ExecuteResponse.Outcome.EXPIRED);
+        }
+        ExecuteResponse.Outcome outcome = switch (reply.status()) {
+            case APPLIED, REPEATED -> ExecuteResponse.Outcome.EXECUTED;
+            case EXPIRED -> ExecuteResponse.Outcome.EXPIRED;
+            case OVERRUN -> ExecuteResponse.Outcome.OVERRUN;
+            case STALE -> ExecuteResponse.Outcome.STALE;
+            case MALFORMED, OPENED, ALIVE, CLOSED ->
+                throw new IllegalStateException("no answer to a command: " + reply);
+        };
+        return ExecuteResponse.newBuilder()
+                .setOutcome(outcome)
+                .setResult(ToEtcd.bytes(reply.result()))
+                .setLeader(executed.leaderId());
+    }
+
+    @Override
+    public void close(CloseRequest request, StreamObserver<CloseResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> submit(() -> new SessionCommand.Close(request.getSession()), request.getClusterId()),
+                (closed, header) -> CloseResponse.newBuilder().setHeader(header).build());
+    }
+
+    @Override
+    public void query(QueryRequest request, StreamObserver<QueryResponse> client) {
+        calls.serve(
+                request,
+                client,
+                () -> new ApplicationRequest.Query(bounded(request.getQuery()), request.getSerializable()),
+                (result, header) -> QueryResponse.newBuilder()
+                        .setHeader(header)
+                        .setResult(ToEtcd.bytes(result))
+                        .build());
+    }
+
+    private static ApplicationRequest.Submit submit(Supplier<SessionCommand> command, long clusterId) {
+        try {
+            return new ApplicationRequest.Submit(command.get(), clusterId);
+        } catch (IllegalArgumentException e) {
+            throw Certainty.notExecuted(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
+        }
+    }
+
+    private static byte[] bounded(ByteString bytes) {
+        if (bytes.size() > StateMachineClient.REQUEST_BYTES_MAX) {
+            throw Certainty.notExecuted(EtcdErrors.TOO_LARGE);
+        }
+        return bytes.toByteArray();
+    }
+}

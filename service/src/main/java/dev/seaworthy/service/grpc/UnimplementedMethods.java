@@ -1,0 +1,63 @@
+package dev.seaworthy.service.grpc;
+
+import io.grpc.HandlerRegistry;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Set;
+
+/** Answers calls to methods of etcd's services that are not implemented here with an explanation. */
+public final class UnimplementedMethods extends HandlerRegistry {
+    private static final Set<String> SERVICES =
+            Set.of("etcdserverpb.Auth", "etcdserverpb.Maintenance", "etcdserverpb.KV", "etcdserverpb.Cluster");
+
+    private static final Status REFUSAL =
+            Status.UNIMPLEMENTED.withDescription("seaworthy: this method of the service is not there");
+
+    @Override
+    public ServerMethodDefinition<?, ?> lookupMethod(String method, String authority) {
+        String service = MethodDescriptor.extractFullServiceName(method);
+        if (service == null || !SERVICES.contains(service)) {
+            // gRPC itself answers calls to unknown services.
+            return null;
+        }
+        // Matches any method, whatever it sends and however many messages.
+        MethodDescriptor<byte[], byte[]> any = MethodDescriptor.<byte[], byte[]>newBuilder()
+                .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                .setFullMethodName(method)
+                .setRequestMarshaller(Bytes.AS_THEY_ARE)
+                .setResponseMarshaller(Bytes.AS_THEY_ARE)
+                .build();
+        return ServerMethodDefinition.create(any, (call, headers) -> {
+            call.close(REFUSAL, new Metadata());
+            return new Deaf();
+        });
+    }
+
+    /** Ignores further messages from the client. */
+    private static final class Deaf extends ServerCall.Listener<byte[]> {}
+
+    private enum Bytes implements MethodDescriptor.Marshaller<byte[]> {
+        AS_THEY_ARE;
+
+        @Override
+        public InputStream stream(byte[] value) {
+            return new ByteArrayInputStream(value);
+        }
+
+        @Override
+        public byte[] parse(InputStream stream) {
+            try {
+                return stream.readAllBytes();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** etcd's gRPC services. They convert messages and make no decisions; the server core does. */
+package dev.seaworthy.service.grpc;

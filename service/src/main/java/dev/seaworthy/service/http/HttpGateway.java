@@ -1,0 +1,99 @@
+package dev.seaworthy.service.http;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import dev.seaworthy.service.ops.Pages;
+import io.grpc.ServerCredentials;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServerTransportFilter;
+import io.grpc.netty.InternalNettyServerCredentials;
+import io.netty.handler.ssl.SslContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+/**
+ * What a member offers at its port for clients to those that do not speak gRPC: its services as JSON, and pages.
+ * Thread-safe.
+ */
+public final class HttpGateway {
+    /** The largest size of the headers of a request in bytes, in any version of HTTP. */
+    public static final int HEADERS_BYTES_MAX = 16_384;
+
+    private static final int PAGES_AT_ONCE_MAX = 32;
+
+    private static final long MEMORY_LEAST = 8L << 20;
+    private static final long MEMORY_MOST = 64L << 20;
+
+    private final Pages pages;
+    private final Routes routes;
+    private final List<ServerTransportFilter> filters;
+    private final MessageLimits limits;
+    private final JsonFactory parsers;
+    private final Body.Room room;
+    private final Semaphore pagesAtOnce = new Semaphore(PAGES_AT_ONCE_MAX);
+
+    /**
+     * Opens nothing yet.
+     *
+     * @param services with all their interceptors
+     * @param filters complete the attributes of a connection after its handshake
+     */
+    public HttpGateway(Pages pages, List<ServerServiceDefinition> services, List<ServerTransportFilter> filters) {
+        this(pages, services, filters, MessageLimits.DEFAULT);
+    }
+
+    /** The same with other limits than {@link MessageLimits#DEFAULT}. */
+    public HttpGateway(
+            Pages pages,
+            List<ServerServiceDefinition> services,
+            List<ServerTransportFilter> filters,
+            MessageLimits limits) {
+        this.limits = limits;
+        parsers = GatewayJson.factory(limits);
+        long memory = Math.min(
+                MEMORY_MOST, Math.max(MEMORY_LEAST, Runtime.getRuntime().maxMemory() / 32));
+        room = new Body.Room(Math.max(memory, limits.jsonBytesMax() + MessageLimits.DEFAULT.jsonBytesMax()));
+        this.pages = pages;
+        this.routes = new Routes(services);
+        this.filters = List.copyOf(filters);
+    }
+
+    /**
+     * Lets a gRPC server decide for each connection what is spoken on it, and serves those that do not speak gRPC.
+     *
+     * @param tls with the application protocols of both; plaintext if empty
+     * @param handshakes hears of connections that have completed their handshake
+     */
+    public ServerCredentials beside(Optional<SslContext> tls, ServerTransportFilter handshakes) {
+        List<ServerTransportFilter> all = new ArrayList<>(filters);
+        all.add(handshakes);
+        return InternalNettyServerCredentials.create(new ProtocolChoice(this, tls, all));
+    }
+
+    /** The limits on messages, which the gRPC server on the same port has to share. */
+    public MessageLimits limits() {
+        return limits;
+    }
+
+    JsonFactory parsers() {
+        return parsers;
+    }
+
+    Pages pages() {
+        return pages;
+    }
+
+    /** How many pages may be written or unread at a time, because they are large. */
+    Semaphore pagesAtOnce() {
+        return pagesAtOnce;
+    }
+
+    Routes routes() {
+        return routes;
+    }
+
+    Body.Room room() {
+        return room;
+    }
+}

@@ -1,0 +1,136 @@
+package dev.seaworthy.service.net;
+
+import dev.seaworthy.service.ops.RefusedConnections;
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.grpc.ServerTransportFilter;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ServerChannel;
+import java.net.SocketAddress;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Bounds the number of a server's open connections, also by the file descriptors of the process. If there is no room
+ * for another one, the oldest connection that has not completed its handshake is closed in its favour; if there is
+ * none, the new one is closed. Thread-safe.
+ */
+public final class ConnectionLimit {
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
+
+    private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The two ends of a connection, by which gRPC names it as well. */
+    private record Ends(SocketAddress local, SocketAddress remote) {}
+
+    private final int connectionsMax;
+    private final FileDescriptors descriptors;
+    private final RefusedConnections refused;
+    /** The connections that have not completed their handshake, oldest first. */
+    private final Map<Ends, Channel> newcomers = new LinkedHashMap<>();
+
+    private int open;
+    private long toldNanos = System.nanoTime() - WARNING_NANOS;
+
+    /** @param refused is told of the connections that there is room for */
+    public ConnectionLimit(int connectionsMax, FileDescriptors descriptors, RefusedConnections refused) {
+        this.refused = refused;
+        this.connectionsMax = connectionsMax;
+        this.descriptors = descriptors;
+    }
+
+    /** Makes a listening channel keep to this limit, and returns it. */
+    ServerChannel on(ServerChannel listening) {
+        listening.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object accepted) {
+                Channel made = (Channel) accepted;
+                if (enters(made)) {
+                    refused.watch(made, "clients");
+                    context.fireChannelRead(made);
+                } else {
+                    // It has no event loop yet.
+                    made.unsafe().closeForcibly();
+                }
+            }
+        });
+        return listening;
+    }
+
+    /** Notices which connections have completed their handshake. */
+    ServerTransportFilter handshakes() {
+        return new ServerTransportFilter() {
+            @Override
+            public Attributes transportReady(Attributes connection) {
+                completed(new Ends(
+                        connection.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR),
+                        connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
+                return connection;
+            }
+        };
+    }
+
+    private synchronized void completed(Ends connection) {
+        newcomers.remove(connection);
+    }
+
+    private synchronized boolean enters(Channel made) {
+        boolean hasRoom = open < connectionsMax && descriptors.hasSome();
+        if (!hasRoom) {
+            boolean replaces = closeOldestNewcomer();
+            tell(made.localAddress(), replaces);
+            if (!replaces) {
+                return false;
+            }
+        }
+        Ends ends = new Ends(made.localAddress(), made.remoteAddress());
+        open++;
+        descriptors.taken();
+        newcomers.put(ends, made);
+        ChannelFuture unused = made.closeFuture().addListener(closed -> left(ends, made));
+        return true;
+    }
+
+    private synchronized void left(Ends ends, Channel made) {
+        open--;
+        descriptors.released();
+        newcomers.remove(ends, made);
+    }
+
+    private boolean closeOldestNewcomer() {
+        Iterator<Channel> all = newcomers.values().iterator();
+        if (!all.hasNext()) {
+            return false;
+        }
+        Channel oldest = all.next();
+        all.remove();
+        // Not through its handlers, which would say goodbye and wait for an answer.
+        oldest.eventLoop().execute(() -> oldest.unsafe().close(oldest.voidPromise()));
+        return true;
+    }
+
+    private void tell(SocketAddress at, boolean replaces) {
+        long now = System.nanoTime();
+        if (now - toldNanos < WARNING_NANOS) {
+            return;
+        }
+        toldNanos = now;
+        LOG.warn(
+                "{} clients are connected to {}{}: {}",
+                open,
+                at,
+                open < connectionsMax
+                        ? ", and the process may open only " + descriptors.most() + " files (ulimit -n)"
+                        : "",
+                replaces
+                        ? "new ones take the places of those that have not completed their handshake"
+                        : "no more are let in");
+    }
+}

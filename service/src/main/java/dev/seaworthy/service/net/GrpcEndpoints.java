@@ -1,0 +1,133 @@
+package dev.seaworthy.service.net;
+
+import dev.seaworthy.client.Login;
+import dev.seaworthy.node.transport.Diagnosis;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.Sockets;
+import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.http.HttpGateway;
+import dev.seaworthy.service.ops.RefusedConnections;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.EventLoopGroup;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Creates the servers and gRPC channels for clients, with TLS on both sides or in plaintext. */
+public final class GrpcEndpoints {
+    /** The largest response, as in etcd's own client. A range can be as large as the store. */
+    private static final int RESPONSE_BYTES_MAX = Integer.MAX_VALUE;
+
+    /** The number of concurrent calls per connection. Further calls wait in the client, as HTTP/2 requires. */
+    public static final int CALLS_PER_CONNECTION_MAX = 1024;
+
+    /** The number of open connections, if the process may open enough files; see {@link ConnectionLimit}. */
+    public static final int CONNECTIONS_MAX = 4096;
+
+    private static final int GREETING_SECONDS = 5;
+    private static final int PING_SECONDS = 20;
+    /** The shortest time that gRPC allows; etcd accepts pings every 5 s, members every second. */
+    private static final int CLIENT_PING_SECONDS = 10;
+
+    private static final int IDLE_MINUTES = 10;
+
+    private GrpcEndpoints() {}
+
+    /**
+     * A channel to a member's endpoint for clients, which connects when it is first used.
+     *
+     * @throws IOException if the certificates cannot be read
+     */
+    public static ManagedChannel connect(HostPort address, Optional<TlsFiles> tls) throws IOException {
+        return connect(address, tls, Optional.empty());
+    }
+
+    /** The same for a user. */
+    public static ManagedChannel connect(HostPort address, Optional<TlsFiles> tls, Optional<Login> login)
+            throws IOException {
+        NettyChannelBuilder builder = to(address, tls.isPresent() ? ClientTls.client(tls.get()) : null);
+        login.ifPresent(builder::intercept);
+        return builder.build();
+    }
+
+    /** A channel from member to member. Its callbacks run on the threads of this group and must not block. */
+    public static ManagedChannel connect(HostPort address, Optional<ClientTls> tls, EventLoopGroup threads) {
+        return to(address, tls.map(ClientTls::client).orElse(null))
+                .keepAliveWithoutCalls(true)
+                .eventLoopGroup(threads)
+                .channelType(Sockets.client())
+                .directExecutor()
+                .build();
+    }
+
+    /** @param tls null for plaintext */
+    private static NettyChannelBuilder to(HostPort address, SslContext tls) {
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.port())
+                .maxInboundMessageSize(RESPONSE_BYTES_MAX)
+                // Otherwise a connection that has gone silent would be noticed after a quarter of an hour or more.
+                .keepAliveTime(CLIENT_PING_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(CLIENT_PING_SECONDS, TimeUnit.SECONDS);
+        // gRPC must not silently repeat a call that may have been executed.
+        builder.disableRetry();
+        return tls == null ? builder.usePlaintext() : builder.sslContext(tls);
+    }
+
+    /**
+     * Builds a server that listens on this address once started. A connection has {@value #GREETING_SECONDS} s for its
+     * handshake. It is closed if it does not answer pings, and gracefully closed after {@value #IDLE_MINUTES} min
+     * without calls.
+     *
+     * @param http serves the connections that do not speak gRPC
+     * @throws IOException if plaintext would leave the loopback interface without permission
+     */
+    public static NettyServerBuilder listen(
+            HostPort address,
+            Optional<ClientTls> tls,
+            boolean plaintextAnywhere,
+            EventLoopGroup threads,
+            RefusedConnections refused,
+            HttpGateway http)
+            throws IOException {
+        FileDescriptors.OF_PROCESS.warnIfFewerThan(CONNECTIONS_MAX);
+        ConnectionLimit limit = new ConnectionLimit(CONNECTIONS_MAX, FileDescriptors.OF_PROCESS, refused);
+        return listen(address, tls, plaintextAnywhere, threads, limit, http);
+    }
+
+    /** The same with another limit. */
+    public static NettyServerBuilder listen(
+            HostPort address,
+            Optional<ClientTls> tls,
+            boolean plaintextAnywhere,
+            EventLoopGroup threads,
+            ConnectionLimit limit,
+            HttpGateway http)
+            throws IOException {
+        InetSocketAddress where = Diagnosis.toListen(address, "clients");
+        if (tls.isEmpty() && !where.getAddress().isLoopbackAddress() && !plaintextAnywhere) {
+            throw new IOException("clients would be served at " + address
+                    + " in plaintext, which is only done on the loopback interface: give certificates,"
+                    + " or say that plaintext is wanted");
+        }
+        return NettyServerBuilder.forAddress(where, http.beside(tls.map(ClientTls::clients), limit.handshakes()))
+                .channelFactory(() -> limit.on(Sockets.server()))
+                .addTransportFilter(limit.handshakes())
+                .bossEventLoopGroup(threads)
+                .workerEventLoopGroup(threads)
+                // Services only decode requests and pass them on, without blocking. A thread per call would cost more.
+                .directExecutor()
+                .maxInboundMessageSize(http.limits().bytesMax())
+                .maxInboundMetadataSize(HttpGateway.HEADERS_BYTES_MAX)
+                .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
+                .handshakeTimeout(GREETING_SECONDS, TimeUnit.SECONDS)
+                .maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)
+                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
+                // The highest rate at which etcd's own tools can be configured to ping.
+                .permitKeepAliveTime(1, TimeUnit.SECONDS)
+                .permitKeepAliveWithoutCalls(true);
+    }
+}

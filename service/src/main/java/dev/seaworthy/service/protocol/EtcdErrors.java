@@ -1,0 +1,251 @@
+package dev.seaworthy.service.protocol;
+
+import dev.seaworthy.client.Certainty;
+import dev.seaworthy.client.Login;
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Outcome;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Failures with etcd's codes and texts, which clients compare. */
+public final class EtcdErrors {
+    private static final String PREFIX = "etcdserver: ";
+    private static final String UNHEARD = PREFIX + "the leader has not heard from member ";
+
+    public static final Status KEY_NOT_PROVIDED = invalid("key is not provided");
+    public static final Status VALUE_PROVIDED = invalid("value is provided");
+    public static final Status LEASE_PROVIDED = invalid("lease is provided");
+    public static final Status KEY_NOT_FOUND = invalid("key not found");
+    public static final Status INVALID_SORT = invalid("invalid sort option");
+    public static final Status TOO_MANY_OPERATIONS = invalid("too many operations in txn request");
+    public static final Status DUPLICATE_KEY = invalid("duplicate key given in txn request");
+    public static final Status UNREADABLE = invalid("the request is malformed, or nested too deeply");
+    public static final Status TOO_LARGE = invalid("request is too large");
+    public static final Status LEASE_NOT_FOUND = Status.NOT_FOUND.withDescription(PREFIX + "requested lease not found");
+    public static final Status LEASE_EXISTS = precondition("lease already exists");
+    public static final Status TTL_TOO_LARGE = Status.OUT_OF_RANGE.withDescription(PREFIX + "too large lease TTL");
+    /** Of a lock or campaign whose lease has ended while it waited. etcd has no code for it. */
+    public static final Status SESSION_EXPIRED = Status.UNKNOWN.withDescription("mutex: session is expired");
+
+    public static final Status NOT_ELECTED = Status.UNKNOWN.withDescription("election: not leader");
+    public static final Status NO_ELECTED_LEADER = Status.UNKNOWN.withDescription("election: no leader");
+    public static final Status LEADER_KEY_MISSING = invalid("\"leader\" field must be provided");
+    public static final Status COMPACTED =
+            Status.OUT_OF_RANGE.withDescription(PREFIX + "mvcc: required revision has been compacted");
+    public static final Status FUTURE_REVISION =
+            Status.OUT_OF_RANGE.withDescription(PREFIX + "mvcc: required revision is a future revision");
+    public static final Status NO_LEADER = Status.UNAVAILABLE.withDescription(PREFIX + "no leader");
+    public static final Status NOT_LEADER = Status.FAILED_PRECONDITION.withDescription(PREFIX + "not leader");
+    public static final Status STOPPED = Status.UNAVAILABLE.withDescription(PREFIX + "server stopped");
+    public static final Status BAD_TRANSFEREE =
+            Status.FAILED_PRECONDITION.withDescription(PREFIX + "bad leader transferee");
+    public static final Status TRANSFER_TIMED_OUT =
+            Status.UNAVAILABLE.withDescription(PREFIX + "request timed out, leader transfer took too long");
+    /** For a request that may be repeated, such as a read. */
+    public static final Status TIMED_OUT = Status.UNAVAILABLE.withDescription(PREFIX + "request timed out");
+    /**
+     * For a mutation that may have been executed. etcd returns UNAVAILABLE here, which many client libraries retry, and
+     * etcd's own client also retries DEADLINE_EXCEEDED and CANCELLED. No client retries UNKNOWN; those that know etcd
+     * recognize the text.
+     */
+    public static final Status OUTCOME_UNKNOWN = Status.UNKNOWN.withDescription(PREFIX + "request timed out");
+
+    public static final Status BAD_MEMBER_URLS = invalid("given member URLs are invalid");
+    /** Has no counterpart in etcd, whose members name themselves in their configuration. */
+    public static final Status BAD_MEMBER_NAME = invalid("a member's name has no control characters");
+
+    public static final Status MEMBER_NOT_FOUND = Status.NOT_FOUND.withDescription(PREFIX + "member not found");
+    public static final Status PEER_URL_EXISTS = precondition("Peer URLs already exists");
+    /** Has no counterpart in etcd, where the cluster assigns ids to its members. */
+    public static final Status HAS_RUN = precondition("this member has run already: its data is made once in its life");
+
+    public static final Status NOT_A_LEARNER = precondition("can only promote a learner member");
+    public static final Status LEARNER_NOT_READY =
+            precondition("can only promote a learner member which is in sync with leader");
+    public static final Status TOO_MANY_LEARNERS = precondition("too many learner members in cluster");
+    public static final Status NOT_ENOUGH_STARTED =
+            precondition("re-configuration failed due to not enough started members");
+    public static final Status UNHEALTHY = Status.UNAVAILABLE.withDescription(PREFIX + "unhealthy cluster");
+
+    public static final Status TOO_MANY = Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "too many requests");
+    public static final Status NO_SPACE =
+            Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "mvcc: database space exceeded");
+
+    /** Has no counterpart in etcd. */
+    public static final Status NO_STATE_MACHINE = Status.FAILED_PRECONDITION.withDescription(
+            "this member runs no state machine beside its store: start it with --state-machine");
+
+    public static final Status NO_DOWNGRADE =
+            Status.UNIMPLEMENTED.withDescription("seaworthy: there is no downgrade to "
+                    + "another version of etcd; to move the data to etcd, use 'seaworthy snapshot convert'");
+
+    public static final Status INVALID_TOKEN = Login.INVALID_TOKEN;
+    public static final Status AUTH_FAILED = Login.AUTH_FAILED;
+    public static final Status AUTH_NOT_ENABLED = Login.AUTH_NOT_ENABLED;
+    public static final Status USER_EMPTY = Login.USER_EMPTY;
+    public static final Status ROLE_EMPTY = invalid("role name is empty");
+    public static final Status PERMISSION_NOT_GIVEN = invalid("permission not given");
+    public static final Status PERMISSION_DENIED =
+            Status.PERMISSION_DENIED.withDescription(PREFIX + "permission denied");
+    public static final Status USER_NOT_FOUND = precondition("user name not found");
+    public static final Status ROLE_NOT_FOUND = precondition("role name not found");
+    /** A new password; etcd refuses it, too, in the words of its bcrypt library. */
+    public static final Status PASSWORD_TOO_LONG = invalid("a password has at most 72 bytes");
+
+    public static final Status BAD_HASHED_PASSWORD = invalid("hashedPassword must be a bcrypt hash, encoded in base64");
+    public static final Status LEADER_LACKS_HASHED_PASSWORD =
+            precondition("the leader runs an older release without hashedPassword: upgrade it, or send the password");
+
+    public static final Status INTERNAL_ERROR = Status.UNKNOWN.withDescription("seaworthy: a bug, see the node's log");
+
+    private static final Pattern ABOUT_MEMBER = Pattern.compile("member (\\d{1,18})[ ,]");
+
+    private EtcdErrors() {}
+
+    /**
+     * Tells a member why the request that it has forwarded is rejected, for its log. Not for clients, which compare the
+     * whole text.
+     */
+    public static Status noLeader(String why) {
+        return NO_LEADER.withDescription(NO_LEADER.getDescription() + ": " + why);
+    }
+
+    static Status memberRunsOlderRelease(long nodeId) {
+        return precondition("member " + nodeId + " runs an older release that does not support this: upgrade it");
+    }
+
+    static Status memberLacksStateMachine(long nodeId) {
+        return precondition("member " + nodeId + " runs without the state machine: start it with --state-machine");
+    }
+
+    static Status memberUnheard(long nodeId) {
+        return Status.UNAVAILABLE.withDescription(UNHEARD + nodeId + ", and must know its release before the first "
+                + "lease, user, large transaction or command for a state machine: start that member, or remove it");
+    }
+
+    /** Whether a status has the code and the text of a known one. */
+    public static boolean says(Status status, Status known) {
+        return status.getCode() == known.getCode() && Objects.equals(status.getDescription(), known.getDescription());
+    }
+
+    /** The failure that a client receives for an outcome that is no success. */
+    public static StatusRuntimeException failure(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Rejected<?> rejected
+                ? Certainty.notExecuted(of(rejected.cause(), rejected.nodeId()))
+                : of(outcome.cause(), 0).asRuntimeException();
+    }
+
+    /** The inverse of {@link #failure}, for the response of another member. */
+    public static <R> Outcome<R> outcome(StatusRuntimeException failure) {
+        if (failure.getTrailers() == null || !failure.getTrailers().containsKey(Certainty.NOT_EXECUTED)) {
+            return new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN);
+        }
+        Status status = failure.getStatus();
+        String text = String.valueOf(status.getDescription());
+        Matcher member = ABOUT_MEMBER.matcher(text);
+        if (member.find()) {
+            return new Outcome.Rejected<>(causeAboutMember(text), Long.parseLong(member.group(1)));
+        }
+        Cause otherwise = switch (status.getCode()) {
+            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> Cause.NO_LEADER;
+            case RESOURCE_EXHAUSTED -> Cause.REPLY_TOO_LARGE;
+            case UNIMPLEMENTED -> Cause.CAPABILITY_MISSING;
+            default -> Cause.MALFORMED;
+        };
+        return new Outcome.Rejected<>(Arrays.stream(Cause.values())
+                .filter(cause -> says(status, of(cause, 0)))
+                .findFirst()
+                .orElse(otherwise));
+    }
+
+    /** Earlier releases word these differently. */
+    private static Cause causeAboutMember(String text) {
+        if (text.startsWith(UNHEARD)) {
+            return Cause.MEMBER_UNHEARD;
+        }
+        return text.contains("--state-machine") ? Cause.MEMBER_LACKS_STATE_MACHINE : Cause.MEMBER_RUNS_OLDER_RELEASE;
+    }
+
+    /**
+     * The one table from causes to etcd's statuses.
+     *
+     * @param nodeId the member that the cause is about, if it is about one
+     */
+    public static Status of(Cause cause, long nodeId) {
+        return switch (cause) {
+            case NO_LEADER -> NO_LEADER;
+            case NOT_LEADER -> NOT_LEADER;
+            case TIMED_OUT -> TIMED_OUT;
+            case OUTCOME_UNKNOWN -> OUTCOME_UNKNOWN;
+            case CANCELLED -> Status.CANCELLED;
+            case STOPPED -> STOPPED;
+            case TOO_MANY_REQUESTS -> TOO_MANY;
+            case NO_SPACE -> NO_SPACE;
+            case REQUEST_TOO_LARGE -> TOO_LARGE;
+            case TOO_MANY_OPERATIONS -> TOO_MANY_OPERATIONS;
+            case INTERNAL_ERROR -> INTERNAL_ERROR;
+            case MEMBER_RUNS_OLDER_RELEASE -> memberRunsOlderRelease(nodeId);
+            case MEMBER_UNHEARD -> memberUnheard(nodeId);
+            case MEMBER_LACKS_STATE_MACHINE -> memberLacksStateMachine(nodeId);
+            case NO_STATE_MACHINE -> NO_STATE_MACHINE;
+            case QUERY_FAILED ->
+                Status.INVALID_ARGUMENT.withDescription(Reason.QUERY_FAILED.sentence() + ": see the node's log");
+            case TTL_TOO_LARGE -> TTL_TOO_LARGE;
+            case SESSION_EXPIRED -> SESSION_EXPIRED;
+            case NOT_ELECTED -> NOT_ELECTED;
+            case NO_ELECTED_LEADER -> NO_ELECTED_LEADER;
+            case INVALID_TOKEN -> INVALID_TOKEN;
+            case AUTHENTICATION_FAILED -> AUTH_FAILED;
+            case AUTHENTICATION_DISABLED -> AUTH_NOT_ENABLED;
+            case PASSWORD_TOO_LONG -> PASSWORD_TOO_LONG;
+            case LEADER_LACKS_HASHED_PASSWORD -> LEADER_LACKS_HASHED_PASSWORD;
+            case BAD_MEMBER_URLS -> BAD_MEMBER_URLS;
+            case BAD_MEMBER_NAME -> BAD_MEMBER_NAME;
+            case MEMBER_NOT_FOUND -> MEMBER_NOT_FOUND;
+            case PEER_URL_EXISTS -> PEER_URL_EXISTS;
+            case MEMBER_HAS_RUN -> HAS_RUN;
+            case NOT_A_LEARNER -> NOT_A_LEARNER;
+            case LEARNER_NOT_READY -> LEARNER_NOT_READY;
+            case TOO_MANY_LEARNERS -> TOO_MANY_LEARNERS;
+            case LAST_VOTER -> NOT_ENOUGH_STARTED;
+            case UNHEALTHY_CLUSTER -> UNHEALTHY;
+            case CAPABILITY_MISSING -> precondition(Reason.CAPABILITY_MISSING.sentence());
+            case BAD_TRANSFEREE -> BAD_TRANSFEREE;
+            case TRANSFER_TIMED_OUT -> TRANSFER_TIMED_OUT;
+            case MALFORMED -> invalid("the store does not understand the request");
+            case COMPACTED -> COMPACTED;
+            case FUTURE_REVISION -> FUTURE_REVISION;
+            case DUPLICATE_KEY -> DUPLICATE_KEY;
+            case KEY_NOT_FOUND -> KEY_NOT_FOUND;
+            case REPLY_TOO_LARGE ->
+                Status.RESOURCE_EXHAUSTED.withDescription(PREFIX + "the answer is too large: a request that writes"
+                        + " returns at most 64 MiB; omit prev_kv, split the request, or read in a separate one");
+            case LEASE_NOT_FOUND -> LEASE_NOT_FOUND;
+            case LEASE_EXISTS -> LEASE_EXISTS;
+            case NOT_AUTHENTICATED -> USER_EMPTY;
+            case PERMISSION_DENIED -> PERMISSION_DENIED;
+            case USER_EXISTS -> precondition("user name already exists");
+            case USER_NOT_FOUND -> USER_NOT_FOUND;
+            case ROLE_EXISTS -> precondition("role name already exists");
+            case ROLE_NOT_FOUND -> ROLE_NOT_FOUND;
+            case ROLE_NOT_GRANTED -> precondition("role is not granted to the user");
+            case PERMISSION_NOT_GRANTED -> precondition("permission is not granted to the role");
+            case ROOT_USER_MISSING -> precondition("root user does not exist");
+            case ROOT_ROLE_MISSING -> precondition("root user does not have root role");
+            case ROOT_PROTECTED -> invalid("invalid auth management");
+        };
+    }
+
+    private static Status precondition(String text) {
+        return Status.FAILED_PRECONDITION.withDescription(PREFIX + text);
+    }
+
+    private static Status invalid(String text) {
+        return Status.INVALID_ARGUMENT.withDescription(PREFIX + text);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.seaworthy.service.protocol;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import dev.seaworthy.etcd.ResponseHeader;
+import java.util.function.LongSupplier;
+
+/**
+ * Creates the response headers of one member. Thread-safe.
+ *
+ * @param clusterId the cluster id
+ * @param nodeId the member that responds
+ * @param term provides the current term
+ */
+public record Headers(long clusterId, long nodeId, LongSupplier term) {
+    /** A header with this revision of the store. */
+    public ResponseHeader at(long revision) {
+        return ResponseHeader.newBuilder()
+                .setClusterId(clusterId)
+                .setMemberId(nodeId)
+                .setRevision(revision)
+                .setRaftTerm(term.getAsLong())
+                .build();
+    }
+
+    /** The revision in the header of a response. */
+    public static long revision(Message response) {
+        FieldDescriptor field = response.getDescriptorForType().findFieldByName("header");
+        return ((ResponseHeader) response.getField(field)).getRevision();
+    }
+}

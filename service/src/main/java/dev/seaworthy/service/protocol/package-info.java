@@ -1,0 +1,2 @@
+/** etcd's messages and statuses, converted from and to the values of the store and of the server core. */
+package dev.seaworthy.service.protocol;

@@ -1,0 +1,157 @@
+package dev.seaworthy.service.relay;
+
+import com.google.protobuf.ByteString;
+import dev.seaworthy.etcd.Compare.CompareResult;
+import dev.seaworthy.etcd.Compare.CompareTarget;
+import dev.seaworthy.etcd.DeleteRangeRequest;
+import dev.seaworthy.etcd.DeleteRangeResponse;
+import dev.seaworthy.etcd.PutRequest;
+import dev.seaworthy.etcd.PutResponse;
+import dev.seaworthy.etcd.RangeRequest;
+import dev.seaworthy.etcd.RangeResponse;
+import dev.seaworthy.etcd.RequestOp;
+import dev.seaworthy.etcd.ResponseOp;
+import dev.seaworthy.etcd.TxnRequest;
+import dev.seaworthy.etcd.TxnResponse;
+import dev.seaworthy.kv.Compare;
+import dev.seaworthy.kv.DeleteRange;
+import dev.seaworthy.kv.KeyValue;
+import dev.seaworthy.kv.KvOperation;
+import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.Put;
+import dev.seaworthy.kv.Range;
+import dev.seaworthy.kv.Transaction;
+import dev.seaworthy.service.protocol.FromEtcd;
+import dev.seaworthy.service.protocol.ToEtcd;
+import java.util.List;
+
+/** The inverses of {@link FromEtcd} and {@link ToEtcd}, for a member that is the client of another. */
+public final class KvMessages {
+    private KvMessages() {}
+
+    /** Converts an operation to the request that means the same. */
+    public static RequestOp request(KvOperation operation) {
+        RequestOp.Builder op = RequestOp.newBuilder();
+        if (operation instanceof Put put) {
+            op.setRequestPut(PutRequest.newBuilder()
+                    .setKey(ToEtcd.bytes(put.key()))
+                    .setValue(put.value() == null ? ByteString.EMPTY : ToEtcd.bytes(put.value()))
+                    .setIgnoreValue(put.value() == null)
+                    .setPrevKv(put.previous())
+                    .setLease(put.lease())
+                    .setIgnoreLease(put.keepsLease()));
+        } else if (operation instanceof DeleteRange delete) {
+            op.setRequestDeleteRange(DeleteRangeRequest.newBuilder()
+                    .setKey(ToEtcd.bytes(delete.keys().first()))
+                    .setRangeEnd(ToEtcd.bytes(delete.keys().end()))
+                    .setPrevKv(delete.previous()));
+        } else if (operation instanceof Transaction transaction) {
+            op.setRequestTxn(TxnRequest.newBuilder()
+                    .addAllCompare(transaction.conditions().stream()
+                            .map(KvMessages::compare)
+                            .toList())
+                    .addAllSuccess(
+                            transaction.then().stream().map(KvMessages::request).toList())
+                    .addAllFailure(transaction.otherwise().stream()
+                            .map(KvMessages::request)
+                            .toList()));
+        } else {
+            op.setRequestRange(range((Range) operation));
+        }
+        return op.build();
+    }
+
+    private static RangeRequest.Builder range(Range range) {
+        RangeRequest.SortTarget target = switch (range.order().target()) {
+            case KEY -> RangeRequest.SortTarget.KEY;
+            case VERSION -> RangeRequest.SortTarget.VERSION;
+            case CREATE_REVISION -> RangeRequest.SortTarget.CREATE;
+            case MOD_REVISION -> RangeRequest.SortTarget.MOD;
+            case VALUE -> RangeRequest.SortTarget.VALUE;
+        };
+        return RangeRequest.newBuilder()
+                .setKey(ToEtcd.bytes(range.keys().first()))
+                .setRangeEnd(ToEtcd.bytes(range.keys().end()))
+                .setRevision(range.revision())
+                .setLimit(range.limit())
+                .setKeysOnly(range.form() == Range.Form.KEYS)
+                .setCountOnly(range.form() == Range.Form.COUNT)
+                .setMinModRevision(range.filter().minMod())
+                .setMaxModRevision(range.filter().maxMod())
+                .setMinCreateRevision(range.filter().minCreate())
+                .setMaxCreateRevision(range.filter().maxCreate())
+                .setSortTarget(target)
+                .setSortOrder(
+                        range.order().descending() ? RangeRequest.SortOrder.DESCEND : RangeRequest.SortOrder.ASCEND);
+    }
+
+    private static dev.seaworthy.etcd.Compare compare(Compare condition) {
+        var compare = dev.seaworthy.etcd.Compare.newBuilder()
+                .setKey(ToEtcd.bytes(condition.keys().first()))
+                .setRangeEnd(ToEtcd.bytes(condition.keys().end()))
+                .setResult(CompareResult.valueOf(condition.relation().name()));
+        return switch (condition.target()) {
+            case VERSION ->
+                compare.setTarget(CompareTarget.VERSION)
+                        .setVersion(condition.number())
+                        .build();
+            case CREATE_REVISION ->
+                compare.setTarget(CompareTarget.CREATE)
+                        .setCreateRevision(condition.number())
+                        .build();
+            case MOD_REVISION ->
+                compare.setTarget(CompareTarget.MOD)
+                        .setModRevision(condition.number())
+                        .build();
+            case VALUE ->
+                compare.setTarget(CompareTarget.VALUE)
+                        .setValue(ToEtcd.bytes(condition.value()))
+                        .build();
+            case LEASE ->
+                compare.setTarget(CompareTarget.LEASE)
+                        .setLease(condition.number())
+                        .build();
+        };
+    }
+
+    static KvReply reply(PutResponse response) {
+        return new KvReply.PutReply(
+                response.getHeader().getRevision(), response.hasPrevKv() ? pair(response.getPrevKv()) : null);
+    }
+
+    static KvReply reply(DeleteRangeResponse response) {
+        return new KvReply.DeleteReply(
+                response.getHeader().getRevision(), response.getDeleted(), pairs(response.getPrevKvsList()));
+    }
+
+    static KvReply reply(TxnResponse response) {
+        List<KvReply> replies =
+                response.getResponsesList().stream().map(KvMessages::nested).toList();
+        return new KvReply.TransactionReply(response.getHeader().getRevision(), response.getSucceeded(), replies);
+    }
+
+    private static KvReply nested(ResponseOp op) {
+        if (op.hasResponseRange()) {
+            RangeResponse range = op.getResponseRange();
+            return new KvReply.RangeReply(
+                    range.getHeader().getRevision(), pairs(range.getKvsList()), range.getMore(), range.getCount());
+        } else if (op.hasResponsePut()) {
+            return reply(op.getResponsePut());
+        }
+        return op.hasResponseTxn() ? reply(op.getResponseTxn()) : reply(op.getResponseDeleteRange());
+    }
+
+    private static List<KeyValue> pairs(List<dev.seaworthy.etcd.mvccpb.KeyValue> pairs) {
+        return pairs.stream().map(KvMessages::pair).toList();
+    }
+
+    private static KeyValue pair(dev.seaworthy.etcd.mvccpb.KeyValue pair) {
+        return new KeyValue(
+                pair.getKey().toByteArray(),
+                pair.getValue().toByteArray(),
+                pair.getCreateRevision(),
+                pair.getModRevision(),
+                pair.getVersion(),
+                pair.getLease());
+    }
+}

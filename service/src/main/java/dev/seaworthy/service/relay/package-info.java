@@ -1,0 +1,2 @@
+/** Sends writes to the client port of a leader of release 0.2.0 or earlier, which takes no forwarded frames. */
+package dev.seaworthy.service.relay;
