@@ -169,13 +169,7 @@ final class CallGate {
         if (route.kind() == Kind.STREAM || route.kind() == Kind.LOCK) {
             openEnded.add(call);
         }
-        try {
-            route.handler().accept(request, call);
-        } catch (IllegalArgumentException unchecked) {
-            // A request that an adapter should have rejected must not halt the member, nor the next one it is sent to.
-            server.observer().onBug(unchecked);
-            call.end(new Outcome.Unknown<>(Cause.INTERNAL_ERROR));
-        }
+        server.guard(call, () -> route.handler().accept(request, call));
     }
 
     private Cause objection(Request<?> request, Route<?, ?> route, Credentials.Verified caller) {

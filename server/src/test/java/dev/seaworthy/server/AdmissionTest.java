@@ -97,6 +97,16 @@ class AdmissionTest {
     }
 
     @Test
+    void cancelledLockStaysCountedWhileItsWriteIsUnderWay() {
+        cutOffNode3();
+        Pending<LockRequest.QueueEntry> lock = cluster.submit(3, new LockRequest.Acquire(bytes("l"), 5, bytes("")));
+        cluster.core(3).close(lock.handle);
+        cluster.run(MILLI);
+
+        assertEquals(1, cluster.core(3).usage().admittedCalls());
+    }
+
+    @Test
     void stopEndsEveryCallWithItsExactOutcome() {
         cluster.call(1, new LockRequest.Acquire(bytes("l"), 0, bytes("")));
         Pending<LockRequest.QueueEntry> lock = cluster.submit(1, new LockRequest.Acquire(bytes("l"), 0, bytes("")));

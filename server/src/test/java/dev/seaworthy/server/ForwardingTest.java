@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.wire.FrameException;
+import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.server.TestCluster.Pending;
@@ -18,6 +20,7 @@ import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Outcome;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -69,6 +72,35 @@ class ForwardingTest {
 
         assertEquals(new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN), cluster.await(write));
         assertEquals(1, cluster.version("k"));
+    }
+
+    @Test
+    void framesWithImpossibleOffsetsHaltNoMember() {
+        List<Sent> copies = new ArrayList<>();
+        cluster.call(1, put("k", 600));
+        cluster.delivers = sent -> !sent.isForwarding() || copies.add(sent) && sent.from() == 2;
+        Pending<KvReply> write = cluster.submit(2, put("k", 1));
+        cluster.run(250 * MILLI);
+
+        // A poll ends with its offset; a chunk with the size of the result, its offset, and 500 bytes with their size.
+        cluster.deliver(withInt(copies.get(2), 4, 9_999));
+        cluster.deliver(withInt(copies.get(1), 512, 1));
+        cluster.heal();
+
+        assertNull(cluster.await(write).cause());
+    }
+
+    private static Sent withInt(Sent sent, int fromEnd, int value) {
+        try {
+            ServiceFrame frame = ServiceFrame.decode(sent.frame());
+            frame.body().putInt(frame.body().limit() - fromEnd, value);
+            ByteBuffer[] parts = frame.encode(0);
+            ByteBuffer whole =
+                    ByteBuffer.allocate(sent.frame().limit()).put(parts[0]).put(parts[1]);
+            return new Sent(sent.from(), sent.to(), whole.flip());
+        } catch (FrameException e) {
+            throw new AssertionError(e);
+        }
     }
 
     @Test

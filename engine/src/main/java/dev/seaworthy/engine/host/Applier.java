@@ -67,6 +67,10 @@ final class Applier {
     }
 
     /** Index of the last entry whose effect the state machine reflects. */
+    long appliedTerm() {
+        return appliedTerm;
+    }
+
     long appliedIndex() {
         return appliedIndex;
     }

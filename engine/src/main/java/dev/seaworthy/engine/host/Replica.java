@@ -289,6 +289,11 @@ public final class Replica {
         return applier.appliedIndex();
     }
 
+    /** The last entry whose effect the state machine reflects. */
+    public EntryId lastApplied() {
+        return new EntryId(applier.appliedTerm(), applier.appliedIndex());
+    }
+
     /** Index of the first entry whose payload is in memory. */
     long firstCachedIndex() {
         return log.firstIndex();

@@ -18,7 +18,13 @@ public sealed interface AuthRequest<R> extends Request<R> {
     record Enable() implements AuthRequest<Void> {}
 
     /** Adds a user, whose name is not empty; {@code password} is null for a user who has none. */
-    record AddUser(String user, Password password) implements AuthRequest<Void> {}
+    record AddUser(String user, Password password) implements AuthRequest<Void> {
+        public AddUser {
+            if (user.isEmpty()) {
+                throw new IllegalArgumentException("a name has at least one character");
+            }
+        }
+    }
 
     /** Replaces a password. As in etcd, a user who has none gets none, and an empty password prevents all logins. */
     record ChangePassword(String user, Password password) implements AuthRequest<Void> {}

@@ -92,9 +92,10 @@ final class FollowerLink {
         });
     }
 
-    private void reply(long number, Outcome<byte[]> outcome, int offset) {
+    private void reply(long number, Outcome<byte[]> outcome, int wantedOffset) {
         if (outcome instanceof Outcome.Done<byte[]> done) {
             byte[] result = done.value();
+            int offset = Math.min(wantedOffset, result.length);
             int size = Math.min(
                     result.length - offset, server.limits().forwarding().chunkBytes());
             byte[] content = Arrays.copyOfRange(result, offset, offset + size);

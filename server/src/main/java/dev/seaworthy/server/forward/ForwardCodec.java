@@ -7,6 +7,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.forward.ForwardMessage.Batch;
 import dev.seaworthy.server.leader.LeaderTask;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -103,9 +104,8 @@ final class ForwardCodec {
             case POLL -> new ForwardMessage.Poll(number, in.size());
             case MISSING -> new ForwardMessage.Missing(number);
             case CHUNK -> new ForwardMessage.Chunk(number, in.int64(), in.int64(), in.size(), in.size(), in.bytes());
-            case REJECTED ->
-                new ForwardMessage.Failure(number, new Outcome.Rejected<>(Cause.valueOf(in.text()), in.int64()));
-            case UNKNOWN -> new ForwardMessage.Failure(number, new Outcome.Unknown<>(Cause.valueOf(in.text())));
+            case REJECTED -> new ForwardMessage.Failure(number, new Outcome.Rejected<>(cause(in), in.int64()));
+            case UNKNOWN -> new ForwardMessage.Failure(number, new Outcome.Unknown<>(cause(in)));
             default -> throw new IllegalArgumentException("no message is of kind " + kind);
         };
     }
@@ -123,6 +123,15 @@ final class ForwardCodec {
         } else {
             write(((LeaderTask.MemberChange) task).change(), out);
         }
+    }
+
+    /** A later release may have further causes. */
+    private static Cause cause(FieldReader in) {
+        String name = in.text();
+        return Arrays.stream(Cause.values())
+                .filter(it -> it.name().equals(name))
+                .findFirst()
+                .orElse(Cause.INTERNAL_ERROR);
     }
 
     private static Identity user(FieldReader in) {

@@ -31,6 +31,12 @@ sealed interface ForwardMessage {
     /** To the follower: the task has succeeded, and this is its result from {@code offset} on. */
     record Chunk(long number, long revision, long index, int resultBytes, int offset, byte[] content)
             implements ForwardMessage {
+        public Chunk {
+            if (content.length > resultBytes - offset) {
+                throw new IllegalArgumentException("a chunk beyond the end of its result");
+            }
+        }
+
         @Override
         public long bytes() {
             return content.length;

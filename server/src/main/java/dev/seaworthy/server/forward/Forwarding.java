@@ -90,11 +90,13 @@ public final class Forwarding implements ServedStore.Listener {
     }
 
     private void onRequests(ServiceFrame frame, Batch batch) {
-        if (frame.term() == ledTerm) {
+        FollowerLink.Id id = new FollowerLink.Id(frame.from(), batch.boot(), ledTerm);
+        // A member that has just been removed, maybe by its own request, still gets its outcomes.
+        boolean known =
+                followers.containsKey(id) || server.raft().configuration().contains(frame.from());
+        if (frame.term() == ledTerm && known) {
             followers
-                    .computeIfAbsent(
-                            new FollowerLink.Id(frame.from(), batch.boot(), ledTerm),
-                            id -> new FollowerLink(server, id, executor, replying::add))
+                    .computeIfAbsent(id, first -> new FollowerLink(server, id, executor, replying::add))
                     .onRequests(batch);
         }
     }
@@ -119,7 +121,7 @@ public final class Forwarding implements ServedStore.Listener {
             followers.clear();
         }
         if (!leaders.isEmpty() && leaders.firstKey() < term) {
-            long appliedTerm = server.raft().termAt(server.replica().appliedIndex());
+            long appliedTerm = server.replica().lastApplied().term();
             List.copyOf(leaders.headMap(term).values()).forEach(link -> link.onLaterTerm(appliedTerm));
             leaders.headMap(term).values().removeIf(link -> link.count() == 0);
         }

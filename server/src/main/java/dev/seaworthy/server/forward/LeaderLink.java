@@ -128,7 +128,7 @@ final class LeaderLink {
     }
 
     private void onChunk(ForwardedTask task, ForwardMessage.Chunk chunk) {
-        if (chunk.offset() != task.receivedBytes) {
+        if (chunk.offset() != task.receivedBytes || task.result != null && task.result.length != chunk.resultBytes()) {
             return;
         }
         if (task.result == null) {

@@ -152,8 +152,8 @@ final class LockAcquisition {
         if (phase == Phase.WAITING || phase == Phase.CHECKING) {
             leave(cause);
         }
-        if (cause == Cause.TIMED_OUT || cause == Cause.CANCELLED) {
-            // The client cannot wait until the entry is deleted.
+        // The client cannot wait until the entry is deleted. A cancelled join stays counted, as any write does.
+        if (cause == Cause.TIMED_OUT || cause == Cause.CANCELLED && phase != Phase.JOINING) {
             call.end(new Outcome.Unknown<>(cause == Cause.TIMED_OUT ? Cause.OUTCOME_UNKNOWN : cause));
         }
     }

@@ -109,7 +109,7 @@ public final class MaintenanceHandler {
             }
             backups++;
             call.onClose(() -> backups--);
-            EntryId last = new EntryId(server.raft().term(), server.replica().appliedIndex());
+            EntryId last = server.replica().lastApplied();
             call.end(server.done(
                     new MaintenanceRequest.Captured(last, server.store().snapshot())));
         });

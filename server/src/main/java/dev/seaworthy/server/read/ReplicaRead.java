@@ -46,7 +46,7 @@ public final class ReplicaRead {
         query(server, call.scope(), BARRIER, false, outcome -> {
             if (outcome.cause() == null) {
                 call.scope().onAbort(call::reject);
-                next.run();
+                server.guard(call, next);
             } else {
                 call.reject(outcome.cause());
             }

@@ -5,7 +5,9 @@ import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.call.Scope;
 import dev.seaworthy.server.call.Scopes;
 import dev.seaworthy.server.call.Timers;
@@ -69,6 +71,16 @@ public record ServerContext(
     /** A successful outcome that reflects the current state. */
     public <R> Outcome.Done<R> done(R value) {
         return new Outcome.Done<>(value, view().revision(), replica.appliedIndex());
+    }
+
+    /** Runs a step of a call. A request that an adapter should have rejected must not halt one member after another. */
+    public void guard(ActiveCall<?> call, Runnable step) {
+        try {
+            step.run();
+        } catch (IllegalArgumentException invalid) {
+            observer().onBug(invalid);
+            call.end(new Outcome.Unknown<>(Cause.INTERNAL_ERROR));
+        }
     }
 
     /** Runs an attempt after a pause. Returns false, and does nothing, if that would be too late for the scope. */

@@ -114,9 +114,19 @@ final class WriteOperation<R> {
                 && leaderId != server.nodeId()) {
             phase = Phase.APPLYING;
             awaitedIndex = result.index();
-            writer.awaitApplied(awaitedIndex, () -> end(write.decode().decode(result, leaderId)));
+            writer.awaitApplied(awaitedIndex, () -> end(decode(result, leaderId)));
         } else {
-            end(write.decode().decode(result, leaderId));
+            end(decode(result, leaderId));
+        }
+    }
+
+    /** Another member's bytes must not halt this one. */
+    private Outcome<R> decode(Outcome.Done<byte[]> result, long leaderId) {
+        try {
+            return write.decode().decode(result, leaderId);
+        } catch (IllegalArgumentException | ClassCastException malformed) {
+            server.observer().onBug(malformed);
+            return new Outcome.Unknown<>(Cause.INTERNAL_ERROR);
         }
     }
 
