@@ -10,9 +10,9 @@ import dev.seaworthy.storage.StoreIdentity;
 import java.nio.file.Path;
 
 /**
- * The state with which a new cluster of {@link KvServer}s starts: one in which leases are enabled. Release 0.1.0
- * refuses to start with it, so the leader allows leases, users and a state machine without having heard from every
- * member. Release 0.2.0 reads it like any snapshot. Thread-safe.
+ * The state with which a new cluster of servers starts: one in which leases are enabled. Release 0.1.0 refuses to start
+ * with it, so the leader allows leases, users and a state machine without having heard from every member. Release 0.2.0
+ * reads it like any snapshot. Thread-safe.
  */
 public final class InitialState {
     private InitialState() {}

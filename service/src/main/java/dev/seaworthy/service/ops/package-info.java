@@ -6,8 +6,6 @@
  *   <li>{@link dev.seaworthy.service.ops.Health} defines when a member is live, ready and healthy; pure functions.
  *   <li>{@link dev.seaworthy.service.ops.Probes} collects the necessary information from a running member.
  *   <li>{@link dev.seaworthy.service.ops.Meters} records events as they happen, such as latencies and calls.
- *   <li>{@link dev.seaworthy.service.ops.MeteredStateMachine} observes the store, and so also gives the services its
- *       newest state, its cluster time and its share of the heap.
  *   <li>{@link dev.seaworthy.service.ops.NodeFamilies} converts a member's status to metrics; pure functions.
  *   <li>{@link dev.seaworthy.service.ops.OpsServer} is the HTTP server.
  * </ul>
