@@ -79,10 +79,14 @@ final class ServedCluster implements Environment {
         long withinNanos = 2 * spec.limits().calls().timeoutNanos()
                 + IDLE_WITHIN_UNITS * scenario().progressUnitNanos();
         for (int node = 1; node <= scenario().nodes(); node++) {
-            String load = isMember(node) ? server(node).load() : null;
-            if (load != null) {
+            if (isMember(node) && !server(node).isIdle()) {
                 if (now() - restSinceNanos > withinNanos) {
-                    report("Idle", "NOT_IDLE", Sentence.node(node), " has no clients any more, but still holds ", load);
+                    report(
+                            "Idle",
+                            "NOT_IDLE",
+                            Sentence.node(node),
+                            " has no clients any more, but still holds ",
+                            server(node).load());
                 }
                 return false;
             }

@@ -14,7 +14,7 @@ public sealed interface WatchEvent extends RunEvent {
     record Asked(int watcher, int node, long from) implements WatchEvent {
         @Override
         public String line() {
-            return "asks n" + node + " for the events from revision " + from + " on";
+            return "asks n" + node + " for the events from " + (from == 0 ? "now" : "revision " + from) + " on";
         }
     }
 
@@ -60,11 +60,11 @@ public sealed interface WatchEvent extends RunEvent {
         }
     }
 
-    /** A message to a watcher is lost, and its stream with it. */
+    /** The connection of a watcher breaks, and its stream with it. */
     record Broken(int watcher, int node) implements WatchEvent {
         @Override
         public String line() {
-            return "loses a message from n" + node + ", which ends the stream";
+            return "loses its connection to n" + node + ", which ends the stream";
         }
     }
 }

@@ -51,6 +51,7 @@ public final class HeldLeaseOracle {
     private long leaptNanos = -1;
     private long calmSinceNanos = Long.MAX_VALUE;
     private long checkedNanos;
+    private long appliedNanos;
 
     /** A lease from its grant to its end. */
     private static final class Known {
@@ -92,6 +93,11 @@ public final class HeldLeaseOracle {
     /** The clock of a machine leaps forward. */
     public void leapt(long now) {
         leaptNanos = now;
+    }
+
+    /** The first replica has applied a command of any kind, and with it a cluster time. */
+    public void applied(long now) {
+        appliedNanos = now;
     }
 
     /** The first replica has executed a command, which led to this state. */
@@ -179,6 +185,14 @@ public final class HeldLeaseOracle {
      * @param calmNanos since when the cluster has been calm under one leader; {@link Long#MAX_VALUE} if it is not
      */
     public void checkExpiry(long now, long calmNanos) {
+        long idleNanos = bySlowestClock(now - Math.max(calmNanos, appliedNanos));
+        if (!known.isEmpty() && idleNanos > idleNanosMax + reactionNanos) {
+            sink.report(
+                    HELD_LEASE,
+                    "NO_ENTRY",
+                    "there are leases, but the log has got no entry for " + idleNanos / 1_000_000 + " ms,",
+                    " which a new leader would add to each of them");
+        }
         for (Known lease : known.values()) {
             if (calmNanos != calmSinceNanos) {
                 lease.spentNanos += Math.max(0, clusterNanos(lease, checkedNanos) - idleNanosMax - reactionNanos);
@@ -201,8 +215,11 @@ public final class HeldLeaseOracle {
 
     /** How far the slowest clock has advanced for a lease in the last calm period, up to this time. */
     private long clusterNanos(Known lease, long untilNanos) {
-        long nanos = Math.max(0, untilNanos - Math.max(calmSinceNanos, lease.renewedNanos));
-        return nanos + nanos / 1_000_000 * slowestPpm;
+        return bySlowestClock(untilNanos - Math.max(calmSinceNanos, lease.renewedNanos));
+    }
+
+    private long bySlowestClock(long nanos) {
+        return nanos <= 0 ? 0 : nanos + nanos / 1_000_000 * slowestPpm;
     }
 
     /** Whether there are no leases but those of tokens, which have negative ids and last while watchers use them. */

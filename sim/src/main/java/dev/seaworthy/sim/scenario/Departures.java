@@ -41,7 +41,11 @@ public final class Departures {
         for (int i = 0; i < scenario.machines().size(); i++) {
             departures.machine("n" + (i + 1), scenario.machines().get(i));
         }
-        departures.sessions(scenario.sessions());
+        if (scenario.effectiveServer() == null) {
+            departures.sessions(scenario.sessions());
+        } else {
+            departures.server(scenario.effectiveServer(), ServerSpec.plain(scenario.progressUnitNanos()));
+        }
         return departures.words;
     }
 
@@ -131,6 +135,20 @@ public final class Departures {
         if (machine.capabilities() != Capabilities.ALL) {
             words.add(name + " starts with an older release");
         }
+    }
+
+    private void server(ServerSpec server, ServerSpec plain) {
+        words.add("clients call a server");
+        if (!server.limits().equals(plain.limits())) {
+            words.add("the server has other limits");
+        }
+        if (!server.watchLimits().equals(plain.watchLimits())) {
+            words.add("watches have other limits");
+        }
+        server.relayNodes().forEach(node -> words.add("n" + node + " does not announce forwarding"));
+        share(server.etcdClientPpm(), "of clients follow the rules of etcd's Go client");
+        share(server.cancelPpm(), "of operations are cancelled");
+        share(server.slowReaderPpm(), "of responses are read slowly");
     }
 
     private void sessions(SessionLimits sessions) {

@@ -39,6 +39,8 @@ public final class ScenarioGenerator {
     private static final int WATCHED_PERCENT = 30;
     private static final int LOCKED_PERCENT = 30;
     private static final int USERS_PERCENT = 20;
+    private static final int LONG_WORKLOAD_PERCENT = 40;
+    private static final int CALM_WORKLOAD_UNITS = 20;
     private static final long LEASED_STORM_NANOS_MIN = 3_000_000_000L;
 
     private final long seed;
@@ -91,9 +93,13 @@ public final class ScenarioGenerator {
 
     /** The scenario of a seed in a portfolio. Deterministic. */
     public static Scenario generate(long seed, Portfolio portfolio) {
+        return new ScenarioGenerator(seed, portfolio).withServer(generateWithoutServer(seed, portfolio));
+    }
+
+    /** The same before a server is drawn, for a state machine other than the store. Deterministic. */
+    public static Scenario generateWithoutServer(long seed, Portfolio portfolio) {
         ScenarioGenerator generator = new ScenarioGenerator(seed, portfolio);
-        return generator.withServer(
-                generator.profile == Profile.CORPUS ? generator.mutant() : generator.scenario(portfolio.nodes()));
+        return generator.profile == Profile.CORPUS ? generator.mutant() : generator.scenario(portfolio.nodes());
     }
 
     /** Draws a server for a scenario that needs one, about every second, and lets more of its features meet. */
@@ -103,8 +109,24 @@ public final class ScenarioGenerator {
         }
         Dice dice = dice(Dice.Part.SERVED_WORKLOAD);
         WorkloadSpec drawn = scenario.workload();
-        Integer leasePpm = drawn.hasLeases() || dice.chance(40) ? dice.logUniform(30_000, 200_000) : null;
-        WorkloadSpec workload = drawn.with(
+        Integer leasePpm = drawn.hasLeases() || dice.chance(40) ? dice.logUniform(60_000, 300_000) : null;
+        // An operation of a server's client takes several calls, so half as many cost about as much.
+        int part = scenario.operations() == null ? 2 : 1;
+        int operations = Math.max(1, drawn.operationsPerClient() / part);
+        // Some oracles need a long calm period, so some workloads go on after the heal.
+        long thinkMeanNanos = dice.chance(LONG_WORKLOAD_PERCENT)
+                ? (scenario.healNanos() + CALM_WORKLOAD_UNITS * scenario.progressUnitNanos()) / operations
+                : drawn.thinkMeanNanos() * part;
+        WorkloadSpec workload = new WorkloadSpec(
+                drawn.clients(),
+                operations,
+                drawn.keys(),
+                drawn.getPpm(),
+                drawn.anywherePpm(),
+                drawn.localPpm(),
+                thinkMeanNanos,
+                drawn.retryNanos(),
+                drawn.giveUpNanos(),
                 leasePpm,
                 drawn.watchers() != null || dice.chance(30) ? dice.between(1, 3) : null,
                 drawn.hasUsers() || dice.chance(30) ? dice.logUniform(50_000, 400_000) : null,

@@ -129,12 +129,14 @@ public final class SimServer {
         List.copyOf(connections).forEach(Connection::reset);
     }
 
-    /** What the server still holds, in words; null if it is idle. */
+    /** What the server still holds, in words. */
     public String load() {
-        if (!core.usage().isIdle()) {
-            return core.usage().toString();
-        }
-        return watches.isIdle() ? null : "watches";
+        return core.usage() + (watches.isIdle() ? "" : " and watches");
+    }
+
+    /** Whether the server holds nothing. */
+    public boolean isIdle() {
+        return core.usage().isIdle() && watches.isIdle();
     }
 
     int node() {

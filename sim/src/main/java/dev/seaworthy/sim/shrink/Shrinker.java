@@ -43,6 +43,7 @@ public final class Shrinker {
             Calmer::replicas,
             Calmer::limits,
             Calmer::store,
+            PlainerServer::of,
             Calmer::clients,
             Rounder::faults,
             Rounder::actions,

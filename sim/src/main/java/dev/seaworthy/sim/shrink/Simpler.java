@@ -14,8 +14,14 @@ public final class Simpler {
     private static final int HEAL_PARTS = 8;
     private static final long MILLI = 1_000_000;
 
-    private static final List<Simplification> CALMER =
-            List.of(Calmer::machines, Calmer::network, Calmer::disks, Calmer::replicas, Calmer::limits, Calmer::store);
+    private static final List<Simplification> CALMER = List.of(
+            Calmer::machines,
+            Calmer::network,
+            Calmer::disks,
+            Calmer::replicas,
+            Calmer::limits,
+            Calmer::store,
+            PlainerServer::of);
 
     private static final List<Simplification> ROUNDER = List.of(Rounder::faults, Rounder::actions);
 

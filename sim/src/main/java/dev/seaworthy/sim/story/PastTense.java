@@ -110,7 +110,10 @@ final class PastTense {
         on(
                 WatchEvent.Asked.class,
                 STEP,
-                e -> say("asked ", node(e.node()), " for the events from revision " + e.from() + " on"));
+                e -> say(
+                        "asked ",
+                        node(e.node()),
+                        " for the events from " + (e.from() == 0 ? "then" : "revision " + e.from()) + " on"));
         on(
                 WatchEvent.Got.class,
                 STEP - 10,
@@ -126,7 +129,10 @@ final class PastTense {
                 WatchEvent.Denied.class,
                 STEP + 10,
                 e -> say("learned from ", node(e.node()), " that its user was not allowed to read the keys"));
-        on(WatchEvent.Broken.class, STEP, e -> say("lost a message from ", node(e.node()), ", which ended its stream"));
+        on(
+                WatchEvent.Broken.class,
+                STEP,
+                e -> say("lost its connection to ", node(e.node()), ", which ended its stream"));
     }
 
     private PastTense() {}

@@ -217,7 +217,9 @@ public final class Simulation {
 
     /** The scenario of a seed in this simulation. */
     public Scenario scenario(long seed) {
-        Scenario drawn = ScenarioGenerator.generate(seed, settings.portfolio());
+        Scenario drawn = subject instanceof UserSubject
+                ? ScenarioGenerator.generateWithoutServer(seed, settings.portfolio())
+                : ScenarioGenerator.generate(seed, settings.portfolio());
         return subject instanceof UserSubject
                 ? settings.tailor(drawn, OWN + ", " + drawn.profile(), seed % 2 != 0, false)
                 : settings.tailor(drawn, drawn.profile(), true, true);

@@ -116,8 +116,17 @@ class HeldLeaseOracleTest {
         assertEquals(List.of("STAYS"), violations);
     }
 
+    @Test
+    void aLogWithoutEntriesIsReportedWhileThereAreLeases() {
+        oracle.checkExpiry(1_350 * MILLI, 0);
+        assertEquals(List.of(), violations);
+        oracle.checkExpiry(1_400 * MILLI, 0);
+        assertEquals(List.of("NO_ENTRY"), violations);
+    }
+
     private void calm(long sinceMillis, long untilMillis) {
         oracle.checkExpiry(sinceMillis * MILLI, sinceMillis * MILLI);
+        oracle.applied(untilMillis * MILLI);
         oracle.checkExpiry(untilMillis * MILLI, sinceMillis * MILLI);
     }
 }

@@ -227,6 +227,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("630ea393e9cb863c3c73334e5ee569d1", digest.hex());
+        assertEquals("c5f924e2f0b454fe26c6be77d4158407", digest.hex());
     }
 }

@@ -19,6 +19,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.watch.WatchCommand;
 import dev.seaworthy.server.watch.WatchReply;
+import dev.seaworthy.sim.event.WatchEvent;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.ResponseListener;
 import dev.seaworthy.sim.server.SimServer;
@@ -208,6 +209,7 @@ final class CoreTransport {
         }
 
         void open(Watch watch, long startRevision) {
+            world.tell(() -> new WatchEvent.Asked((int) exchange.operation.number, exchange.node, startRevision));
             WatchCommand.Options options = new WatchCommand.Options(watch.puts(), watch.deletes(), true, true, true);
             WatchCommand create = new WatchCommand.Create(0, watch.keys(), startRevision, options);
             attempts.put(
@@ -244,6 +246,7 @@ final class CoreTransport {
 
         @Override
         public void onConnectionLost(boolean sent) {
+            world.tell(() -> new WatchEvent.Broken((int) exchange.operation.number, exchange.node));
             exchange.onConnectionLost(sent);
         }
     }

@@ -5,6 +5,7 @@ import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.watch.WatchCommand;
 import dev.seaworthy.server.watch.WatchReply;
+import dev.seaworthy.sim.event.WatchEvent;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.server.RemoteWatchStream;
 import java.util.ArrayDeque;
@@ -95,6 +96,7 @@ final class EtcdWatchStream implements Channel.StreamListener {
 
     private void create(Resumable it) {
         creating.add(it);
+        operation.world.tell(() -> new WatchEvent.Asked((int) operation.number, node, it.nextRevision));
         DrawSequence draws = operation.draws;
         WatchCommand.Options options = new WatchCommand.Options(
                 it.watch.puts(), it.watch.deletes(), draws.percent(50), draws.percent(50), draws.percent(50));
@@ -189,6 +191,7 @@ final class EtcdWatchStream implements Channel.StreamListener {
 
     @Override
     public void onConnectionLost(boolean sent) {
+        operation.world.tell(() -> new WatchEvent.Broken((int) operation.number, node));
         reopen();
     }
 

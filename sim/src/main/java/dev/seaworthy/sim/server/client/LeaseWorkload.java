@@ -10,7 +10,7 @@ import java.util.List;
 /** Operations on leases. Stateless. */
 final class LeaseWorkload {
     private static final int TTL_SECONDS_MAX = 4;
-    private static final int HELD_UNITS_MAX = 8;
+    private static final int HELD_UNITS_MAX = 10;
 
     private LeaseWorkload() {}
 

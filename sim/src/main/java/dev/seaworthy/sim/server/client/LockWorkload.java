@@ -85,7 +85,7 @@ final class LockWorkload implements ClientLibrary.SessionListener {
 
     private void resign(LockRequest.QueueEntry entry) {
         operation.after(
-                operation.draws.logUniform(1, operation.units(1)),
+                operation.draws.percent(50) ? 1 : operation.draws.between(1, operation.units(4)),
                 () -> library.call(operation, new LockRequest.Resign(entry), outcome -> {
                     if (session == null) {
                         operation.end(outcome);

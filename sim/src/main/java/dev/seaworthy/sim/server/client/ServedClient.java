@@ -31,7 +31,7 @@ final class ServedClient {
     private final int number;
     private final WorkloadSpec workload;
     private final Libraries libraries;
-    /** By number, the operations before the heal and their times; null if the client performs its whole workload. */
+    /** By number, the operations and their times; null if the client performs its whole workload. */
     private final TreeMap<Long, Long> steps;
 
     private final List<Operation> begun = new ArrayList<>();
@@ -74,16 +74,13 @@ final class ServedClient {
         if (world.draws().chance(burstPpm, Concern.WORKLOAD, number, operation, 0)) {
             return 0;
         }
-        long meanNanos = workload.thinkMeanNanos() / (CERTAIN_PPM - burstPpm) * CERTAIN_PPM;
+        long meanNanos = (long) ((double) workload.thinkMeanNanos() * CERTAIN_PPM / (CERTAIN_PPM - burstPpm));
         return world.draws().exponential(meanNanos, Concern.WORKLOAD, number, operation, 1);
     }
 
     private void begin(Operation operation) {
         boolean reads = operation.draws.chance(workload.getPpm());
-        boolean stormOver = steps == null && world.now() >= world.scenario().healNanos();
-        if (stormOver) {
-            return;
-        } else if (world.isActive(FaultKind.IDLE) || !reads && world.isActive(FaultKind.READ_ONLY)) {
+        if (world.isActive(FaultKind.IDLE) || !reads && world.isActive(FaultKind.READ_ONLY)) {
             world.tell(() -> new ClientEvent.OperationLeftOut(number, operation.number));
             return;
         }

@@ -60,6 +60,7 @@ final class AvailabilityOracle {
     private boolean isAvoidable(CallRecord<?> call, Cause cause) {
         ServerSpec spec = cluster.spec();
         boolean ample = spec.hasAmpleCapacity()
+                && cluster.scenario().disk().queueBatchesMax() == null
                 && cluster.scenario().limits().uncommittedBytesMax() >= Limits.DEFAULT.uncommittedBytesMax();
         if (cause == Cause.TOO_MANY_REQUESTS) {
             return ample;

@@ -33,9 +33,9 @@ final class LockOracle {
 
     private static final KeyRange QUEUES = KeyRange.prefix(PREFIX.getBytes(US_ASCII));
     /** How long a calm cluster may take to remove an abandoned entry, in progress units and in pauses. */
-    private static final int REMOVAL_UNITS = 4;
+    private static final int REMOVAL_UNITS = 2;
 
-    private static final int REMOVAL_PAUSES = 24;
+    private static final int REMOVAL_PAUSES = 4;
 
     /** How long it may take to join a queue, in progress units. */
     private static final int JOIN_UNITS = 2;
@@ -152,7 +152,8 @@ final class LockOracle {
     private boolean hasJoined(CallRecord<?> call) {
         long timeoutNanos = cluster.spec().limits().calls().timeoutNanos();
         long joinNanos = JOIN_UNITS * cluster.scenario().progressUnitNanos();
-        return AvailabilityOracle.wasCalm(cluster, call)
+        return call.atCurrentMember
+                && cluster.calmSinceNanos() <= call.arrivedNanos
                 && timeoutNanos > 2 * joinNanos
                 && cluster.now() > call.arrivedNanos + joinNanos;
     }
@@ -160,6 +161,10 @@ final class LockOracle {
     private boolean isOverdue(Abandoned owner, ByteBuffer value) {
         long removalNanos = REMOVAL_UNITS * cluster.scenario().progressUnitNanos()
                 + REMOVAL_PAUSES * cluster.spec().limits().calls().pauseNanos();
+        if (cluster.calmSinceNanos() > owner.sinceNanos()) {
+            // An attempt from before the calm may have to time out first.
+            removalNanos += cluster.spec().limits().calls().timeoutNanos();
+        }
         int node = owner.call().node;
         return owner.call().rejection() != null
                 || cluster.now() - removalNanos > Math.max(owner.sinceNanos(), cluster.calmSinceNanos())

@@ -102,7 +102,7 @@ final class Logins {
     boolean areValid(CallRecord<?> call) {
         List<State> states = log.since(call.authenticatedIndex);
         Login login = login(call);
-        if (login != null && !isUnexpired(login, 0)) {
+        if (login != null && !(call.atCurrentMember && isUnexpired(login, 0))) {
             return false;
         }
         User first = userIn(call, states.get(0));

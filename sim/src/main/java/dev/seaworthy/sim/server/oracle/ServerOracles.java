@@ -79,6 +79,7 @@ public final class ServerOracles {
     /** The first replica has applied a command, with this result and this state of the store. */
     public void executed(LogEntry entry, byte[] result, StoreView store) {
         State state = log.append(entry, result, store);
+        leases.applied(cluster.now());
         if (CommittedLog.isForApplication(entry.payload())) {
             application.executed(entry, result);
         } else if (state.tookEffect()) {

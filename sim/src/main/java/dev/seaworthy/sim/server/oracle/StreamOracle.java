@@ -99,13 +99,17 @@ public final class StreamOracle {
         }
         report(
                 "FORBIDDEN",
-                "sent revision " + revision + " of " + watch.keys() + " to " + user + ", who may not read it");
+                "sent revision " + revision + " of " + watch.keys() + " to " + who() + ", who may not read it");
     }
 
     private void checkDenial(KeyRange keys, long sinceIndex) {
         if (log.since(sinceIndex).stream().allMatch(state -> mayRead(state, keys))) {
-            report("WRONGLY_DENIED", "denied a watch of " + keys + " to " + user + ", who may read them");
+            report("WRONGLY_DENIED", "denied a watch of " + keys + " to " + who() + ", who may read them");
         }
+    }
+
+    private String who() {
+        return user == null ? "an anonymous caller" : "user " + user.user();
     }
 
     private boolean mayRead(State state, KeyRange keys) {
@@ -113,6 +117,6 @@ public final class StreamOracle {
     }
 
     private void report(String code, String what) {
-        cluster.report(WatchOracle.WATCHES, code, node(node), ", serving w" + watcher + ", " + what);
+        cluster.report(WatchOracle.WATCHES, code, node(node), ", serving " + WatchOracle.name(watcher) + ", " + what);
     }
 }

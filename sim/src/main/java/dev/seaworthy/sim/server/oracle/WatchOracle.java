@@ -43,6 +43,11 @@ public final class WatchOracle {
         history.add(List.of()); // at revision 1 the store is empty
     }
 
+    /** The name of a watcher; 0 stands for any other client. */
+    static String name(int watcher) {
+        return watcher == 0 ? "a client" : "w" + watcher;
+    }
+
     /** Begins to judge a watch, whose first revision is not 0. */
     public Cursor open(int watcher, Watch watch) {
         return new Cursor(watcher, watch);
@@ -152,7 +157,7 @@ public final class WatchOracle {
 
         /** Returns false. */
         private boolean report(String code, String what) {
-            sink.report(WATCHES, code, "w", watcher, what);
+            sink.report(WATCHES, code, name(watcher), what);
             return false;
         }
     }
