@@ -16,6 +16,9 @@ record Mutant(String path, long line, int start, int end, String replacement, St
     /** The parts that are mutated, as folders of packages. */
     static final List<String> PARTS = List.of("engine/core", "engine/host", "engine/session", "storage");
 
+    /** Further parts, each of which is mutated only if it is asked for by its name. */
+    static final List<String> PARTS_ON_REQUEST = List.of("server", "retry");
+
     /** The folder of a part's sources, from the project's folder. */
     static String folderOf(String part) {
         return part.split("/", 2)[0] + "/src/main/java/dev/seaworthy/" + part;

@@ -29,7 +29,7 @@ record MutantBuild(List<Mutant> mutants, Path folder) implements AutoCloseable {
      */
     static List<Mutant> draw(Path home, String only, int count, long draw) throws IOException {
         List<Mutant> all = new ArrayList<>();
-        for (String part : Mutant.PARTS) {
+        for (String part : Mutant.PARTS_ON_REQUEST.contains(only) ? List.of(only) : Mutant.PARTS) {
             all.addAll(Mutator.mutantsOf(home, Mutant.folderOf(part)));
         }
         Set<Mutant> drawn = all.stream()

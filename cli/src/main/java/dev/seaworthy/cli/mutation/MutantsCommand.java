@@ -53,7 +53,7 @@ public final class MutantsCommand implements Callable<Integer> {
     @Option(
             names = "--only",
             paramLabel = "TEXT",
-            description = "Only mutants of a part, such as engine/core, or with this in their "
+            description = "Only mutants of a part, such as engine/core, server or retry, or with this in their "
                     + "names, such as Elections.onPreVote.")
     private String only = "";
 
