@@ -39,7 +39,8 @@ class ZooTest {
             "append-not-synced",
             "deposed-leader-not-told",
             "unanswered-entries-sent-with-every-heartbeat",
-            "lost-chunk-never-resent");
+            "lost-chunk-never-resent",
+            "forwarded-write-not-deduplicated");
 
     @TestFactory
     Stream<DynamicTest> everyPatchAppliesAndCompilesAndShowsInItsScenario() throws IOException {
@@ -72,6 +73,15 @@ class ZooTest {
                     .hunt(patch, broken);
             assertTrue(result.isFound(), () -> patch.name() + " was not found within " + SEEDS_MAX + " seeds");
         }
+    }
+
+    @Test
+    void theScenarioOfIdleLeasesFailsWithoutTheIdleEntry() throws IOException, ZooPatchException {
+        Scenario scenario =
+                ScenarioJson.read(CORPUS.resolveSibling("scenarios/leaders-change-faster-than-a-lease-ends.json"));
+        ZooPatch patch = ZooPatch.read(HOME.resolve("zoo/108-no-entry-while-leases-idle.patch"));
+        Optional<Violation> found = new BrokenRuns(BrokenBuild.of(patch, HOME)).run(scenario, null);
+        assertTrue(found.isPresent() && found.get().isAs(scenario.expect()), found::toString);
     }
 
     @Test
