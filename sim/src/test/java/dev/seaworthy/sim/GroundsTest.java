@@ -42,7 +42,7 @@ class GroundsTest {
     @Test
     void clientsAreToldWhyTheyAreRefused() {
         List<String> refused = new ArrayList<>();
-        ScenarioRun.run(ScenarioGenerator.generate(1, 0), (atNanos, event) -> {
+        ScenarioRun.run(ScenarioGenerator.generate(firstSeedWithoutServer(), 0), (atNanos, event) -> {
             if (event instanceof AnswerSent answer && answer.answer().startsWith("refused")) {
                 refused.add(answer.answer());
             }
@@ -51,5 +51,13 @@ class GroundsTest {
         for (String answer : refused) {
             assertTrue(answer.matches("refused, (?:n\\d+ leads: )?\\w.*"), answer);
         }
+    }
+
+    private static long firstSeedWithoutServer() {
+        long seed = 1;
+        while (ScenarioGenerator.generate(seed, 0).server() != null) {
+            seed++;
+        }
+        return seed;
     }
 }

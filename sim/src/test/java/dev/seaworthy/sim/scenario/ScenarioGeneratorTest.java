@@ -72,16 +72,17 @@ class ScenarioGeneratorTest {
             assertTrue(action.count() == 1 || action.kind() == ActionKind.SWAP, () -> "seed " + seed + ", " + action);
         }
         WorkloadSpec workload = scenario.workload();
+        boolean served = scenario.server() != null;
+        assertEquals(served, scenario.effectiveServer() != null);
         assertTrue(isWithin(workload.clients(), 2, 4)
-                && isWithin(workload.operationsPerClient(), slow ? 10 : 110, slow ? 30 : 240));
+                && isWithin(workload.operationsPerClient() * (served ? 2L : 1L), slow ? 10 : 110, slow ? 30 : 240));
+        long lastNanos = scenario.healNanos() + (served ? 20 * scenario.progressUnitNanos() : 0);
         assertTrue(isWithin(workload.keys(), 1, 4) && isWithin(workload.getPpm(), 200_000, 750_000));
         assertTrue(
                 workload.giveUpNanos() >= workload.retryNanos() && workload.retryNanos() > 0,
                 () -> "patience of " + seed);
         long thinkingNanos = workload.thinkMeanNanos() * workload.operationsPerClient();
-        assertTrue(
-                isWithin(thinkingNanos, scenario.healNanos() * 4 / 10, scenario.healNanos()),
-                () -> "thinking of " + seed);
+        assertTrue(isWithin(thinkingNanos, scenario.healNanos() * 4 / 10, lastNanos), () -> "thinking of " + seed);
         assertTrue(
                 isWithin(scenario.healNanos(), 500_000_000, slow ? 200_000_000_000L : 27_000_000_000L),
                 () -> "length of " + seed);

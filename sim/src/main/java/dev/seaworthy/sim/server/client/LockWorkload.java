@@ -85,7 +85,7 @@ final class LockWorkload implements ClientLibrary.SessionListener {
 
     private void resign(LockRequest.QueueEntry entry) {
         operation.after(
-                operation.draws.percent(50) ? 1 : operation.draws.between(1, operation.units(4)),
+                heldNanos(),
                 () -> library.call(operation, new LockRequest.Resign(entry), outcome -> {
                     if (session == null) {
                         operation.end(outcome);
@@ -101,14 +101,20 @@ final class LockWorkload implements ClientLibrary.SessionListener {
                 Compare.Relation.EQUAL,
                 entry.createRevision());
         Put guarded = new Put(FencingOracle.GUARDED.getBytes(US_ASCII), operation.uniqueValue(), false);
-        KeyWorkload.write(operation, library, new Transaction(List.of(held), List.of(guarded), List.of()), outcome -> {
-            if (operation.draws.percent(50)) {
-                session.close(true);
-            } else {
-                DeleteRange unlock = new DeleteRange(KeyRange.single(entry.key()), false);
-                KeyWorkload.write(operation, library, unlock, unlocked -> {});
-            }
-        });
+        Transaction write = new Transaction(List.of(held), List.of(guarded), List.of());
+        KeyWorkload.write(operation, library, write, outcome -> operation.after(heldNanos(), () -> unlock(entry)));
+    }
+
+    private long heldNanos() {
+        return operation.draws.percent(50) ? 1 : operation.draws.between(1, operation.units(4));
+    }
+
+    private void unlock(LockRequest.QueueEntry entry) {
+        if (operation.draws.percent(50)) {
+            session.close(true);
+        } else {
+            KeyWorkload.write(operation, library, new DeleteRange(KeyRange.single(entry.key()), false), outcome -> {});
+        }
     }
 
     @Override

@@ -100,7 +100,7 @@ final class ServedClient {
         DrawSequence draws = operation.draws;
         ServerSpec spec = world.spec();
         // All are drawn in any case, so that removing one workload leaves the other operations as they are.
-        boolean locks = draws.chance(workload.hasLocks() ? workload.lockPpm() / 3 : 0);
+        boolean locks = draws.chance(workload.hasLocks() ? workload.lockPpm() / 2 : 0);
         boolean leases = draws.chance(workload.hasLeases() ? workload.leasePpm() : 0);
         boolean users = draws.chance(workload.hasUsers() ? workload.userPpm() : 0);
         boolean members = draws.chance(spec.memberPpm());
@@ -139,7 +139,10 @@ final class ServedClient {
     }
 
     private static String words(RequestOutcome outcome) {
-        return outcome instanceof RequestOutcome.Done ? "done" : outcome.toString();
+        if (outcome instanceof RequestOutcome.Unknown) {
+            return "outcome unknown";
+        }
+        return outcome instanceof RequestOutcome.Done ? "done" : "rejected";
     }
 
     /** Whether the client has finished. Called repeatedly after the heal; begins the closing operation in time. */

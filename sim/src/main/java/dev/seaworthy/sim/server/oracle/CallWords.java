@@ -6,10 +6,13 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.client.CommandWords;
+import java.util.Locale;
 
 /** Describes calls for people. The records' own strings would show arrays by their identity. Stateless. */
 public final class CallWords {
@@ -29,16 +32,28 @@ public final class CallWords {
         } else if (request instanceof KvRequest.Read<?> read) {
             String what = read.query() instanceof Range range
                     ? range.keys().toString()
-                    : read.query().getClass().getSimpleName();
+                    : spaced(read.query().getClass().getSimpleName());
             return (read.serializable() ? "local get " : "get ") + what;
         } else if (request instanceof AuthRequest.Change change) {
             return CommandWords.of(change.command());
         } else if (request instanceof LockRequest.Acquire acquire) {
             return "acquire " + new String(acquire.name(), US_ASCII) + " with lease " + acquire.lease();
         } else if (request instanceof LockRequest || request instanceof ApplicationRequest) {
-            return request.getClass().getSimpleName();
+            return spaced(request.getClass().getSimpleName());
+        } else if (request instanceof OpenStream stream) {
+            return "open a stream: " + stream.name().replace('_', ' ').toLowerCase(Locale.ROOT);
+        } else if (request instanceof LeaseRequest.Renew renew) {
+            return "renew leases " + renew.ids();
         }
-        return request.toString();
+        // Name[first=1, second=2] becomes "name (first 1, second 2)".
+        String text = request.toString().replace(", password=Password[]", "").replace('=', ' ');
+        int bracket = text.indexOf('[');
+        String components = text.substring(bracket + 1, text.length() - 1);
+        return spaced(text.substring(0, bracket)) + (components.isEmpty() ? "" : " (" + components + ")");
+    }
+
+    private static String spaced(String camelCase) {
+        return camelCase.replaceAll("(?<=.)(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
     }
 
     /** An outcome in a few words. */
