@@ -39,7 +39,7 @@ public final class RemoteWatchStream {
     private Credentials.Verified caller;
     private StreamOracle oracle;
 
-    /** @param call an {@link OpenStream#WATCH} that has just been sent */
+    /** @param call an {@code OpenStream.WATCH} that has just been sent */
     public RemoteWatchStream(Connection connection, RemoteCall<Void> call, int watcher, Consumer<WatchReply> listener) {
         this.connection = connection;
         this.call = call;
