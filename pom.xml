@@ -53,6 +53,7 @@
         <jetcd.version>0.8.7</jetcd.version>
         <junit.version>6.1.3</junit.version>
         <jazzer.version>0.30.0</jazzer.version>
+        <lincheck.version>3.7</lincheck.version>
         <jqwik.version>1.9.3</jqwik.version>
         <archunit.version>1.5.0</archunit.version>
         <japicmp.version>0.27.0</japicmp.version>
@@ -140,6 +141,18 @@
                 <scope>import</scope>
             </dependency>
             <!-- Brought in as grpc-netty has it, so that one process holds one Netty. -->
+            <dependency>
+                <groupId>org.jetbrains.lincheck</groupId>
+                <artifactId>lincheck</artifactId>
+                <version>${lincheck.version}</version>
+                <!-- Only for its debugger. -->
+                <exclusions>
+                    <exclusion>
+                        <groupId>org.java-websocket</groupId>
+                        <artifactId>Java-WebSocket</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
             <dependency>
                 <groupId>io.etcd</groupId>
                 <artifactId>jetcd-core</artifactId>
@@ -321,6 +334,8 @@
                         <forkCount>1C</forkCount>
                         <systemPropertyVariables>
                             <seaworthy.home>${maven.multiModuleProjectDirectory}</seaworthy.home>
+                            <!-- Lincheck warns of every field of a lambda. Its failures are exceptions. -->
+                            <lincheck.logLevel>OFF</lincheck.logLevel>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>

@@ -94,6 +94,11 @@
             <artifactId>jetcd-core</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>org.jetbrains.lincheck</groupId>
+            <artifactId>lincheck</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -25,6 +25,11 @@
             <groupId>${leveldbjni.group}</groupId>
             <artifactId>leveldbjni-all</artifactId>
         </dependency>
+        <dependency>
+            <groupId>org.jetbrains.lincheck</groupId>
+            <artifactId>lincheck</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>
