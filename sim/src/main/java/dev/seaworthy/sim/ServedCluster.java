@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Violated;
@@ -122,6 +123,16 @@ final class ServedCluster implements Environment {
     @Override
     public long appliedIndex(int node) {
         return world.node(node).appliedIndex();
+    }
+
+    @Override
+    public long leaderKnownTo(int node) {
+        return world.node(node).core().leaderId();
+    }
+
+    @Override
+    public ServerUsage usage(int node) {
+        return server(node).core().usage();
     }
 
     @Override

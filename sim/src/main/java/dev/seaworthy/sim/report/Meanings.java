@@ -8,6 +8,8 @@ final class Meanings {
     private static final TreeMap<String, String> ALL = ofPairs(
             "AsSpecified",
             "every answer matches what the specification gives at that point of the log",
+            "Admission",
+            "a server holds no more calls than its limits allow, and counts none that has ended",
             "Authorization",
             "a call runs as the user who sent it, needs that user's permissions, and is not rejected with them",
             "Availability",
@@ -36,6 +38,8 @@ final class Meanings {
             "a term has at most one leader",
             "ExactlyOnce",
             "a client's command changes the state at most once",
+            "FailureCause",
+            "the cause of a failed call is true, and etcd's clients recover from it",
             "Fencing",
             "holders of a lock write one after the other, each with a greater fencing revision",
             "Flow",
@@ -58,6 +62,8 @@ final class Meanings {
             "no read is answered in a term that had already ended when the client asked",
             "Linearizability",
             "every operation appears to take effect at one moment between its invocation and its response",
+            "LeaderLoss",
+            "without a leader, the calls that require one end in time, and the others wait for the election",
             "Liveness",
             "after the heal, the cluster elects a leader, answers every operation and brings all"
                     + " replicas to the same state in time",
@@ -66,7 +72,7 @@ final class Meanings {
             "LogMatching",
             "entries with the same index and term are identical, and so are all entries before them",
             "MemberRequests",
-            "a change of the members that has succeeded shows in a committed configuration",
+            "changes and lists of members agree with the log, and members announce themselves and are promoted",
             "Membership",
             "configurations follow each other by the membership rules, only requested ones appear, and"
                     + " new voters have caught up",

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.server;
 
-import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -49,9 +48,6 @@ public interface Environment extends ClusterFacts {
 
     /** The member that a machine is with its current disk. */
     Member member(int node);
-
-    /** The newest committed configuration. */
-    Configuration configuration();
 
     /** The running leader of the newest term; 0 if there is none. */
     int leader();

@@ -126,7 +126,7 @@ public final class RemoteWatchStream {
 
         @Override
         public void send(WatchReply reply) {
-            oracle.onReply(reply);
+            oracle.onReply(reply, credit);
             credit--;
             unflushed.add(reply);
         }

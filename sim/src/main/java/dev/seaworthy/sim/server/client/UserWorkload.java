@@ -87,8 +87,8 @@ final class UserWorkload {
         }
         return new AuthRequest.Change(
                 switch (draws.below(16)) {
-                    case 0, 1, 2 -> new AuthCommand.GrantRole(user, role);
-                    case 3, 4 -> new AuthCommand.RevokeRole(user, draws.percent(10) ? User.ROOT : role);
+                    case 0, 1, 2 -> new AuthCommand.GrantRole(user, draws.percent(20) ? User.ROOT : role);
+                    case 3, 4 -> new AuthCommand.RevokeRole(user, draws.percent(30) ? User.ROOT : role);
                     case 5, 6 ->
                         new AuthCommand.RevokePermission(
                                 role, permission(operation).keys());

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.kv.AuthState;
+import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.Permission;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.User;
@@ -59,6 +60,9 @@ final class AuthorizationOracle {
             if (log.since(call.authenticatedIndex).stream().noneMatch(state -> permits(state, call))) {
                 call.report(sink, AUTHORIZATION, "NOT_PERMITTED", "succeeded for ", who(call));
             }
+            if (needsCurrentPrivilege(call.request()) && !wasPermittedAfterArrival(call)) {
+                call.report(sink, AUTHORIZATION, "NO_LONGER_PERMITTED", "succeeded for ", who(call));
+            }
             if (log.at(call.authenticatedIndex).store().auth().enabled() && privilege(call) != Privilege.NONE) {
                 logins.used(call);
             }
@@ -72,6 +76,25 @@ final class AuthorizationOracle {
                     " for ",
                     who(call));
         }
+    }
+
+    /** These requests are decided after a read barrier, so a stale state is no excuse. */
+    private static boolean needsCurrentPrivilege(Request<?> request) {
+        return request instanceof MemberRequest.Change
+                || request instanceof MaintenanceRequest.Capture
+                || request instanceof MaintenanceRequest.TakeSnapshot
+                || request instanceof AuthRequest.ListUsers
+                || request instanceof AuthRequest.ListRoles;
+    }
+
+    private boolean wasPermittedAfterArrival(CallRecord<?> call) {
+        List<Identity> identities = logins.identities(call);
+        return log.since(call.committedIndex).stream()
+                .map(state -> state.store().auth())
+                .anyMatch(auth -> !auth.enabled()
+                        || identities.stream()
+                                .anyMatch(it -> auth.objection(it) == null
+                                        && auth.user(it.user()).isRoot()));
     }
 
     private String who(CallRecord<?> call) {

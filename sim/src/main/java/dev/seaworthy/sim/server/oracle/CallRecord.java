@@ -40,10 +40,19 @@ public final class CallRecord<R> {
     /** Whether the member was up to date when the call arrived. */
     final boolean atCurrentMember;
 
+    /** Whether the member led when the call arrived. */
+    final boolean atLeader;
+
     /** A serializable outcome reflects this index. */
     long localIndex;
-    /** By the member's clock. */
+    /** By the member's clock: when the core first saw the call, and when it must have ended it. */
+    long startedNanos;
+
     long deadlineNanos;
+    /** Whether the call is an admitted stream, and since when by the member's clock. */
+    boolean opened;
+
+    long openedNanos = Long.MAX_VALUE;
 
     boolean cancelled;
     /** Null while the call is open. */
@@ -63,6 +72,7 @@ public final class CallRecord<R> {
         committedIndex = cluster.committedIndex();
         appliedIndex = cluster.appliedIndex(node);
         authenticatedIndex = stream == null ? appliedIndex : stream.appliedIndex;
+        atLeader = cluster.leaderKnownTo(node) == node;
         atCurrentMember = cluster.isMember(node) && committedIndex - appliedIndex <= AvailabilityOracle.LAG_MAX;
     }
 

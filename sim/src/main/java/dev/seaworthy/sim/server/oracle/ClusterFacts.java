@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.server.oracle;
 
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.sim.oracle.ViolationSink;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
@@ -18,6 +20,15 @@ public interface ClusterFacts extends ViolationSink {
 
     /** The index of the last entry that a node has applied; 0 while it is down. */
     long appliedIndex(int node);
+
+    /** The leader as far as a running node knows; 0 if it knows none. */
+    long leaderKnownTo(int node);
+
+    /** What the server of a running node holds. */
+    ServerUsage usage(int node);
+
+    /** The newest committed configuration. */
+    Configuration configuration();
 
     /** Whether a machine, with its current disk, is in the newest committed configuration. */
     boolean isMember(int node);

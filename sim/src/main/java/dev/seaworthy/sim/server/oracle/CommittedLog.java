@@ -12,6 +12,7 @@ import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.UserCommand;
 import dev.seaworthy.kv.UserQuery;
 import dev.seaworthy.kv.members.MemberCodec;
+import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.sim.client.Specification;
@@ -37,7 +38,13 @@ public final class CommittedLog {
      * @param reply the specification's; null if {@code command} is
      */
     public record State(
-            long index, KvCommand command, Identity by, KvReply reply, KvReference.Moment moment, StoreView store) {
+            long index,
+            KvCommand command,
+            Identity by,
+            KvReply reply,
+            KvReference.Moment moment,
+            StoreView store,
+            MemberDirectory members) {
         /** Whether the store has executed the command. */
         boolean tookEffect() {
             return command != null && !(reply instanceof KvReply.Refusal);
@@ -50,12 +57,15 @@ public final class CommittedLog {
     }
 
     private final KvReference reference = new KvReference();
+    /** Executes only the commands about the members' records. */
+    private final ServedStateMachine records = new ServedStateMachine(changed -> {});
+
     private final List<State> states = new ArrayList<>();
     private final ViolationSink sink;
 
     CommittedLog(ViolationSink sink) {
         this.sink = sink;
-        states.add(new State(0, null, null, null, reference.now(), new KvStateMachine().view()));
+        states.add(new State(0, null, null, null, reference.now(), new KvStateMachine().view(), records.directory()));
     }
 
     static Cause causeOf(KvReply reply) {
@@ -83,10 +93,12 @@ public final class CommittedLog {
                     " was answered with " + KvCodec.decodeReply(result),
                     ", but the specification requires " + expected);
         }
-        states.add(
-                command instanceof UserCommand signed
-                        ? new State(entry.index(), signed.command(), signed.by(), expected, reference.now(), store)
-                        : new State(entry.index(), command, null, expected, reference.now(), store));
+        if (payload[0] == MemberCodec.FIRST_BYTE) {
+            records.apply(entry.index(), entry.timeNanos(), payload);
+        }
+        Identity by = command instanceof UserCommand signed ? signed.by() : null;
+        KvCommand unsigned = command instanceof UserCommand signed ? signed.command() : command;
+        states.add(new State(entry.index(), unsigned, by, expected, reference.now(), store, records.directory()));
         return latest();
     }
 

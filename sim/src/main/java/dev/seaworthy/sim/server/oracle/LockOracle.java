@@ -110,7 +110,7 @@ final class LockOracle {
         }
     }
 
-    private static KeyValue head(State state, byte[] name) {
+    static KeyValue head(State state, byte[] name) {
         KeyRange queue = KeyRange.prefix((new String(name, US_ASCII) + "/").getBytes(US_ASCII));
         return pairs(state, queue).stream()
                 .min(Comparator.comparingLong(KeyValue::createRevision))

@@ -2,9 +2,9 @@ package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
-import dev.seaworthy.sim.oracle.ViolationSink;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -13,12 +13,12 @@ import java.util.TreeSet;
 final class MemberOracle {
     static final String MEMBER_REQUESTS = "MemberRequests";
 
-    private final ViolationSink sink;
+    private final ClusterFacts cluster;
     private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
     private final TreeSet<Long> assigned = new TreeSet<>();
 
-    MemberOracle(ViolationSink sink) {
-        this.sink = sink;
+    MemberOracle(ClusterFacts cluster) {
+        this.cluster = cluster;
     }
 
     void committed(long index, Configuration configuration) {
@@ -26,16 +26,25 @@ final class MemberOracle {
     }
 
     void ended(CallRecord<?> call) {
+        if (call.done() != null
+                && call.request() instanceof MaintenanceRequest.MoveLeader move
+                && cluster.leaderKnownTo(call.node) != move.nodeId()) {
+            call.report(cluster, MEMBER_REQUESTS, "NOT_TRANSFERRED", "succeeded, but its target does not lead");
+        }
         if (call.done() == null || !(call.done().value() instanceof MemberList list)) {
             return;
         }
         Long from = configurations.floorKey(call.committedIndex);
         if (call.request() instanceof MemberRequest.Change change
                 && configurations.tailMap(from).values().stream().noneMatch(it -> reflects(it, change, list))) {
-            call.report(sink, MEMBER_REQUESTS, "NOT_CHANGED", "succeeded, but no committed configuration shows it");
+            call.report(cluster, MEMBER_REQUESTS, "NOT_CHANGED", "succeeded, but no committed configuration shows it");
         }
-        if (list.addedNodeId() != 0 && !assigned.add(list.addedNodeId())) {
-            call.report(sink, MEMBER_REQUESTS, "ID_REUSED", "got node id ", list.addedNodeId(), " a second time");
+        long added = list.addedNodeId();
+        if (added != 0
+                && (!assigned.add(added)
+                        || configurations.headMap(from, true).values().stream()
+                                .anyMatch(it -> has(it.members(), added)))) {
+            call.report(cluster, MEMBER_REQUESTS, "ID_REUSED", "got node id ", added, " a second time");
         }
     }
 

@@ -11,7 +11,10 @@ import dev.seaworthy.server.api.Request;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks that every call of one process ends exactly once and by its deadline. Not thread safe. */
+/**
+ * Checks that every call of one process ends exactly once and by its deadline, and runs the other oracles that judge a
+ * single process. Not thread safe.
+ */
 public final class ProcessOracle {
     /** The property that every call ends exactly once and by its deadline. */
     public static final String CALL_OUTCOME = "CallOutcome";
@@ -19,10 +22,14 @@ public final class ProcessOracle {
     private final ClusterFacts cluster;
     private final ServerOracles oracles;
     private final int node;
+    private final AdmissionOracle admission;
+    private final LeaderLossOracle leaderLoss;
     /** The calls that the core has not seen yet, because it has not run since they arrived. */
     private final List<CallRecord<?>> arrived = new ArrayList<>();
 
     private final List<CallRecord<?>> open = new ArrayList<>();
+    /** The calls that have been admitted as streams or have ended in the current run. */
+    private final List<CallRecord<?>> changed = new ArrayList<>();
     /** What was committed when the process started, or the last write that it has acknowledged. */
     private long localIndex;
 
@@ -32,6 +39,8 @@ public final class ProcessOracle {
         this.cluster = cluster;
         this.oracles = oracles;
         this.node = node;
+        admission = new AdmissionOracle(cluster, node);
+        leaderLoss = new LeaderLossOracle(cluster, node);
         localIndex = cluster.committedIndex();
     }
 
@@ -46,6 +55,8 @@ public final class ProcessOracle {
 
     /** The core admits a stream. */
     public void opened(CallRecord<?> call, Credentials.Verified caller) {
+        call.opened = true;
+        changed.add(call);
         oracles.opened(call, caller);
     }
 
@@ -57,6 +68,7 @@ public final class ProcessOracle {
         }
         call.outcome = outcome;
         open.remove(call);
+        changed.add(call);
         if (!call.call.relayed()) {
             localIndex = Math.max(localIndex, oracles.ended(call));
         }
@@ -65,13 +77,28 @@ public final class ProcessOracle {
     /** The core has run at this time of its own clock. */
     public void ran(long localNanos) {
         for (CallRecord<?> call : arrived) {
+            call.startedNanos = localNanos;
+            leaderLoss.started(call);
             if (call.outcome == null) {
                 call.deadlineNanos = localNanos + Math.min(timeoutNanos(call), Long.MAX_VALUE - localNanos);
                 nextDeadlineNanos = Math.min(nextDeadlineNanos, call.deadlineNanos);
                 open.add(call);
             }
         }
+        for (CallRecord<?> call : changed) {
+            call.openedNanos = Math.min(call.openedNanos, localNanos);
+            leaderLoss.ended(call, localNanos);
+        }
+        leaderLoss.ran(open, localNanos);
+        if (!arrived.isEmpty() || !changed.isEmpty()) {
+            admission.check(open);
+        }
         arrived.clear();
+        changed.clear();
+        checkDeadlines(localNanos);
+    }
+
+    private void checkDeadlines(long localNanos) {
         if (localNanos > nextDeadlineNanos) {
             nextDeadlineNanos = Long.MAX_VALUE;
             for (CallRecord<?> call : open) {

@@ -26,9 +26,12 @@ public final class ServerOracles {
     private final HeldLeaseOracle leases;
     private final KeepAliveOracle keepAlives;
     private final LockOracle locks;
+    private final LockHandoverOracle handovers;
     private final FencingOracle fencing;
     private final ApplicationOracle application;
     private final MemberOracle members;
+    private final MemberRecordOracle records;
+    private final CauseOracle causes;
     private final AvailabilityOracle availability;
     private final WatchOracle watches;
 
@@ -43,9 +46,12 @@ public final class ServerOracles {
         leases = new HeldLeaseOracle(cluster.scenario(), cluster.spec().limits(), cluster);
         keepAlives = new KeepAliveOracle(cluster, log, leases);
         locks = new LockOracle(cluster, log, logins);
+        handovers = new LockHandoverOracle(cluster, log);
         fencing = new FencingOracle(cluster);
         application = new ApplicationOracle(cluster);
         members = new MemberOracle(cluster);
+        records = new MemberRecordOracle(cluster, log);
+        causes = new CauseOracle(cluster, log);
         availability = new AvailabilityOracle(cluster);
         watches = new WatchOracle(log.reference(), cluster);
     }
@@ -86,6 +92,7 @@ public final class ServerOracles {
             writes.executed(state);
             leases.executed(cluster.now(), entry.index(), state.command(), store);
             fencing.executed(entry.index(), state.command(), store);
+            handovers.executed(state);
             if (LockOracle.isQueueing(state.command())) {
                 locks.checkQueues();
             }
@@ -100,6 +107,8 @@ public final class ServerOracles {
     /** Checks what must happen in time. Called periodically. */
     public void checkProgress() {
         locks.checkQueues();
+        handovers.checkWakeUps();
+        records.checkProgress();
         leases.checkExpiry(cluster.now(), cluster.calmSinceNanos());
     }
 
@@ -121,6 +130,7 @@ public final class ServerOracles {
     void arrived(CallRecord<?> call) {
         writes.arrived(call);
         locks.arrived(call);
+        handovers.arrived(call);
     }
 
     void opened(CallRecord<?> call, Credentials.Verified caller) {
@@ -134,13 +144,17 @@ public final class ServerOracles {
         reads.ended(call);
         keepAlives.ended(call);
         locks.ended(call);
+        handovers.ended(call);
         application.ended(call);
         members.ended(call);
+        records.ended(call);
+        causes.ended(call);
         availability.ended(call);
         return executed != null && call.request() instanceof KvRequest.Write ? executed.index() : 0;
     }
 
     void processEnded(int node) {
         locks.processEnded(node);
+        handovers.processEnded(node);
     }
 }

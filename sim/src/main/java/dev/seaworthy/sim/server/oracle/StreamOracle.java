@@ -14,6 +14,9 @@ import java.util.TreeMap;
 
 /** Judges what one member sends on one watch stream, whether or not it reaches the client. Not thread safe. */
 public final class StreamOracle {
+    /** How long a calm member may take to answer a progress request, in progress units. */
+    private static final int PROGRESS_UNITS = 2;
+
     private final ClusterFacts cluster;
     private final CommittedLog log;
     private final WatchOracle oracle;
@@ -25,9 +28,15 @@ public final class StreamOracle {
     private WatchCommand.Create creating;
 
     private long creatingIndex;
+    /** Whether the last reply was a fragment. A batch that has begun may exceed the credit. */
+    private boolean inBatch;
+
+    /** Since when the answer to a progress request has been due; -1 if none is. */
+    private long progressDueNanos = -1;
 
     /** @param sinceIndex what the member had applied when the watch was created */
-    private record Active(KeyRange keys, long sinceIndex, WatchOracle.Cursor cursor) {}
+    private record Active(
+            KeyRange keys, long from, WatchCommand.Options options, long sinceIndex, WatchOracle.Cursor cursor) {}
 
     StreamOracle(ClusterFacts cluster, CommittedLog log, WatchOracle oracle, int watcher, int node, Identity user) {
         this.cluster = cluster;
@@ -42,10 +51,33 @@ public final class StreamOracle {
     public void onCommand(WatchCommand command) {
         creating = command instanceof WatchCommand.Create create ? create : null;
         creatingIndex = cluster.appliedIndex(node);
+        if (progressDueNanos >= cluster.calmSinceNanos()
+                && cluster.now() - progressDueNanos
+                        > PROGRESS_UNITS * cluster.scenario().progressUnitNanos()) {
+            report("NO_PROGRESS", "has not answered a progress request");
+        }
+        long next = log.at(creatingIndex).store().revision() + 1;
+        if (command instanceof WatchCommand.RequestProgress
+                && watches.values().stream().allMatch(it -> it.from() <= next)) {
+            progressDueNanos = progressDueNanos < 0 ? cluster.now() : progressDueNanos;
+        } else {
+            progressDueNanos = -1;
+        }
     }
 
-    /** The watch core sends a reply. */
-    public void onReply(WatchReply reply) {
+    /**
+     * The watch core sends a reply.
+     *
+     * @param credit how many replies flow control allows, this one included
+     */
+    public void onReply(WatchReply reply, long credit) {
+        if (credit <= 1) {
+            progressDueNanos = -1;
+        }
+        if (credit <= 0 && !inBatch && (reply instanceof WatchReply.Events || reply instanceof WatchReply.Progress)) {
+            report("NO_CREDIT", "ignores flow control");
+        }
+        inBatch = reply instanceof WatchReply.Events events && events.fragment();
         Active watch = watches.get(reply.watchId());
         if (reply instanceof WatchReply.Created created) {
             onCreated(created);
@@ -54,7 +86,8 @@ public final class StreamOracle {
                 checkDenial(creating.keys(), creatingIndex);
             }
         } else if (reply.watchId() == WatchReply.NO_WATCH) {
-            watches.values().forEach(each -> each.cursor().progressed(reply.revision()));
+            progressDueNanos = -1;
+            watches.values().forEach(each -> onProgress(each, reply.revision()));
         } else if (watch == null) {
             report("NO_SUCH_WATCH", "sent a reply for watch " + reply.watchId() + ", which does not exist");
         } else {
@@ -69,16 +102,31 @@ public final class StreamOracle {
         long from = creating.startRevision() == 0 ? created.revision() + 1 : creating.startRevision();
         WatchCommand.Options options = creating.options();
         Watch watch = new Watch(creating.keys(), from, options.puts(), options.deletes());
-        watches.put(created.watchId(), new Active(watch.keys(), creatingIndex, oracle.open(watcher, watch)));
+        Active active = new Active(watch.keys(), from, options, creatingIndex, oracle.open(watcher, watch));
+        if (watches.put(created.watchId(), active) != null) {
+            report("DUPLICATE_ID", "created a second watch with id " + created.watchId());
+        }
+    }
+
+    /** A client resumes after the revision of a progress notification. */
+    private void onProgress(Active watch, long revision) {
+        if (revision + 1 < watch.from()) {
+            report("SET_BACK", "reported progress at revision " + revision + " to a watch from " + watch.from());
+        }
+        watch.cursor().progressed(revision);
     }
 
     private void onReply(Active watch, WatchReply reply) {
         if (reply instanceof WatchReply.Events events) {
+            if (events.previous() != watch.options().previous()
+                    || events.fragment() && !watch.options().fragments()) {
+                report("OPTION_IGNORED", "sent events in a form that the watch has not asked for");
+            }
             watch.cursor().received(events.events(), events.fragment());
             checkPermission(
                     watch, events.events().get(events.events().size() - 1).revision());
         } else if (reply instanceof WatchReply.Progress) {
-            watch.cursor().progressed(reply.revision());
+            onProgress(watch, reply.revision());
         } else {
             watches.remove(reply.watchId());
             if (reply instanceof WatchReply.Compacted compacted) {

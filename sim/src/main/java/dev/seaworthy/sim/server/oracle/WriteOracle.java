@@ -197,6 +197,10 @@ final class WriteOracle {
                     && (done.index() == 0 || !acknowledged.get((int) state.index()))) {
                 // Without an index, an equal command of another call may have been found.
                 acknowledged.set((int) done.index());
+                // For writes of keys, the reads that follow show this.
+                if (!(command instanceof KvOperation) && cluster.appliedIndex(call.node) < state.index()) {
+                    call.report(cluster, ReadOracle.READ_YOUR_WRITES, "NOT_APPLIED", "was acknowledged unapplied");
+                }
                 return state;
             }
         }
@@ -219,11 +223,12 @@ final class WriteOracle {
         if (call.done() == null) {
             // A full disk is a fault, so it does not occur in a calm cluster.
             if (AvailabilityOracle.wasCalm(cluster, call)
-                    && states.stream().allMatch(state -> state.store().footprint() <= quota)) {
+                    && log.since(call.committedIndex).stream()
+                            .allMatch(state -> state.store().footprint() <= quota)) {
                 call.report(
                         cluster, QUOTA, "SPACE_DENIED", "was rejected for lack of space, but the store is not full");
             }
-        } else if (command instanceof Put
+        } else if ((command instanceof Put || call.request() instanceof LeaseRequest.Grant)
                 && states.stream().allMatch(state -> state.store().footprint() > quota)
                 && AvailabilityOracle.wasCalm(cluster, call)) {
             call.report(cluster, QUOTA, "QUOTA_EXCEEDED", "succeeded although the store was full");

@@ -1,0 +1,67 @@
+package dev.seaworthy.sim.server.oracle;
+
+import static dev.seaworthy.sim.event.Sentence.node;
+
+import dev.seaworthy.server.ServerUsage;
+import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.LeaseRequest;
+import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.server.api.OpenStream;
+import dev.seaworthy.server.api.Request;
+import dev.seaworthy.server.port.ServerLimits;
+import java.util.List;
+
+/** Checks that a process holds no more calls than its limits allow, and counts none that has ended. Stateless. */
+final class AdmissionOracle {
+    static final String ADMISSION = "Admission";
+
+    private final ClusterFacts cluster;
+    private final int node;
+
+    AdmissionOracle(ClusterFacts cluster, int node) {
+        this.cluster = cluster;
+        this.node = node;
+    }
+
+    /** @param open the calls that the core has seen and has not ended */
+    void check(List<CallRecord<?>> open) {
+        ServerLimits limits = cluster.spec().limits();
+        ServerUsage usage = cluster.usage(node);
+        long counted = open.stream().filter(call -> isCounted(call.request())).count();
+        if (usage.admittedCalls() > counted) {
+            report("ENDED_CALL_COUNTED", "counts " + usage.admittedCalls() + " calls, but only " + counted + " wait");
+        }
+        if (usage.backups() > limits.responses().backupsMax()) {
+            report("LIMIT_EXCEEDED", "sends " + usage.backups() + " backups at once");
+        }
+        checkQueue(open, KvRequest.Write.class, limits.calls().waitingMax());
+        checkQueue(open, KvRequest.Read.class, limits.calls().waitingMax());
+        checkQueue(open, AuthRequest.Authenticate.class, limits.users().hashingWaitingMax());
+    }
+
+    private static boolean isCounted(Request<?> request) {
+        return !(request instanceof OpenStream
+                || request instanceof LeaseRequest.KeepAlive
+                || request instanceof LockRequest.AwaitLeader);
+    }
+
+    private void checkQueue(List<CallRecord<?>> open, Class<?> kind, int countMax) {
+        int count = 0;
+        long bytes = 0;
+        for (CallRecord<?> call : open) {
+            if (kind.isInstance(call.request())) {
+                count++;
+                bytes += call.call.bytes();
+            }
+        }
+        if (count > countMax
+                || count > 1 && bytes > cluster.spec().limits().calls().waitingBytesMax()) {
+            report("LIMIT_EXCEEDED", "holds " + count + " " + kind.getSimpleName() + " calls of " + bytes + " bytes");
+        }
+    }
+
+    private void report(String code, String what) {
+        cluster.report(ADMISSION, code, node(node), " " + what);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.seaworthy.sim.server.oracle;
+
+import static dev.seaworthy.sim.event.Sentence.node;
+
+import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.server.api.OpenStream;
+import dev.seaworthy.server.port.ServerLimits;
+import java.util.List;
+
+/**
+ * Checks what one process does with calls while it knows no leader. A call that requires one is rejected at once, or
+ * after the grace period if it is a stream or a lock wait. Any other call waits for an election as long as its timeouts
+ * allow. Times are those of the member's clock. Not thread safe.
+ */
+final class LeaderLossOracle {
+    static final String LEADER_LOSS = "LeaderLoss";
+
+    /** How much of its timeout a call must have waited, and how many pauses before that it may stop retrying. */
+    private static final int WAITED_PERCENT = 80;
+
+    private static final int SPARED_PAUSES = 5;
+
+    private final ClusterFacts cluster;
+    private final int node;
+    private final ServerLimits.Calls limits;
+
+    /** As of the end of the last run, which is the state in which the core takes its next calls. */
+    private boolean hasLeader;
+
+    private boolean everHadLeader;
+    private long lostNanos = -1;
+
+    LeaderLossOracle(ClusterFacts cluster, int node) {
+        this.cluster = cluster;
+        this.node = node;
+        limits = cluster.spec().limits().calls();
+    }
+
+    /** The core has seen a call for the first time in this run. */
+    void started(CallRecord<?> call) {
+        // A single voter leads before its first run.
+        if (!call.call.requiresLeader() || hasLeader || lostNanos < 0) {
+            return;
+        }
+        boolean resumesWatch = CauseOracle.isWatch(call) || call.request() instanceof AuthRequest.Authenticate;
+        if (!resumesWatch && call.outcome == null) {
+            call.report(cluster, LEADER_LOSS, "NOT_REJECTED", "requires a leader, but was admitted without one");
+        } else if (resumesWatch && !everHadLeader && call.rejection() == Cause.NO_LEADER) {
+            call.report(cluster, LEADER_LOSS, "REJECTED_AT_STARTUP", "did not wait for the member's first leader");
+        }
+    }
+
+    /** A call has ended in this run. */
+    void ended(CallRecord<?> call, long nowNanos) {
+        if (call.rejection() != Cause.NO_LEADER || call.cancelled) {
+            return;
+        }
+        if (call.opened) {
+            if (!call.call.requiresLeader() || hasLeader || nowNanos - lostNanos < limits.leaderGraceNanos()) {
+                call.report(cluster, LEADER_LOSS, "STREAM_ENDED_EARLY", "was ended within the grace period");
+            }
+        } else if (!call.call.requiresLeader() && nowNanos - call.startedNanos < patienceNanos(call)) {
+            long millis = (nowNanos - call.startedNanos) / 1_000_000;
+            call.report(cluster, LEADER_LOSS, "NOT_RETRIED", "waited only " + millis + " ms for a leader");
+        }
+    }
+
+    private long patienceNanos(CallRecord<?> call) {
+        long timeoutNanos = Math.min(call.call.timeoutNanos(), limits.timeoutNanos());
+        return timeoutNanos / 100 * WAITED_PERCENT - SPARED_PAUSES * limits.pauseNanos();
+    }
+
+    /** The run is over, and these calls are open. */
+    void ran(List<CallRecord<?>> open, long nowNanos) {
+        boolean hadLeader = hasLeader;
+        hasLeader = cluster.leaderKnownTo(node) != 0;
+        everHadLeader |= hasLeader;
+        if (hadLeader || lostNanos < 0) {
+            lostNanos = nowNanos;
+        } else if (!hasLeader && nowNanos - lostNanos > limits.leaderGraceNanos()) {
+            checkGracePeriodEnforced(open);
+        }
+    }
+
+    private void checkGracePeriodEnforced(List<CallRecord<?>> open) {
+        int patientWaiters = 0;
+        for (CallRecord<?> call : open) {
+            if (!call.call.requiresLeader()) {
+                patientWaiters += call.request() instanceof LockRequest ? 1 : 0;
+            } else if (call.request() instanceof OpenStream && call.opened && call.openedNanos <= lostNanos) {
+                call.report(cluster, LEADER_LOSS, "STREAM_STAYS", "requires a leader, but outlasts the grace period");
+            }
+        }
+        // The call itself goes on until it has tried to leave its queue.
+        if (!open.isEmpty() && cluster.usage(node).lockWaiters() > patientWaiters) {
+            cluster.report(
+                    LEADER_LOSS,
+                    "WAITER_STAYS",
+                    node(node),
+                    " has no leader, but a call that requires one still waits");
+        }
+    }
+}

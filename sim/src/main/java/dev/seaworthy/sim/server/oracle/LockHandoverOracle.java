@@ -1,0 +1,120 @@
+package dev.seaworthy.sim.server.oracle;
+
+import static dev.seaworthy.sim.event.Sentence.entry;
+
+import dev.seaworthy.kv.KeyRange;
+import dev.seaworthy.kv.KeyValue;
+import dev.seaworthy.kv.Range;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.server.api.LockRequest.QueueEntry;
+import dev.seaworthy.sim.server.oracle.CommittedLog.State;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * Checks that a lock changes hands when it should, and only then: the server never deletes the entry of a holder that
+ * has not resigned, and in a calm cluster it wakes the call whose turn has come. Not thread safe.
+ */
+final class LockHandoverOracle {
+    /** How long a calm cluster may take to wake a call, in progress units. */
+    private static final int WAKE_UP_UNITS = 2;
+
+    private final ClusterFacts cluster;
+    private final CommittedLog log;
+    /** The entries that were reported to their clients as the head, and that still exist. */
+    private final List<QueueEntry> held = new ArrayList<>();
+    /** The create revisions of the entries that clients have asked to resign. */
+    private final TreeSet<Long> resigned = new TreeSet<>();
+    /** The calls that wait for a queue to change, and since when each could have been answered; -1 if it cannot. */
+    private final Map<CallRecord<?>, Long> waiting = new LinkedHashMap<>();
+
+    LockHandoverOracle(ClusterFacts cluster, CommittedLog log) {
+        this.cluster = cluster;
+        this.log = log;
+    }
+
+    void arrived(CallRecord<?> call) {
+        if (call.request() instanceof LockRequest.Resign resign) {
+            resigned.add(resign.entry().createRevision());
+        } else if (call.request() instanceof LockRequest.Acquire || call.request() instanceof LockRequest.AwaitLeader) {
+            waiting.put(call, -1L);
+        }
+    }
+
+    void ended(CallRecord<?> call) {
+        waiting.remove(call);
+        if (call.done() != null && call.done().value() instanceof QueueEntry entry) {
+            if (find(log.latest(), entry) != null) {
+                held.add(entry);
+            }
+        } else if (call.request() instanceof LockRequest.Proclaim proclaim && !isAsReported(call, proclaim)) {
+            call.report(
+                    cluster, LockOracle.LOCK_QUEUE, "WRONG_PROCLAMATION", "was wrongly ", CallWords.of(call.outcome));
+        }
+    }
+
+    private boolean isAsReported(CallRecord<?> call, LockRequest.Proclaim proclaim) {
+        if (call.done() == null) {
+            return call.rejection() != Cause.NOT_ELECTED || find(log.latest(), proclaim.entry()) == null;
+        }
+        return log.after(call.committedIndex).stream()
+                .map(state -> find(state, proclaim.entry()))
+                .anyMatch(pair -> pair != null && Arrays.equals(pair.value(), proclaim.value()));
+    }
+
+    void executed(State state) {
+        for (Iterator<QueueEntry> entries = held.iterator(); entries.hasNext(); ) {
+            QueueEntry entry = entries.next();
+            if (find(state, entry) == null) {
+                entries.remove();
+                if (LockOracle.isQueueing(state.command()) && !resigned.contains(entry.createRevision())) {
+                    cluster.report(
+                            LockOracle.LOCK_QUEUE,
+                            "RELEASED_BY_SERVER",
+                            entry(state.index()),
+                            " releases the lock of lease " + entry.lease() + ", whose holder has not asked for that");
+                }
+            }
+        }
+    }
+
+    private static KeyValue find(State state, QueueEntry entry) {
+        Iterator<KeyValue> pairs = state.store().pairs(Range.of(KeyRange.single(entry.key())));
+        KeyValue pair = pairs.hasNext() ? pairs.next() : null;
+        return pair != null && pair.createRevision() == entry.createRevision() ? pair : null;
+    }
+
+    /** Called periodically. */
+    void checkWakeUps() {
+        waiting.replaceAll((call, sinceNanos) -> !isDue(call) ? -1 : sinceNanos < 0 ? cluster.now() : sinceNanos);
+        waiting.forEach((call, sinceNanos) -> {
+            if (sinceNanos >= 0
+                    && cluster.now() - sinceNanos
+                            > WAKE_UP_UNITS * cluster.scenario().progressUnitNanos()) {
+                call.report(cluster, LockOracle.LOCK_QUEUE, "NOT_WOKEN", "still waits, although its turn has come");
+            }
+        });
+    }
+
+    private boolean isDue(CallRecord<?> call) {
+        if (call.cancelled || !AvailabilityOracle.wasCalm(cluster, call)) {
+            return false;
+        } else if (call.request() instanceof LockRequest.Acquire acquire) {
+            KeyValue head = LockOracle.head(log.latest(), acquire.name());
+            return head != null && Arrays.equals(head.value(), acquire.value());
+        }
+        LockRequest.AwaitLeader await = (LockRequest.AwaitLeader) call.request();
+        KeyValue head = LockOracle.head(log.latest(), await.name());
+        return head != null && head.modRevision() != await.seenRevision();
+    }
+
+    void processEnded(int node) {
+        waiting.keySet().removeIf(call -> call.node == node);
+    }
+}
