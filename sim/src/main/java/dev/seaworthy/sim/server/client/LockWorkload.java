@@ -12,6 +12,7 @@ import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.oracle.FencingOracle;
 import dev.seaworthy.sim.server.RemoteCall;
 import dev.seaworthy.sim.server.ResponseListener;
@@ -62,6 +63,9 @@ final class LockWorkload implements ClientLibrary.SessionListener {
     @Override
     public void onGranted(long lease) {
         if (campaigns) {
+            if (operation.draws.percent(30)) {
+                campaignAndCancel(lease);
+            }
             campaign(lease);
             if (operation.draws.percent(25)) {
                 // As after a lost connection: another call with the same lease, which shares the entry.
@@ -70,9 +74,28 @@ final class LockWorkload implements ClientLibrary.SessionListener {
         }
     }
 
+    /** A call at any member that shares its entry with the other calls of its lease, and is soon given up. */
+    private void campaignAndCancel(long lease) {
+        DrawSequence draws = operation.draws;
+        ResponseListener<LockRequest.QueueEntry> ignored = new ResponseListener<>() {
+            @Override
+            public void onOutcome(Outcome<LockRequest.QueueEntry> outcome) {}
+
+            @Override
+            public void onConnectionLost(boolean sent) {}
+        };
+        int node = 1 + draws.below(operation.world.scenario().nodes());
+        LockRequest.Acquire acquire = new LockRequest.Acquire(ELECTION, lease, NO_VALUE);
+        Channel.Attempt attempt = library.channel().send(operation, node, acquire, Call.NO_TIMEOUT, true, ignored);
+        operation.after(draws.logUniform(1 + operation.units(1) / 1000, operation.units(8)), attempt::cancel);
+    }
+
     private void campaign(long lease) {
         library.call(operation, new LockRequest.Acquire(ELECTION, lease, NO_VALUE), outcome -> {
             if (outcome instanceof Outcome.Done<LockRequest.QueueEntry> done) {
+                if (operation.draws.percent(30)) {
+                    campaignAndCancel(done.value().lease());
+                }
                 library.call(
                         operation,
                         new LockRequest.Proclaim(done.value(), operation.uniqueValue()),

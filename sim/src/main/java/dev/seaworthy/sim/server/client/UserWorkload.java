@@ -8,8 +8,10 @@ import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.Permission;
 import dev.seaworthy.kv.User;
 import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.server.SimServer;
 import dev.seaworthy.sim.server.oracle.Passwords;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -29,7 +31,7 @@ final class UserWorkload {
         AuthState auth = operation.store().auth();
         if ((!auth.enabled() || auth.user(libraries.userName()) == null) && operation.draws.percent(60)) {
             operation.begin(() -> "set up " + libraries.userName());
-            callInOrder(operation, libraries.certifiedRoot(), setUp(operation, auth, libraries.userName()));
+            callInOrder(operation, libraries, setUp(operation, auth, libraries.userName()));
         } else if (operation.draws.percent(30)) {
             operation.perform(libraries.draw(operation, 30), query(operation));
         } else {
@@ -54,26 +56,36 @@ final class UserWorkload {
         return steps;
     }
 
-    private static void callInOrder(Operation operation, ClientLibrary library, ArrayDeque<Request<?>> steps) {
-        library.call(operation, steps.remove(), outcome -> {
-            if (steps.isEmpty() || outcome.cause() != null && ClientLibrary.isTransient(outcome.cause())) {
+    private static void callInOrder(Operation operation, Libraries libraries, ArrayDeque<Request<?>> steps) {
+        libraries.certifiedRoot().call(operation, steps.remove(), outcome -> {
+            if (outcome.cause() != null && ClientLibrary.isTransient(outcome.cause())) {
                 operation.end(outcome);
+            } else if (steps.isEmpty()) {
+                // At once, so that it may meet a member that has not applied the last step.
+                libraries.draw(operation, 0).call(operation, query(operation), operation::end);
             } else {
-                callInOrder(operation, library, steps);
+                callInOrder(operation, libraries, steps);
             }
         });
     }
 
     private static Request<?> query(Operation operation) {
         String user = anyUser(operation);
-        return switch (operation.draws.below(7)) {
+        return switch (operation.draws.below(9)) {
             case 0 -> new AuthRequest.GetAuthStatus();
             case 1 -> new AuthRequest.GetUser(user);
             case 2 -> new AuthRequest.GetRole(operation.draws.percent(20) ? User.ROOT : operation.draws.oneOf(ROLES));
             case 3 -> new AuthRequest.ListUsers();
             case 4 -> new AuthRequest.ListRoles();
+            case 5, 6 -> memberUpdate(operation);
             default -> new AuthRequest.Authenticate(user, operation.draws.oneOf(List.of("p0", "p1", "secret", "")));
         };
+    }
+
+    /** A request whose privilege only the leader can check, and that leaves the configuration as it is. */
+    private static Request<?> memberUpdate(Operation operation) {
+        int node = 1 + operation.draws.below(operation.world.scenario().nodes());
+        return new MemberRequest.Update(node, "", List.of(), List.of(SimServer.url(node, 2379)));
     }
 
     private static Request<?> change(Operation operation) {

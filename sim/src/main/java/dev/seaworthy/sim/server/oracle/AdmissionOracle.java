@@ -4,6 +4,7 @@ import static dev.seaworthy.sim.event.Sentence.node;
 
 import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
@@ -38,6 +39,19 @@ final class AdmissionOracle {
         checkQueue(open, KvRequest.Write.class, limits.calls().waitingMax());
         checkQueue(open, KvRequest.Read.class, limits.calls().waitingMax());
         checkQueue(open, AuthRequest.Authenticate.class, limits.users().hashingWaitingMax());
+    }
+
+    /** A read that has waited for a worker or for budget until it was rejected must have had something to wait for. */
+    void ended(CallRecord<?> call) {
+        if (call.request() instanceof KvRequest.Read
+                && call.rejection() == Cause.TOO_MANY_REQUESTS
+                && cluster.now() - call.arrivedNanos > cluster.scenario().progressUnitNanos()
+                && AvailabilityOracle.wasCalm(cluster, call)) {
+            ServerUsage usage = cluster.usage(node);
+            if (usage.responseBytes() == 0 && usage.jobs() == 0) {
+                call.report(cluster, ADMISSION, "NOT_WOKEN", "has waited in vain at a member that is idle");
+            }
+        }
     }
 
     private static boolean isCounted(Request<?> request) {

@@ -53,9 +53,30 @@ final class LockHandoverOracle {
             if (find(log.latest(), entry) != null) {
                 held.add(entry);
             }
+        } else if (call.request() instanceof LockRequest.Acquire acquire && call.rejection() == Cause.SESSION_EXPIRED) {
+            checkNotEvicted(call, acquire);
         } else if (call.request() instanceof LockRequest.Proclaim proclaim && !isAsReported(call, proclaim)) {
             call.report(
                     cluster, LockOracle.LOCK_QUEUE, "WRONG_PROCLAMATION", "was wrongly ", CallWords.of(call.outcome));
+        }
+    }
+
+    /** An entry belongs to the call that has written it last, so no other call may delete it when it gives up. */
+    private void checkNotEvicted(CallRecord<?> call, LockRequest.Acquire acquire) {
+        KeyValue own = null;
+        for (State state : log.after(call.committedIndex)) {
+            if (own != null
+                    && LockOracle.isQueueing(state.command())
+                    && !resigned.contains(own.createRevision())
+                    && !state.store()
+                            .pairs(Range.of(KeyRange.single(own.key())))
+                            .hasNext()) {
+                call.report(cluster, LockOracle.LOCK_QUEUE, "EVICTED", "lost its place by ", entry(state.index()));
+            }
+            own = LockOracle.pairs(state, LockOracle.QUEUES).stream()
+                    .filter(pair -> Arrays.equals(pair.value(), acquire.value()))
+                    .findFirst()
+                    .orElse(null);
         }
     }
 

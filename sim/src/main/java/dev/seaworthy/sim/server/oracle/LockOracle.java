@@ -31,7 +31,7 @@ final class LockOracle {
     /** The names of all locks begin with this. */
     static final String PREFIX = "lock/";
 
-    private static final KeyRange QUEUES = KeyRange.prefix(PREFIX.getBytes(US_ASCII));
+    static final KeyRange QUEUES = KeyRange.prefix(PREFIX.getBytes(US_ASCII));
     /** How long a calm cluster may take to remove an abandoned entry, in progress units and in pauses. */
     private static final int REMOVAL_UNITS = 2;
 
@@ -117,7 +117,7 @@ final class LockOracle {
                 .orElse(null);
     }
 
-    private static List<KeyValue> pairs(State state, KeyRange keys) {
+    static List<KeyValue> pairs(State state, KeyRange keys) {
         List<KeyValue> pairs = new ArrayList<>();
         state.store().pairs(Range.of(keys)).forEachRemaining(pairs::add);
         return pairs;

@@ -68,6 +68,7 @@ public final class ProcessOracle {
         }
         call.outcome = outcome;
         open.remove(call);
+        admission.ended(call);
         changed.add(call);
         if (!call.call.relayed()) {
             localIndex = Math.max(localIndex, oracles.ended(call));

@@ -220,7 +220,15 @@ final class WriteOracle {
         }
         long quota = cluster.spec().limits().storeBytesMax();
         List<State> states = log.since(call.appliedIndex);
+        boolean addsData = command instanceof Put || call.request() instanceof LeaseRequest.Grant;
         if (call.done() == null) {
+            // Another member may have acknowledged a compaction that has made space.
+            if (addsData
+                    && states.get(0).store().footprint() > quota
+                    && cluster.appliedIndex(call.node)
+                            < log.at(call.committedIndex).index()) {
+                call.report(cluster, QUOTA, "STALE_REJECTION", "was rejected for lack of space by a member that lags");
+            }
             // A full disk is a fault, so it does not occur in a calm cluster.
             if (AvailabilityOracle.wasCalm(cluster, call)
                     && log.since(call.committedIndex).stream()
@@ -228,7 +236,7 @@ final class WriteOracle {
                 call.report(
                         cluster, QUOTA, "SPACE_DENIED", "was rejected for lack of space, but the store is not full");
             }
-        } else if ((command instanceof Put || call.request() instanceof LeaseRequest.Grant)
+        } else if (addsData
                 && states.stream().allMatch(state -> state.store().footprint() > quota)
                 && AvailabilityOracle.wasCalm(cluster, call)) {
             call.report(cluster, QUOTA, "QUOTA_EXCEEDED", "succeeded although the store was full");
