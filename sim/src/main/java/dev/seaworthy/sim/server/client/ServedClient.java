@@ -64,8 +64,12 @@ final class ServedClient {
         long atNanos = steps == null ? world.now() + thinkNanos(next) : Math.max(world.now(), steps.get(next));
         world.schedule(atNanos, 0, () -> {
             schedule(next + 1);
-            begin(new Operation(world, number, next));
+            begin(operation(next));
         });
+    }
+
+    private Operation operation(long position) {
+        return new Operation(world, /* client= */ number, /* number= */ position);
     }
 
     /** Bursts leave the mean unchanged. */
@@ -149,7 +153,7 @@ final class ServedClient {
     boolean finish() {
         if (closingNanos < 0 && hasBegunAll && begun.stream().allMatch(Operation::isEnded)) {
             closingNanos = world.now();
-            Operation closing = new Operation(world, number, workload.operationsPerClient()).patient();
+            Operation closing = operation(workload.operationsPerClient()).patient();
             closing.begin(() -> "delete a key and read all");
             begun.add(closing);
             close(closing);
