@@ -40,7 +40,7 @@ final class LeaseWorkload {
     }
 
     private static long chosenLease(Operation operation) {
-        return 1 + operation.draws.below(ServerOracles.CHOSEN_LEASE_MAX);
+        return 1L + operation.draws.below(ServerOracles.CHOSEN_LEASE_MAX);
     }
 
     /** Keeps a lease with a key alive for a while. */
@@ -58,7 +58,7 @@ final class LeaseWorkload {
                 operation.end("ended");
             }
         };
-        closeLater(operation, library.session(operation, 1 + operation.draws.below(2), null, listener));
+        closeLater(operation, library.session(operation, 1L + operation.draws.below(2), null, listener));
     }
 
     /** Closes a session at a drawn time, mostly by revoking its lease. */

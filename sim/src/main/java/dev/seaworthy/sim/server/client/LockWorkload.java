@@ -56,7 +56,7 @@ final class LockWorkload implements ClientLibrary.SessionListener {
 
     private void start() {
         operation.begin(() -> campaigns ? "campaign" : "write under a lock");
-        session = library.session(operation, 1 + operation.draws.below(2), campaigns ? null : LOCK, this);
+        session = library.session(operation, 1L + operation.draws.below(2), campaigns ? null : LOCK, this);
         LeaseWorkload.closeLater(operation, session);
     }
 
