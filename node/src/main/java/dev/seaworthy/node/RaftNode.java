@@ -474,7 +474,7 @@ public final class RaftNode implements AutoCloseable {
         ended = true;
         StopSteps.run(self.nodeId(), "ask the replica", () -> lastStatus = statusNow(false));
         inbox.close();
-        StopSteps.run(self.nodeId(), "stop its service", channel::close);
+        channel.close();
         List.of(proposals, reads, readsAt, changes, transfers, statuses, captures, snapshots)
                 .forEach(PendingRequests::endAll);
         callbacks.finish();

@@ -4,12 +4,16 @@ import dev.seaworthy.engine.host.ReplicaService;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects other threads to a {@link ReplicaService} that a node runs on its replica's thread. Give it to
  * {@link RaftNodeBuilder#service}; it serves one node. Thread-safe.
  */
 public final class ServiceChannel {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceChannel.class);
+
     private final ReplicaService service;
     private final Object lock = new Object();
     private final Queue<Runnable> inputs = new ArrayDeque<>();
@@ -57,25 +61,36 @@ public final class ServiceChannel {
         callbacks.add(work);
     }
 
-    private boolean runNext() {
-        Runnable input;
-        synchronized (lock) {
-            input = inputs.poll();
-        }
+    private void runNext() {
+        Runnable input = next();
         if (input != null) {
             input.run();
         }
-        return input != null;
     }
 
-    /** Called when the loop has ended. */
+    private Runnable next() {
+        synchronized (lock) {
+            return inputs.poll();
+        }
+    }
+
+    /** Called when the loop has ended, and again if it throws an {@link OutOfMemoryError}. */
     void close() {
         synchronized (lock) {
             closed = true;
         }
-        while (runNext()) {
-            // Each of them has been accepted.
+        for (Runnable input = next(); input != null; input = next()) {
+            runDespiteFailure(input);
         }
-        service.stop();
+        runDespiteFailure(service::stop);
+    }
+
+    /** The loop may have ended because the service is broken. */
+    private static void runDespiteFailure(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | AssertionError e) {
+            LOG.error("the service of a node has failed while it stopped", e);
+        }
     }
 }

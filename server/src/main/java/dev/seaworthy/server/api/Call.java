@@ -22,6 +22,11 @@ public record Call<R>(
     /** The timeout of a client that waits for ever. */
     public static final long NO_TIMEOUT = Long.MAX_VALUE;
 
+    /** This call with another timeout. */
+    public Call<R> withTimeout(long nanos) {
+        return new Call<>(request, credentials, connection, bytes, nanos, requiresLeader, relayed);
+    }
+
     /** A small call without timeout, such as a message on an open stream. */
     public static <R> Call<R> of(Request<R> request, Credentials credentials, long connection) {
         return new Call<>(request, credentials, connection, 0, NO_TIMEOUT, false, false);

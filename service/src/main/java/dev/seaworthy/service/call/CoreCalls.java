@@ -4,12 +4,15 @@ import dev.seaworthy.node.Backlog;
 import dev.seaworthy.node.ServiceChannel;
 import dev.seaworthy.server.ServerCore;
 import dev.seaworthy.server.ServerUsage;
+import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.CallHandle;
 import dev.seaworthy.server.api.CallListener;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.call.RetryPolicy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +27,9 @@ public final class CoreCalls {
         /** Reports that the client has received the response, or has gone. */
         void close();
     }
+
+    /** About what a call occupies besides its message. */
+    private static final long CALL_BYTES = 512;
 
     private final ServerCore core;
     private final ServiceChannel channel;
@@ -40,13 +46,16 @@ public final class CoreCalls {
 
     /** Submits a call. The listener is called by a thread for clients, or at once if the core cannot be reached. */
     public <R> Submitted submit(Call<R> call, CallListener<R> listener) {
-        if (!handOff.enter(call.bytes())) {
-            listener.onOutcome(new Outcome.Rejected<>(Cause.TOO_MANY_REQUESTS), false);
+        if (!handOff.enter(CALL_BYTES + call.bytes())) {
+            boolean reconnects =
+                    call.request() instanceof OpenStream || call.request() instanceof AuthRequest.Authenticate;
+            Cause cause = reconnects ? RetryPolicy.forReconnect(Cause.TOO_MANY_REQUESTS) : Cause.TOO_MANY_REQUESTS;
+            listener.onOutcome(new Outcome.Rejected<>(cause), false);
             return () -> {};
         }
         Transit<R> transit = new Transit<>(call, listener);
         if (!channel.post(transit::arrive)) {
-            handOff.leave(call.bytes());
+            handOff.leave(CALL_BYTES + call.bytes());
             transit.deliver(new Outcome.Rejected<>(Cause.STOPPED), false);
         }
         return transit;
@@ -94,8 +103,9 @@ public final class CoreCalls {
     private final class Transit<R> implements Submitted, CallListener<R> {
         private final Call<R> call;
         private final CallListener<R> listener;
+        private final long submittedNanos = System.nanoTime();
 
-        /** Used only on the core's thread. */
+        /** Used only on the core's thread; null if the call has timed out on its way there. */
         private CallHandle handle;
 
         /** Whether the call has ended and holds nothing, which saves most calls a second hand-off. */
@@ -107,8 +117,15 @@ public final class CoreCalls {
         }
 
         void arrive() {
-            handOff.leave(call.bytes());
-            handle = core.submit(call, this);
+            handOff.leave(CALL_BYTES + call.bytes());
+            long leftNanos = call.timeoutNanos() - (System.nanoTime() - submittedNanos);
+            if (call.timeoutNanos() == Call.NO_TIMEOUT) {
+                handle = core.submit(call, this);
+            } else if (leftNanos > 0) {
+                handle = core.submit(call.withTimeout(leftNanos), this);
+            } else {
+                onOutcome(new Outcome.Rejected<>(Cause.TIMED_OUT), false);
+            }
         }
 
         @Override
@@ -133,7 +150,11 @@ public final class CoreCalls {
         @Override
         public void close() {
             if (!settled) {
-                channel.post(() -> core.close(handle));
+                channel.post(() -> {
+                    if (handle != null) {
+                        core.close(handle);
+                    }
+                });
             }
         }
     }

@@ -19,9 +19,10 @@ public final class GrpcCall {
     private final Deadline deadline = Context.current().getDeadline();
     private final IntFunction<IncrementalResponse> incremental;
 
-    // This object's lock guards both.
+    // This object's lock guards everything below.
     private CoreCalls.Submitted submitted;
     private boolean closed;
+    private boolean retained;
 
     /** What the connection and the headers say about a call. */
     public record Origin(
@@ -79,12 +80,30 @@ public final class GrpcCall {
         started.close();
     }
 
+    /**
+     * Keeps the call open in the core until {@link #release}, for work that goes on when its client has gone.
+     *
+     * @return false if the call is closed already
+     */
+    public synchronized boolean retain() {
+        retained = !closed;
+        return retained;
+    }
+
+    /** Closes a call that was retained. */
+    public void release() {
+        synchronized (this) {
+            retained = false;
+        }
+        close();
+    }
+
     /** Called when the client has received the response, or has gone. */
     public void close() {
         CoreCalls.Submitted started;
         synchronized (this) {
             closed = true;
-            started = submitted;
+            started = retained ? null : submitted;
         }
         if (started != null) {
             started.close();

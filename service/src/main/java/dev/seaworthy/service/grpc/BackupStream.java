@@ -30,6 +30,10 @@ final class BackupStream {
     }
 
     void start(MaintenanceRequest.Captured captured, ResponseHeader header) {
+        // The backup counts against the limit until the thread ends, which can be long after a cancellation.
+        if (!call.retain()) {
+            return;
+        }
         Thread thread = new Thread(() -> send(captured, header), "seaworthy-snapshot");
         thread.setDaemon(true);
         thread.start();
@@ -48,8 +52,7 @@ final class BackupStream {
         } catch (RuntimeException e) {
             blobs.fail(CallResults.visible(e));
         } finally {
-            // gRPC does not report the end of the call while the client reads nothing.
-            call.close();
+            call.release();
         }
     }
 

@@ -10,6 +10,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.service.call.GrpcCall;
 import dev.seaworthy.service.protocol.EtcdErrors;
 import dev.seaworthy.service.protocol.Headers;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
@@ -95,7 +96,9 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest>, Ca
     private void fail(Outcome<?> failure) {
         if (!closed) {
             closed = true;
-            client.onError(EtcdErrors.failure(failure));
+            StatusRuntimeException status = EtcdErrors.failure(failure);
+            // Without the trailer "not executed" once there may have been renewals.
+            client.onError(caller == null ? status : status.getStatus().asRuntimeException());
         }
     }
 
