@@ -20,6 +20,7 @@ import org.jetbrains.lincheck.Lincheck;
 import org.junit.jupiter.api.Test;
 
 /** Explores the interleavings of the hand-offs between the replica's loop and other threads, with Lincheck. */
+@SuppressWarnings("JdkObsolete") // Racing threads append to the StringBuffers.
 class HandOffTest {
     private static final int INTERLEAVINGS = Integer.getInteger("seaworthy.interleavings", 100);
 
