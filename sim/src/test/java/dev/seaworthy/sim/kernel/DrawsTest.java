@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.Digest;
+import java.util.EnumSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -24,16 +25,20 @@ class DrawsTest {
         assertEquals(913, draws.below(1000, Concern.SCENARIO, 0, 0, 7));
         assertEquals(436_038, draws.exponential(1_000_000, Concern.NETWORK_DELAY, 5, 6, 7));
         assertEquals(31, draws.logUniform(1, 1_000_000, Concern.STORM, 5, 6, 7));
+        assertEquals("279030538142d55e6c89a7efd51fde55", digestOfDrawsUpTo(Concern.STEERING));
+        assertEquals("e5b8adc2fa914013b044587b7fa1a303", digestOfDrawsUpTo(Concern.CALL));
+    }
 
+    private String digestOfDrawsUpTo(Concern last) {
         Digest digest = new Digest();
-        for (Concern concern : Concern.values()) {
+        for (Concern concern : EnumSet.range(Concern.NETWORK_DELAY, last)) {
             for (long i = 0; i < 100; i++) {
                 digest.add(draws.bits(concern, i, i * i, -i)).add(draws.between(-i, i, concern, i, 0, 0));
                 digest.add(draws.exponential(1 << 20, concern, i, 1, 0))
                         .add(draws.logUniform(1, 1 + i, concern, i, 2, 0));
             }
         }
-        assertEquals("279030538142d55e6c89a7efd51fde55", digest.hex());
+        return digest.hex();
     }
 
     @Test
