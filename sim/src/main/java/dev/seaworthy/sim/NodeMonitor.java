@@ -39,6 +39,7 @@ final class NodeMonitor implements ReplicaObserver {
     private long chunks;
     private boolean leading;
     private long electedNanos;
+    private long electedLocalNanos;
     private boolean recovering;
     private boolean joint;
     private long acknowledgedIndex;
@@ -282,6 +283,11 @@ final class NodeMonitor implements ReplicaObserver {
         }
     }
 
+    /** When the node last became leader, by its own clock. */
+    long electedLocalNanos() {
+        return electedLocalNanos;
+    }
+
     private void changed(Effect.ChangeRole change) {
         boolean led = leading;
         leading = change.role() == RoleName.LEADER;
@@ -290,6 +296,7 @@ final class NodeMonitor implements ReplicaObserver {
         }
         if (leading) {
             electedNanos = world.now();
+            electedLocalNanos = node.localNow();
             happened(TriggerEvent.BECAME_LEADER);
         } else if (change.role() == RoleName.CANDIDATE) {
             happened(TriggerEvent.BECAME_CANDIDATE);

@@ -23,6 +23,9 @@ import java.util.function.Supplier;
  * and reports both to the oracles.
  */
 final class OperatorDesk implements OperatorWorld {
+    /** How many durations of a recent commit the protocol adds to the timeout of a transfer. */
+    private static final int TRANSFER_ALLOWANCE_COMMITS = 3;
+
     /** The assumed size of requests and replies. */
     private static final int REQUEST_BYTES = 120;
 
@@ -117,7 +120,8 @@ final class OperatorDesk implements OperatorWorld {
                 if (node.isLeader()) {
                     world.happened(TriggerEvent.TRANSFER_STARTED, node.id());
                 }
-                OutcomeOracle.Request pending = world.outcomes().asked(node.id(), "a leadership transfer", world.now());
+                OutcomeOracle.Request pending =
+                        world.outcomes().transfer(node.id(), world.now(), () -> transferAllowanceNanos(node));
                 node.replica().transferLeadership(request.target(), outcome -> {
                     pending.answered();
                     answer(node, request, outcome);
@@ -125,6 +129,21 @@ final class OperatorDesk implements OperatorWorld {
             }
         }
         node.run();
+    }
+
+    /**
+     * The time that a transfer gets beyond an election timeout after a slow commit. The core's own figure is capped, so
+     * that a wrong one cannot excuse itself: no commit has taken longer than its leader has led.
+     */
+    private long transferAllowanceNanos(SimNode node) {
+        if (!node.isLeader()) {
+            return 0;
+        }
+        long claimedNanos =
+                node.core().quorumTimeoutNanos() - world.scenario().limits().electionTimeoutMaxNanos();
+        return Math.min(
+                claimedNanos,
+                TRANSFER_ALLOWANCE_COMMITS * (node.localNow() - node.monitor().electedLocalNanos()));
     }
 
     private void answer(SimNode node, OperatorRequest request, ProposalOutcome outcome) {

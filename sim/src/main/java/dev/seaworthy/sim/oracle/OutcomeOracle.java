@@ -4,6 +4,7 @@ import static dev.seaworthy.sim.event.Sentence.node;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 
 /**
  * Checks that every request to a running replica has exactly one outcome, and that a linearizable read has it within
@@ -26,6 +27,8 @@ public final class OutcomeOracle {
     private final long readWithinNanos;
     private final ArrayDeque<Request>[] reads;
     private final ArrayDeque<Request>[] others;
+    /** The transfers that each replica has not yet taken from its inbox. */
+    private final ArrayDeque<Transfer>[] transfers;
     /** Since when each process has been running without a pause. */
     private final long[] runsSince;
 
@@ -34,11 +37,13 @@ public final class OutcomeOracle {
 
     private final long[] longestRead;
 
+    private record Transfer(Request request, LongSupplier allowanceNanos) {}
+
     /** A request whose outcome is to be reported to it. */
     public final class Request {
         private final int node;
         private final String what;
-        private final long sinceNanos;
+        private long sinceNanos;
         private boolean answered;
 
         private Request(int node, String what, long sinceNanos) {
@@ -66,6 +71,7 @@ public final class OutcomeOracle {
         readWithinNanos = READ_WITHIN_TIMEOUTS * electionTimeoutMaxNanos;
         reads = new ArrayDeque[nodes + 1];
         others = new ArrayDeque[nodes + 1];
+        transfers = new ArrayDeque[nodes + 1];
         runsSince = new long[nodes + 1];
         longestRead = new long[nodes + 1];
         endedReadSince = new long[nodes + 1];
@@ -73,6 +79,7 @@ public final class OutcomeOracle {
         for (int node = 1; node <= nodes; node++) {
             reads[node] = new ArrayDeque<>();
             others[node] = new ArrayDeque<>();
+            transfers[node] = new ArrayDeque<>();
         }
     }
 
@@ -90,10 +97,23 @@ public final class OutcomeOracle {
         return request;
     }
 
+    /**
+     * A request for a leadership transfer reaches the node's replica.
+     *
+     * @param allowanceNanos the extra time that the protocol grants a transfer after a slow commit. It is read now and
+     *     after the replica's next turn, in which the transfer begins and that commit may complete.
+     */
+    public Request transfer(int node, long now, LongSupplier allowanceNanos) {
+        Request request = asked(node, "a leadership transfer", now + allowanceNanos.getAsLong());
+        transfers[node].add(new Transfer(request, allowanceNanos));
+        return request;
+    }
+
     /** The node's process has ended, and with it whatever was asked of it. */
     public void ended(int node) {
         reads[node].clear();
         others[node].clear();
+        transfers[node].clear();
         longestRead[node] = 0;
         endedReadSince[node] = Long.MAX_VALUE;
     }
@@ -105,6 +125,7 @@ public final class OutcomeOracle {
 
     /** The node's process, which is not paused, has handled an event. */
     public void ran(int node, long now) {
+        grantAllowances(node, now);
         longestRead[node] = Math.max(longestRead[node], now - Math.min(now, endedReadSince[node]));
         endedReadSince[node] = Long.MAX_VALUE;
         long backoffNanos = 2 * Math.max(0, longestRead[node] - readWithinNanos / READ_WITHIN_TIMEOUTS);
@@ -133,12 +154,20 @@ public final class OutcomeOracle {
     }
 
     /**
-     * When the node got its oldest request without an outcome, linearizable reads aside; {@link Long#MAX_VALUE} if
-     * there is none.
+     * When the node got its oldest request without an outcome, linearizable reads aside, plus the allowance of a
+     * transfer; {@link Long#MAX_VALUE} if there is none.
      */
     public long owesSince(int node) {
         Request oldest = oldest(others[node]);
         return oldest == null ? Long.MAX_VALUE : oldest.sinceNanos;
+    }
+
+    private void grantAllowances(int node, long now) {
+        for (Transfer transfer = transfers[node].poll(); transfer != null; transfer = transfers[node].poll()) {
+            Request request = transfer.request();
+            request.sinceNanos =
+                    Math.max(request.sinceNanos, now + transfer.allowanceNanos().getAsLong());
+        }
     }
 
     private static Request oldest(ArrayDeque<Request> requests) {
