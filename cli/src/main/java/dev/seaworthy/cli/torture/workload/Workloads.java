@@ -12,12 +12,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ public final class Workloads implements AutoCloseable {
     private final Findings findings;
     private final WriteOracle writes;
     private final List<Workload> clients = new ArrayList<>();
+    private final Map<WorkloadKind, Workload> firstClients = new EnumMap<>(WorkloadKind.class);
     private final List<Connections> connections = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicReference<RuntimeException> bug = new AtomicReference<>();
@@ -69,7 +72,9 @@ public final class Workloads implements AutoCloseable {
         }
         Connections cluster = connect(root());
         for (WorkloadKind kind : kinds) {
+            int first = clients.size();
             addClients(kind, cluster);
+            firstClients.put(kind, clients.get(first));
         }
     }
 
@@ -153,6 +158,7 @@ public final class Workloads implements AutoCloseable {
      * @param timeout how long leases may take to expire and watchers to catch up, in total
      */
     public void finish(History history, Duration timeout) {
+        firstClients.forEach((kind, client) -> runUntilChecked(kind, client, System.nanoTime() + timeout.toNanos()));
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         for (Workload client : clients) {
             finish(client, deadlineNanos);
@@ -164,6 +170,23 @@ public final class Workloads implements AutoCloseable {
                 }
             }
             writes.check();
+        }
+    }
+
+    /** Faults may have interrupted every round of a short run. A workload that checked nothing must not pass. */
+    private void runUntilChecked(WorkloadKind kind, Workload client, long deadlineNanos) {
+        BooleanSupplier checked = () -> counts().get(kind) > 0 || !violations().isEmpty();
+        BooleanSupplier late = () -> System.nanoTime() - deadlineNanos > 0;
+        while (!checked.getAsBoolean()) {
+            if (late.getAsBoolean()) {
+                findings.violation("the workload " + kind.word() + " completes no round, although no fault is active");
+                return;
+            }
+            try {
+                client.runOnce(() -> checked.getAsBoolean() || late.getAsBoolean());
+            } catch (KvClientException interrupted) {
+                Calls.pause(RETRY_PAUSE_MILLIS);
+            }
         }
     }
 
