@@ -75,6 +75,22 @@ class ForwardingTest {
     }
 
     @Test
+    void writeIsNotRetriedAfterItsDeadlineWhenAPausedProcessResumes() {
+        cluster.isolate(2);
+        cluster.run(1_500 * MILLI);
+        Pending<KvReply> write = cluster.submit(2, put("k", 1));
+        cluster.heal();
+        do {
+            cluster.run(MILLI);
+        } while (cluster.leader() == 0);
+        cluster.now += TIMEOUT;
+
+        assertEquals(new Outcome.Rejected<>(Cause.NO_LEADER), cluster.await(write));
+        cluster.run(TIMEOUT);
+        assertEquals(0, cluster.version("k"));
+    }
+
+    @Test
     void framesWithImpossibleOffsetsHaltNoMember() {
         List<Sent> copies = new ArrayList<>();
         cluster.call(1, put("k", 600));

@@ -89,7 +89,12 @@ public record ServerContext(
         if (atNanos >= scope.lastRetryNanos()) {
             return false;
         }
-        timers.at(atNanos, attempt);
+        timers.at(atNanos, () -> {
+            // After a pause of the process, the deadline may be overdue too. Its timer then ends the work.
+            if (timers.now() < scope.deadlineNanos()) {
+                attempt.run();
+            }
+        });
         return true;
     }
 }
