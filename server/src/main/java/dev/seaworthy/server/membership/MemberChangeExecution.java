@@ -111,7 +111,7 @@ public final class MemberChangeExecution {
         boolean recorded = rules.records().of(member.nodeId()) != null;
         introduce(
                 recorded ? null : rules.introduction(member),
-                () -> configure(rules.configuration().without(member), null, () -> forget(member)));
+                () -> configure(rules.withoutNode(member.nodeId()), null, () -> forget(member)));
     }
 
     /** @param replaced null if the voters are to be one more */

@@ -46,6 +46,17 @@ record MembershipRules(
                 .orElse(null);
     }
 
+    /** The configuration without a node, which has two members while its disk is being replaced. */
+    Configuration withoutNode(long nodeId) {
+        Configuration rest = configuration();
+        for (Member member : configuration().members()) {
+            if (member.nodeId() == nodeId) {
+                rest = rest.without(member);
+            }
+        }
+        return rest;
+    }
+
     /** A member's record completed from the configuration file; null if that adds nothing to the record. */
     MemberRecord introduction(Member member) {
         MemberRecord shown = descriptions.describe(records, member);
@@ -59,7 +70,7 @@ record MembershipRules(
             Cause urls = objectionToPeerUrls(add.peerUrls(), 0);
             return urls == null && configuration().learners().size() >= LEARNERS_MAX ? Cause.TOO_MANY_LEARNERS : urls;
         } else if (change instanceof MemberRequest.Remove remove) {
-            return objectionToRemoving(member(remove.nodeId()));
+            return objectionToRemoving(remove.nodeId());
         } else if (change instanceof MemberRequest.Promote promote) {
             return objectionToPromoting(member(promote.nodeId()), promote.replaces());
         } else if (change instanceof MemberRequest.Update update) {
@@ -68,11 +79,11 @@ record MembershipRules(
         return objectionToRebinding(member(((MemberRequest.Rebind) change).nodeId()));
     }
 
-    private Cause objectionToRemoving(Member member) {
-        if (member == null) {
+    private Cause objectionToRemoving(long nodeId) {
+        if (member(nodeId) == null) {
             return Cause.MEMBER_NOT_FOUND;
         }
-        return configuration().voters().equals(List.of(member)) ? Cause.LAST_VOTER : null;
+        return configuration().voters().stream().allMatch(it -> it.nodeId() == nodeId) ? Cause.LAST_VOTER : null;
     }
 
     private Cause objectionToPromoting(Member member, long replaces) {
