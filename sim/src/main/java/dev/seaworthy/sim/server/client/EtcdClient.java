@@ -46,6 +46,14 @@ final class EtcdClient implements ClientLibrary {
         return lastNode;
     }
 
+    private int nextNode(Operation operation) {
+        int node = nextNode();
+        for (int skipped = 1; skipped < world.scenario().nodes() && !operation.mayAsk(node); skipped++) {
+            node = nextNode();
+        }
+        return node;
+    }
+
     @Override
     public <R> void call(Operation operation, Request<R> request, Consumer<Outcome<R>> listener) {
         new Unary<>(operation, request, listener).start();
@@ -109,7 +117,7 @@ final class EtcdClient implements ClientLibrary {
         private void send() {
             if (!ended) {
                 long timeoutNanos = sendsTimeout ? Math.max(1, deadlineNanos - world.now()) : Call.NO_TIMEOUT;
-                attempt = channel.send(operation, nextNode(), request, timeoutNanos, requiresLeader, this);
+                attempt = channel.send(operation, nextNode(operation), request, timeoutNanos, requiresLeader, this);
             }
         }
 

@@ -29,6 +29,7 @@ final class Operation {
     /** After how long the client cancels each call; 0 if it does not. */
     private long cancelNanos;
 
+    private boolean syncedEndpoints;
     private int attempts;
     private int values;
     private Supplier<String> words;
@@ -48,6 +49,17 @@ final class Operation {
         timeoutNanos = units(PATIENT_UNITS);
         cancelNanos = 0;
         return this;
+    }
+
+    /** Makes the operation use only current members, as an etcd client does after it has synced its endpoints. */
+    Operation withSyncedEndpoints() {
+        syncedEndpoints = true;
+        return this;
+    }
+
+    /** Whether a node is among the operation's endpoints. */
+    boolean mayAsk(int node) {
+        return !syncedEndpoints || world.configuration().members().contains(world.member(node));
     }
 
     long timeoutNanos() {

@@ -153,7 +153,9 @@ final class ServedClient {
     boolean finish() {
         if (closingNanos < 0 && hasBegunAll && begun.stream().allMatch(Operation::isEnded)) {
             closingNanos = world.now();
-            Operation closing = operation(workload.operationsPerClient()).patient();
+            // No time limit holds for a client that waits at each removed machine in turn.
+            Operation closing =
+                    operation(workload.operationsPerClient()).patient().withSyncedEndpoints();
             closing.begin(() -> "delete a key and read all");
             begun.add(closing);
             close(closing);

@@ -24,6 +24,8 @@ final class AvailabilityOracle {
     private static final int SETTLING_UNITS = 3;
     /** The shortest timeout that a call must meet, in progress units. */
     private static final int TIMEOUT_UNITS = 5;
+    /** After how much of its timeout a call may have reached its deadline on a fast clock. */
+    private static final int TIMED_OUT_PERCENT = 90;
 
     private static final Set<Cause> TRANSIENT = EnumSet.of(
             Cause.NO_LEADER,
@@ -62,17 +64,19 @@ final class AvailabilityOracle {
         boolean ample = spec.hasAmpleCapacity()
                 && cluster.scenario().disk().queueBatchesMax() == null
                 && cluster.scenario().limits().uncommittedBytesMax() >= Limits.DEFAULT.uncommittedBytesMax();
-        if (cause == Cause.TOO_MANY_REQUESTS) {
-            return ample;
-        }
         long timeoutNanos =
                 Math.min(call.call.timeoutNanos(), spec.limits().calls().timeoutNanos());
+        // This is also the cause of a call that times out while it waits for a worker or for the window to the leader.
+        boolean timedOut = cluster.now() - call.arrivedNanos >= timeoutNanos / 100 * TIMED_OUT_PERCENT;
+        if (cause == Cause.TOO_MANY_REQUESTS && !timedOut) {
+            return ample;
+        }
         Request<?> request = call.request();
         boolean waitsForOthers = request instanceof LockRequest.Acquire
                 || request instanceof LockRequest.AwaitLeader
                 || request instanceof MemberRequest.Change
                 || request instanceof MaintenanceRequest.MoveLeader;
-        return TRANSIENT.contains(cause)
+        return (TRANSIENT.contains(cause) || cause == Cause.TOO_MANY_REQUESTS)
                 && ample
                 && !waitsForOthers
                 && timeoutNanos >= TIMEOUT_UNITS * cluster.scenario().progressUnitNanos();

@@ -4,6 +4,8 @@ import static dev.seaworthy.sim.event.Sentence.node;
 
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.port.ServerLimits;
@@ -61,10 +63,18 @@ final class LeaderLossOracle {
             if (!call.call.requiresLeader() || hasLeader || nowNanos - lostNanos < limits.leaderGraceNanos()) {
                 call.report(cluster, LEADER_LOSS, "STREAM_ENDED_EARLY", "was ended within the grace period");
             }
-        } else if (!call.call.requiresLeader() && nowNanos - call.startedNanos < patienceNanos(call)) {
+        } else if (mustWait(call) && nowNanos - call.startedNanos < patienceNanos(call)) {
             long millis = (nowNanos - call.startedNanos) / 1_000_000;
             call.report(cluster, LEADER_LOSS, "NOT_RETRIED", "waited only " + millis + " ms for a leader");
         }
+    }
+
+    /** A member that has relayed renewals without a token retries them itself, by then with a token. */
+    private static boolean mustWait(CallRecord<?> call) {
+        boolean relayedAnonymously = call.call.relayed()
+                && call.request() instanceof LeaseRequest.Renew
+                && call.call.credentials().equals(Credentials.NONE);
+        return !call.call.requiresLeader() && !relayedAnonymously;
     }
 
     private long patienceNanos(CallRecord<?> call) {
