@@ -60,6 +60,21 @@ class OutcomeOracleTest {
     }
 
     @Test
+    void transferIsOwedFromTheEndOfTheAllowanceThatHoldsWhenItBegins() {
+        long[] allowance = {10 * MILLI};
+        oracle.transfer(1, 0, () -> allowance[0]);
+        assertEquals(10 * MILLI, oracle.owesSince(1));
+
+        allowance[0] = 50 * MILLI;
+        oracle.ran(1, MILLI);
+        assertEquals(51 * MILLI, oracle.owesSince(1));
+
+        allowance[0] = 900 * MILLI;
+        oracle.ran(1, 2 * MILLI);
+        assertEquals(51 * MILLI, oracle.owesSince(1));
+    }
+
+    @Test
     void aSecondOutcomeIsReported() {
         OutcomeOracle.Request proposal = oracle.asked(3, "a proposal", 0);
         proposal.answered();
