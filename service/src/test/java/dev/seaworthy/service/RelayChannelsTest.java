@@ -53,24 +53,20 @@ class RelayChannelsTest {
 
     @Test
     void aLeaderThatWasAwayIsNotLeftAloneForLongerAndLonger() throws Exception {
-        AtomicInteger knocks = new AtomicInteger();
-        try (ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                RelayChannels forwarding = new RelayChannels(
-                        Servers.CLUSTER,
-                        node -> new HostPort("127.0.0.1", door.getLocalPort()),
-                        RelayChannelsTest::connect)) {
+        AtomicInteger attempts = new AtomicInteger();
+        try (ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                RelayChannels relay = relayTo(listener.getLocalPort())) {
             begin(() -> {
                 while (true) {
-                    door.accept().close();
-                    knocks.incrementAndGet();
+                    listener.accept().close();
+                    attempts.incrementAndGet();
                 }
             });
             // Without help, a channel would take minutes for as many attempts.
-            while (knocks.get() < 12) {
+            while (attempts.get() < 12) {
                 assertThrows(
                         ExecutionException.class,
-                        () -> forwarding
-                                .send(1, KVGrpc.getPutMethod(), put("k"), null, LONG)
+                        () -> relay.send(1, KVGrpc.getPutMethod(), put("k"), null, LONG)
                                 .get());
                 Servers.pause();
             }
@@ -83,12 +79,9 @@ class RelayChannelsTest {
         ServerThreads threads = new ServerThreads(1);
         Server leader = leader(executed, threads);
         try (Context.CancellableContext call = Context.ROOT.withCancellation();
-                RelayChannels forwarding = new RelayChannels(
-                        Servers.CLUSTER,
-                        node -> new HostPort("127.0.0.1", leader.getPort()),
-                        RelayChannelsTest::connect)) {
+                RelayChannels relay = relayTo(leader.getPort())) {
             call.cancel(null);
-            call.call(() -> forwarding.send(1, KVGrpc.getPutMethod(), put("k"), null, LONG))
+            call.call(() -> relay.send(1, KVGrpc.getPutMethod(), put("k"), null, LONG))
                     .get();
             assertEquals(Set.of("k"), executed);
         } finally {
@@ -103,15 +96,15 @@ class RelayChannelsTest {
         ServerThreads threads = new ServerThreads(1);
         Server leader = leader(executed, threads);
         CountDownLatch reads = new CountDownLatch(1);
-        try (ServerSocket door = new ServerSocket();
-                RelayChannels forwarding = new RelayChannels(
+        try (ServerSocket listener = new ServerSocket();
+                RelayChannels relay = new RelayChannels(
                         Servers.CLUSTER,
-                        node -> new HostPort("127.0.0.1", door.getLocalPort()),
+                        node -> new HostPort("127.0.0.1", listener.getLocalPort()),
                         RelayChannelsTest::connectNarrowly)) {
-            door.setReceiveBufferSize(SMALL_BUFFER);
-            door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            listener.setReceiveBufferSize(SMALL_BUFFER);
+            listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             begin(() -> {
-                Socket caller = door.accept();
+                Socket caller = listener.accept();
                 Socket called = new Socket(InetAddress.getLoopbackAddress(), leader.getPort());
                 begin(() -> called.getInputStream().transferTo(caller.getOutputStream()));
                 byte[] some = new byte[SMALL_BUFFER];
@@ -124,13 +117,12 @@ class RelayChannelsTest {
                     }
                 }
             });
-            forwarding.send(1, KVGrpc.getPutMethod(), put("first"), null, LONG).get();
+            relay.send(1, KVGrpc.getPutMethod(), put("first"), null, LONG).get();
             Set<String> lost = new ConcurrentSkipListSet<>();
             CompletableFuture<?>[] all = new CompletableFuture<?>[100];
             for (int i = 0; i < all.length; i++) {
                 String key = "key " + i;
-                all[i] = forwarding
-                        .send(1, KVGrpc.getPutMethod(), put(key), null, SHORT)
+                all[i] = relay.send(1, KVGrpc.getPutMethod(), put(key), null, SHORT)
                         // The leader may have read the first few.
                         .handle((answer, failure) -> failure instanceof StatusRuntimeException refusal
                                 && refusal.getTrailers() != null
@@ -140,7 +132,7 @@ class RelayChannelsTest {
             CompletableFuture.allOf(all).get();
             reads.countDown();
             // The last request on the connection is read last.
-            forwarding.send(1, KVGrpc.getPutMethod(), put("last"), null, LONG).get();
+            relay.send(1, KVGrpc.getPutMethod(), put("last"), null, LONG).get();
             assertFalse(executed.size() == 2, "some of them were executed");
             lost.retainAll(executed);
             assertEquals(Set.of(), lost);
@@ -156,24 +148,20 @@ class RelayChannelsTest {
         Server leader = leader(new ConcurrentSkipListSet<>(), threads);
         AtomicInteger silenced = new AtomicInteger();
         AtomicInteger accepted = new AtomicInteger();
-        try (ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                RelayChannels forwarding = new RelayChannels(
-                        Servers.CLUSTER,
-                        node -> new HostPort("127.0.0.1", door.getLocalPort()),
-                        RelayChannelsTest::connect)) {
+        try (ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                RelayChannels relay = relayTo(listener.getLocalPort())) {
             begin(() -> {
                 while (true) {
-                    Socket caller = door.accept();
+                    Socket caller = listener.accept();
                     Socket called = new Socket(InetAddress.getLoopbackAddress(), leader.getPort());
                     int number = accepted.incrementAndGet();
                     begin(() -> pass(caller, called, () -> number > silenced.get()));
                     begin(() -> pass(called, caller, () -> number > silenced.get()));
                 }
             });
-            forwarding.send(1, KVGrpc.getPutMethod(), put("first"), null, LONG).get();
+            relay.send(1, KVGrpc.getPutMethod(), put("first"), null, LONG).get();
             silenced.set(accepted.get());
-            while (forwarding
-                    .send(1, KVGrpc.getPutMethod(), put("next"), null, SHORT)
+            while (relay.send(1, KVGrpc.getPutMethod(), put("next"), null, SHORT)
                     .handle((answer, failure) -> failure != null)
                     .get()) {
                 Servers.pause();
@@ -182,6 +170,10 @@ class RelayChannelsTest {
             leader.shutdownNow();
             threads.end();
         }
+    }
+
+    private static RelayChannels relayTo(int port) {
+        return new RelayChannels(Servers.CLUSTER, node -> new HostPort("127.0.0.1", port), RelayChannelsTest::connect);
     }
 
     private static void pass(Socket from, Socket to, BooleanSupplier passes) throws IOException {
