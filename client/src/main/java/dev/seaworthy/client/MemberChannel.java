@@ -121,13 +121,8 @@ public final class MemberChannel {
 
     private Response executed(ExecuteResponse response) {
         nodeId = response.getHeader().getMemberId();
-        MemberReply reply = switch (response.getOutcome()) {
-            case EXECUTED -> new MemberReply.Answered(response.getResult().toByteArray());
-            case EXPIRED -> new MemberReply.Expired();
-            case OVERRUN, STALE -> new MemberReply.Refused(address + " answered " + response.getOutcome());
-            case UNRECOGNIZED ->
-                new MemberReply.Failed(false, address + " answered with an outcome of a later release");
-        };
+        MemberReply reply = MemberReply.ofCommand(
+                address, response.getOutcome().name(), response.getResult().toByteArray());
         return new Response(reply, response.getLeader());
     }
 

@@ -10,6 +10,21 @@ public sealed interface MemberReply
                 MemberReply.TokenRejected,
                 MemberReply.Failed,
                 StoreReply {
+    /**
+     * Interprets a member's response to a {@link MemberCall.Execute}.
+     *
+     * @param member names the member in reasons
+     * @param outcome the name of the outcome in the protocol, which later releases may extend
+     */
+    static MemberReply ofCommand(String member, String outcome, byte[] result) {
+        return switch (outcome) {
+            case "EXECUTED" -> new Answered(result);
+            case "EXPIRED" -> new Expired();
+            case "OVERRUN", "STALE" -> new Refused(member + " answered " + outcome);
+            default -> new Failed(false, member + " answered with an outcome of a later release");
+        };
+    }
+
     /** The session is open. */
     record Opened(SessionId session) implements MemberReply {}
 

@@ -10,7 +10,22 @@ public sealed interface ApplicationRequest<R> extends Request<R> {
      *
      * @param clusterId the cluster in which the session was opened; ignored for {@link SessionCommand.Open}
      */
-    record Submit(SessionCommand command, long clusterId) implements ApplicationRequest<Submitted> {}
+    record Submit(SessionCommand command, long clusterId) implements ApplicationRequest<Submitted> {
+        /** Opens a session. It needs no nonce, because the call itself carries the reply to its client. */
+        public static Submit open() {
+            return new Submit(new SessionCommand.Open(0), 0);
+        }
+
+        /**
+         * Executes a command at most once.
+         *
+         * @throws IllegalArgumentException if {@link SessionCommand.Execute} does not accept these numbers
+         */
+        public static Submit execute(
+                long clusterId, long session, long sequence, long firstUnanswered, byte[] command) {
+            return new Submit(new SessionCommand.Execute(session, sequence, firstUnanswered, command), clusterId);
+        }
+    }
 
     /**
      * The reply to a {@link Submit}.
@@ -18,7 +33,40 @@ public sealed interface ApplicationRequest<R> extends Request<R> {
      * @param reply null if the session is of another cluster, which counts as expired
      * @param leaderId the member that has executed the command; 0 if none has
      */
-    record Submitted(SessionReply reply, long leaderId) {}
+    record Submitted(SessionReply reply, long leaderId) {
+        /**
+         * What the client of {@link Submit#execute} is told.
+         *
+         * @throws IllegalStateException if this is the reply to another kind of command
+         */
+        public Status status() {
+            if (reply == null) {
+                return Status.EXPIRED;
+            }
+            return switch (reply.status()) {
+                case APPLIED, REPEATED -> Status.EXECUTED;
+                case EXPIRED -> Status.EXPIRED;
+                case OVERRUN -> Status.OVERRUN;
+                case STALE -> Status.STALE;
+                case MALFORMED, OPENED, ALIVE, CLOSED ->
+                    throw new IllegalStateException("no answer to a command: " + reply);
+            };
+        }
+
+        /** The application's result; empty unless the command was executed. */
+        public byte[] result() {
+            return reply == null ? new byte[0] : reply.result();
+        }
+    }
+
+    /** The outcomes of a command in the clients' protocol, by their names there. See {@link SessionReply.Status}. */
+    enum Status {
+        /** Applied now or earlier. */
+        EXECUTED,
+        EXPIRED,
+        OVERRUN,
+        STALE
+    }
 
     /** Queries this member's state machine; {@code serializable} if it may be stale. */
     record Query(byte[] query, boolean serializable) implements ApplicationRequest<byte[]> {}

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.seaworthy.client.Certainty;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.session.SessionCommand;
-import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.etcd.machine.CloseRequest;
 import dev.seaworthy.etcd.machine.CloseResponse;
 import dev.seaworthy.etcd.machine.ExecuteRequest;
@@ -35,7 +34,7 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
         calls.serve(
                 request,
                 client,
-                () -> submit(() -> new SessionCommand.Open(0), 0),
+                ApplicationRequest.Submit::open,
                 (opened, header) -> OpenResponse.newBuilder()
                         .setHeader(header)
                         .setSession(opened.reply().clientId())
@@ -45,7 +44,8 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
 
     @Override
     public void execute(ExecuteRequest request, StreamObserver<ExecuteResponse> client) {
-        Supplier<SessionCommand> command = () -> new SessionCommand.Execute(
+        Supplier<ApplicationRequest.Submit> command = () -> ApplicationRequest.Submit.execute(
+                request.getClusterId(),
                 request.getSession(),
                 request.getSequence(),
                 request.getFirstUnanswered(),
@@ -53,26 +53,14 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
         calls.serve(
                 request,
                 client,
-                () -> submit(command, request.getClusterId()),
+                () -> validated(command),
                 (executed, header) -> response(executed).setHeader(header).build());
     }
 
     private static ExecuteResponse.Builder response(ApplicationRequest.Submitted executed) {
-        SessionReply reply = executed.reply();
-        if (reply == null) {
-            return ExecuteResponse.newBuilder().setOutcome(ExecuteResponse.Outcome.EXPIRED);
-        }
-        ExecuteResponse.Outcome outcome = switch (reply.status()) {
-            case APPLIED, REPEATED -> ExecuteResponse.Outcome.EXECUTED;
-            case EXPIRED -> ExecuteResponse.Outcome.EXPIRED;
-            case OVERRUN -> ExecuteResponse.Outcome.OVERRUN;
-            case STALE -> ExecuteResponse.Outcome.STALE;
-            case MALFORMED, OPENED, ALIVE, CLOSED ->
-                throw new IllegalStateException("no answer to a command: " + reply);
-        };
         return ExecuteResponse.newBuilder()
-                .setOutcome(outcome)
-                .setResult(ToEtcd.bytes(reply.result()))
+                .setOutcome(ExecuteResponse.Outcome.valueOf(executed.status().name()))
+                .setResult(ToEtcd.bytes(executed.result()))
                 .setLeader(executed.leaderId());
     }
 
@@ -81,7 +69,8 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
         calls.serve(
                 request,
                 client,
-                () -> submit(() -> new SessionCommand.Close(request.getSession()), request.getClusterId()),
+                () -> validated(() -> new ApplicationRequest.Submit(
+                        new SessionCommand.Close(request.getSession()), request.getClusterId())),
                 (closed, header) -> CloseResponse.newBuilder().setHeader(header).build());
     }
 
@@ -97,9 +86,9 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
                         .build());
     }
 
-    private static ApplicationRequest.Submit submit(Supplier<SessionCommand> command, long clusterId) {
+    private static ApplicationRequest.Submit validated(Supplier<ApplicationRequest.Submit> request) {
         try {
-            return new ApplicationRequest.Submit(command.get(), clusterId);
+            return request.get();
         } catch (IllegalArgumentException e) {
             throw Certainty.notExecuted(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
         }

@@ -1,13 +1,17 @@
 package dev.seaworthy.sim.client;
 
+import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.retry.ClientCore;
 import dev.seaworthy.retry.ClientEffect;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.RequestOutcome;
+import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.sim.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Performs one operation at a time through the {@link ClientCore} of the client library, which alone decides whom to
@@ -15,6 +19,13 @@ import java.util.List;
  * thread safe.
  */
 final class LibraryClient implements SimClient {
+    /** A run has only one. */
+    private static final long CLUSTER_ID = 1;
+
+    /** What a correct replica replies to a command of a client that has one command at a time. */
+    private static final Set<SessionReply.Status> COMMAND_STATUSES =
+            EnumSet.of(SessionReply.Status.APPLIED, SessionReply.Status.REPEATED, SessionReply.Status.EXPIRED);
+
     private final int number;
     private final ClientPace pace;
     private final Script script;
@@ -59,12 +70,29 @@ final class LibraryClient implements SimClient {
             core.onLeader(attempt.member());
         }
         try {
-            MemberReply told = MemberCalls.reply(attempt.call(), reply);
-            core.onReply(now, attempt, told);
+            core.onReply(now, attempt, decode(attempt, node, reply));
             carryOut(now, reply.index());
         } catch (IllegalArgumentException e) {
             history.misanswered(open, e.getMessage());
         }
+    }
+
+    /** @throws IllegalArgumentException if no correct replica replies so */
+    private static MemberReply decode(ClientEffect.Send attempt, int node, ClientReply reply) {
+        if (reply.kind() != ClientReply.Kind.ANSWERED) {
+            return new MemberReply.Failed(
+                    reply.kind() == ClientReply.Kind.REFUSED, reply.reason().sentence());
+        } else if (attempt.call() instanceof MemberCall.Query) {
+            return new MemberReply.Answered(reply.result());
+        }
+        SessionReply session = SessionReply.decode(reply.result());
+        boolean possible = attempt.call() instanceof MemberCall.Open
+                ? session.status() == SessionReply.Status.OPENED
+                : COMMAND_STATUSES.contains(session.status());
+        if (!possible) {
+            throw new IllegalArgumentException("its session says " + session.status());
+        }
+        return SessionWire.reply(attempt.call(), CLUSTER_ID, new ApplicationRequest.Submitted(session, node));
     }
 
     @Override
@@ -142,10 +170,12 @@ final class LibraryClient implements SimClient {
             history.numbered(execute.session().number(), execute.sequence(), open);
         }
         attempts.add(send);
+        byte[] body = send.call() instanceof MemberCall.Query query
+                ? query.query()
+                : SessionWire.request(send.call()).command().encode();
         world.send(
                 1 + (number - 1 + send.member()) % scenario.nodes(),
-                new ClientRequest(
-                        number, open.number(), attempts.size(), open.request(), 0, MemberCalls.body(send.call())));
+                new ClientRequest(number, open.number(), attempts.size(), open.request(), 0, body));
     }
 
     private void record(RequestOutcome outcome, long index) {

@@ -185,12 +185,14 @@ final class CoreClient implements ClientLibrary {
         operation.after(0, this::carryOut);
     }
 
+    /** A response has named the leader. */
+    void onLeader(int member) {
+        core.onLeader(member);
+    }
+
     /** The transport has a reply. */
     void onReply(Operation operation, ClientEffect.Send attempt, MemberReply reply) {
         current = operation;
-        if (reply instanceof MemberReply.Answered && world.leader() != 0 && operation.draws.percent(20)) {
-            core.onLeader(transport.position(world.leader()));
-        }
         core.onReply(world.now(), attempt, reply);
         carryOut();
     }

@@ -1,13 +1,10 @@
 package dev.seaworthy.sim.server.client;
 
-import dev.seaworthy.engine.session.SessionCommand;
-import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.kv.Event;
 import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
-import dev.seaworthy.retry.SessionId;
 import dev.seaworthy.retry.StoreCall;
 import dev.seaworthy.retry.StoreReply;
 import dev.seaworthy.retry.StoreReply.WatchUpdate;
@@ -19,6 +16,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.watch.WatchCommand;
 import dev.seaworthy.server.watch.WatchReply;
+import dev.seaworthy.sim.client.SessionWire;
 import dev.seaworthy.sim.event.WatchEvent;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.ResponseListener;
@@ -67,7 +65,7 @@ final class CoreTransport {
     }
 
     /** The core's number for a node. */
-    int position(int node) {
+    private int position(int node) {
         return Math.floorMod(node - 1 - firstNode, world.scenario().nodes());
     }
 
@@ -113,7 +111,7 @@ final class CoreTransport {
             ApplicationRequest.Query query = new ApplicationRequest.Query(it.query(), it.stale());
             unary(send, operation, query, done -> new MemberReply.Answered(done.value()));
         } else {
-            unary(send, operation, submit(call), done -> reply(done.value().reply()));
+            unary(send, operation, SessionWire.request(call), done -> sessionReply(call, done.value()));
         }
     }
 
@@ -121,23 +119,11 @@ final class CoreTransport {
         return new StoreReply.LeaseState(CLUSTER, id, ttlSeconds);
     }
 
-    private static ApplicationRequest.Submit submit(MemberCall call) {
-        if (call instanceof MemberCall.Execute it) {
-            SessionId session = it.session();
-            return new ApplicationRequest.Submit(
-                    new SessionCommand.Execute(session.number(), it.sequence(), it.firstUnanswered(), it.command()),
-                    session.clusterId());
+    private MemberReply sessionReply(MemberCall call, ApplicationRequest.Submitted response) {
+        if (response.leaderId() != 0) {
+            client.onLeader(position((int) response.leaderId()));
         }
-        return new ApplicationRequest.Submit(new SessionCommand.Open(0), 0);
-    }
-
-    private static MemberReply reply(SessionReply reply) {
-        return switch (reply.status()) {
-            case OPENED -> new MemberReply.Opened(new SessionId(CLUSTER, reply.clientId()));
-            case APPLIED, REPEATED -> new MemberReply.Answered(reply.result());
-            case EXPIRED -> new MemberReply.Expired();
-            default -> new MemberReply.Failed(true, reply.status().name());
-        };
+        return SessionWire.reply(call, CLUSTER, response);
     }
 
     private <R> void unary(
