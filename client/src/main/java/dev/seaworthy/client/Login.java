@@ -3,6 +3,7 @@ package dev.seaworthy.client;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthenticateRequest;
 import dev.seaworthy.etcd.WatchResponse;
+import dev.seaworthy.retry.TokenCache;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -14,17 +15,19 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
- * Says in every call of a client who it is. Gets a token from the member that is called first, and another one after a
- * member has refused it; that call fails and can be sent again. Thread-safe.
+ * Puts a token into every call of a client, and logs in when its {@link TokenCache} says so. A call whose token is
+ * refused fails and can be sent again. Thread-safe.
  */
 public final class Login implements ClientInterceptor {
     /** The header with the token, as in etcd. */
@@ -47,12 +50,16 @@ public final class Login implements ClientInterceptor {
     private static final long SECONDS_MAX = 10;
 
     private final AuthenticateRequest request;
-    /** Null if there is none; empty if the cluster has no use for one. */
-    private final AtomicReference<Optional<String>> token = new AtomicReference<>();
-    /**
-     * The logins under way, which calls share. One for each member, so that one that hangs delays no call to another.
-     */
-    private final Map<Channel, CompletableFuture<Optional<String>>> logins = new ConcurrentHashMap<>();
+    /** Guarded by its own lock, which is never held during a call of gRPC. */
+    private final TokenCache<WaitingCall> tokens = new TokenCache<>();
+
+    /** The numbers by which the cache knows the members. */
+    private final Map<Channel, Integer> members = new ConcurrentHashMap<>();
+
+    private final AtomicInteger lastMember = new AtomicInteger();
+
+    /** @param sent takes the token with which the call is sent */
+    private record WaitingCall(CallCredentials.MetadataApplier applier, AtomicReference<Optional<String>> sent) {}
 
     public Login(Credentials credentials) {
         request = AuthenticateRequest.newBuilder()
@@ -96,8 +103,7 @@ public final class Login implements ClientInterceptor {
                                 Status told =
                                         wanted || refused || isOldJwt(status.getDescription()) ? INVALID_TOKEN : status;
                                 if (isOutdated(told)) {
-                                    // Another call may have got a new one since.
-                                    token.compareAndSet(sent.get(), null);
+                                    onRejected(sent.get());
                                 }
                                 super.onClose(told, trailers);
                             }
@@ -127,41 +133,40 @@ public final class Login implements ClientInterceptor {
         return new CallCredentials() {
             @Override
             public void applyRequestMetadata(RequestInfo call, Executor executor, MetadataApplier applier) {
-                var unused = tokenFor(member).whenComplete((given, failure) -> {
-                    if (failure == null) {
-                        sent.set(given);
-                        applier.apply(headers(given));
-                    } else {
-                        applier.fail(Status.fromThrowable(failure));
-                    }
-                });
+                int number = members.computeIfAbsent(member, absent -> lastMember.incrementAndGet());
+                carryOut(member, locked(() -> tokens.onCall(number, new WaitingCall(applier, sent))));
             }
         };
     }
 
-    private CompletableFuture<Optional<String>> tokenFor(Channel member) {
-        Optional<String> known = token.get();
-        if (known != null) {
-            return CompletableFuture.completedFuture(known);
+    private <T> T locked(Supplier<T> event) {
+        synchronized (tokens) {
+            return event.get();
         }
-        CompletableFuture<Optional<String>> login = new CompletableFuture<>();
-        CompletableFuture<Optional<String>> earlier = logins.putIfAbsent(member, login);
-        if (earlier != null) {
-            return earlier;
-        }
-        known = token.get();
-        if (known != null) {
-            // Another login has ended since the first look.
-            logins.remove(member, login);
-            login.complete(known);
-            return login;
-        }
-        // The login must go on when the call that began it is cancelled.
-        Context.ROOT.run(() -> ask(member, login));
-        return login;
     }
 
-    private void ask(Channel member, CompletableFuture<Optional<String>> login) {
+    /** @param sent null if the call has ended before it got a token */
+    private void onRejected(Optional<String> sent) {
+        if (sent != null) {
+            synchronized (tokens) {
+                tokens.onRejected(sent);
+            }
+        }
+    }
+
+    private void carryOut(Channel member, List<TokenCache.Effect<WaitingCall>> effects) {
+        for (TokenCache.Effect<WaitingCall> effect : effects) {
+            if (effect instanceof TokenCache.Send<WaitingCall> send) {
+                send.call().sent().set(send.token());
+                send.call().applier().apply(headers(send.token()));
+            } else if (effect instanceof TokenCache.LogIn<WaitingCall> login) {
+                // The login must go on when the call that began it is cancelled.
+                Context.ROOT.run(() -> logIn(member, login.member()));
+            }
+        }
+    }
+
+    private void logIn(Channel member, int number) {
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(SECONDS_MAX, TimeUnit.SECONDS);
         var unused = UnaryCall.send(member, AuthGrpc.getAuthenticateMethod(), options, request)
                 .whenComplete((answer, failure) -> {
@@ -169,13 +174,11 @@ public final class Login implements ClientInterceptor {
                     boolean needless =
                             String.valueOf(AUTH_NOT_ENABLED.getDescription()).equals(status.getDescription());
                     if (failure == null || needless) {
-                        Optional<String> given = needless ? Optional.empty() : Optional.of(answer.getToken());
-                        token.set(given);
-                        logins.remove(member, login);
-                        login.complete(given);
+                        Optional<String> issued = needless ? Optional.empty() : Optional.of(answer.getToken());
+                        carryOut(member, locked(() -> tokens.onLogin(number, issued)));
                     } else {
-                        logins.remove(member, login);
-                        login.completeExceptionally(asRefusal(status).asRuntimeException());
+                        locked(() -> tokens.onLoginFailed(number))
+                                .forEach(call -> call.applier().fail(asRefusal(status)));
                     }
                 });
     }

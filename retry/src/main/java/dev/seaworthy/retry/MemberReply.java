@@ -41,8 +41,8 @@ public sealed interface MemberReply
     record Aborted(String reason) implements MemberReply {}
 
     /**
-     * This attempt was not executed, because its token is not valid. The transport discards that token, and logs in
-     * before it sends the next attempt.
+     * This attempt was not executed, because its token is not valid. The transport also reports that to its
+     * {@link TokenCache}, so that the next attempt gets another token.
      */
     record TokenRejected(String reason) implements MemberReply {}
 

@@ -11,4 +11,15 @@ public interface ResponseListener<R> {
 
     /** The member has admitted the stream. */
     default void onOpened() {}
+
+    /** A listener for a call whose outcome does not matter. */
+    static <R> ResponseListener<R> ignoring() {
+        return new ResponseListener<>() {
+            @Override
+            public void onOutcome(Outcome<R> outcome) {}
+
+            @Override
+            public void onConnectionLost(boolean sent) {}
+        };
+    }
 }

@@ -1,8 +1,6 @@
 package dev.seaworthy.sim.server.client;
 
 import dev.seaworthy.kv.KvCodec;
-import dev.seaworthy.kv.User;
-import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
@@ -17,7 +15,6 @@ import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.RemoteCall;
 import dev.seaworthy.sim.server.RemoteWatchStream;
 import dev.seaworthy.sim.server.ResponseListener;
-import dev.seaworthy.sim.server.oracle.Passwords;
 import java.util.function.Consumer;
 
 /** The connections of one client library to all machines, and its credentials. Not thread safe. */
@@ -65,6 +62,11 @@ final class Channel {
         boolean helps = user != null && (cause == Cause.INVALID_TOKEN || cause == Cause.NOT_AUTHENTICATED);
         needsLogin |= helps;
         return helps;
+    }
+
+    /** Sets the credentials of further calls, for a library that logs in by itself. */
+    void useCredentials(Credentials next) {
+        credentials = next;
     }
 
     /** Breaks the connection to a node, if there is one. */
@@ -143,10 +145,7 @@ final class Channel {
             send.run();
             return;
         }
-        User known = operation.store().auth().user(user);
-        String password = known == null ? "" : Passwords.of(known.passwordHash());
-        Call<Credentials.Token> login =
-                call(node, new AuthRequest.Authenticate(user, password), operation.timeoutNanos(), false);
+        Call<Credentials.Token> login = call(node, operation.login(user), operation.timeoutNanos(), false);
         transmit(operation, node, attempt, login, new ResponseListener<>() {
             @Override
             public void onOutcome(Outcome<Credentials.Token> outcome) {

@@ -38,12 +38,15 @@ final class CoreClient implements ClientLibrary {
 
     private long timerNanos = Long.MAX_VALUE;
 
-    /** @param firstNode the nearest node, from 0 */
-    CoreClient(Environment world, Channel channel, int firstNode) {
+    /**
+     * @param user who logs in with a password; null to keep the channel's credentials
+     * @param firstNode the nearest node, from 0
+     */
+    CoreClient(Environment world, Channel channel, String user, int firstNode) {
         this.world = world;
         core = new ClientCore(
                 world.scenario().nodes(), world.scenario().workload().retryNanos());
-        transport = new CoreTransport(world, channel, firstNode, this);
+        transport = new CoreTransport(world, channel, user, firstNode, this);
     }
 
     @Override
@@ -93,6 +96,18 @@ final class CoreClient implements ClientLibrary {
     void query(Operation operation, boolean stale, Consumer<RequestOutcome> listener) {
         long deadlineNanos = world.now() + operation.timeoutNanos();
         awaitOutcome(operation, core.query(world.now(), new byte[] {1}, stale, deadlineNanos), listener);
+    }
+
+    /** Closes the client as its user would. Further requests stand for those of the next client. */
+    void close(Operation operation) {
+        current = operation;
+        core.close().ifPresent(session -> transport.endSession(operation, core.preferredMember(world.now()), session));
+        carryOut();
+    }
+
+    /** Ends the newest session without the core's knowledge, which is how an expiry or an eviction appears to it. */
+    void loseSession(Operation operation) {
+        transport.endLastSession(operation, core.preferredMember(world.now()));
     }
 
     private void awaitOutcome(Operation operation, long number, Consumer<RequestOutcome> listener) {

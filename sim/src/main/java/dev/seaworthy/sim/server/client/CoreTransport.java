@@ -1,14 +1,17 @@
 package dev.seaworthy.sim.server.client;
 
+import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.kv.Event;
 import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.SessionId;
 import dev.seaworthy.retry.StoreCall;
 import dev.seaworthy.retry.StoreReply;
 import dev.seaworthy.retry.StoreReply.WatchUpdate;
 import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
@@ -25,29 +28,38 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Translates between a {@link ClientCore} and the server's calls, as gRPC does in production. Not thread safe. */
 final class CoreTransport {
     private static final long CLUSTER = SimServer.CLUSTER_ID;
 
+    /** How often a reply waits for the client's thread, where it may be overtaken by a timeout or a cancellation. */
+    private static final int QUEUED_REPLY_PERCENT = 5;
+
     private final Environment world;
     private final Channel channel;
+    private final CoreLogin login;
     private final int firstNode;
     private final CoreClient client;
     /** By request, the operation in whose name its calls appear in the timeline. */
     private final TreeMap<Long, Operation> operations = new TreeMap<>();
 
-    private final TreeMap<Send, Channel.Attempt> attempts =
+    private final TreeMap<Send, CoreLogin.SignedCall> attempts =
             new TreeMap<>(Comparator.comparingLong(Send::request).thenComparingInt(Send::attempt));
 
     private int lastNode;
     private long lastCreatedRevision;
 
-    CoreTransport(Environment world, Channel channel, int firstNode, CoreClient client) {
+    /** Null until a session has been opened. */
+    private SessionId lastSession;
+
+    CoreTransport(Environment world, Channel channel, String user, int firstNode, CoreClient client) {
         this.world = world;
         this.channel = channel;
         this.firstNode = firstNode;
         this.client = client;
+        login = new CoreLogin(channel, user);
     }
 
     Channel channel() {
@@ -69,12 +81,16 @@ final class CoreTransport {
         return Math.floorMod(node - 1 - firstNode, world.scenario().nodes());
     }
 
+    private int node(int member) {
+        return 1 + (firstNode + member) % world.scenario().nodes();
+    }
+
     void assign(long request, Operation operation) {
         operations.put(request, operation);
     }
 
     void cancel(Send send) {
-        Channel.Attempt attempt = attempts.remove(send);
+        CoreLogin.SignedCall attempt = attempts.remove(send);
         if (attempt != null) {
             attempt.cancel();
         }
@@ -123,26 +139,47 @@ final class CoreTransport {
         if (response.leaderId() != 0) {
             client.onLeader(position((int) response.leaderId()));
         }
-        return SessionWire.reply(call, CLUSTER, response);
+        MemberReply reply = SessionWire.reply(call, CLUSTER, response);
+        if (reply instanceof MemberReply.Opened opened) {
+            lastSession = opened.session();
+        }
+        return reply;
+    }
+
+    /** Like {@link #endSession} for the session that was opened last, if there is one. */
+    void endLastSession(Operation operation, int member) {
+        if (lastSession != null) {
+            endSession(operation, member, lastSession);
+        }
+    }
+
+    /** Asks a member once to end a session. */
+    void endSession(Operation operation, int member, SessionId session) {
+        ApplicationRequest.Submit close =
+                new ApplicationRequest.Submit(new SessionCommand.Close(session.number()), session.clusterId());
+        ResponseListener<ApplicationRequest.Submitted> ignored = ResponseListener.ignoring();
+        int node = node(member);
+        login.send(
+                operation,
+                node,
+                ignored,
+                () -> channel.send(operation, node, close, operation.timeoutNanos(), false, ignored));
     }
 
     private <R> void unary(
             Send send, Operation operation, Request<R> request, Function<Outcome.Done<R>, MemberReply> answer) {
         Exchange<R> exchange = new Exchange<>(send, operation, answer);
         boolean requiresLeader = request instanceof LockRequest.Acquire;
-        attempts.put(
-                send, channel.send(operation, exchange.node, request, send.timeoutNanos(), requiresLeader, exchange));
+        exchange.start(
+                exchange,
+                () -> channel.send(operation, exchange.node, request, remainingNanos(send), requiresLeader, exchange));
     }
 
-    private MemberReply rejection(Send send, Cause cause) {
-        if (cause == Cause.LEASE_NOT_FOUND && send.call() instanceof StoreCall.Revoke revoke) {
-            return lease(revoke.leaseId(), 0);
-        } else if (channel.renewsToken(cause)) {
-            return new MemberReply.TokenRejected(cause.name());
-        }
-        return ClientLibrary.isTransient(cause)
-                ? new MemberReply.Failed(true, cause.name())
-                : new MemberReply.Refused(cause.name());
+    /** The wait for a login counts towards the timeout of a call. */
+    private long remainingNanos(Send send) {
+        return send.timeoutNanos() == Send.NO_TIMEOUT
+                ? Call.NO_TIMEOUT
+                : Math.max(1, send.timeoutNanos() - (world.now() - send.sentNanos()));
     }
 
     /** One attempt. */
@@ -151,12 +188,18 @@ final class CoreTransport {
         private final Operation operation;
         private final Function<Outcome.Done<R>, MemberReply> answer;
         private final int node;
+        private CoreLogin.SignedCall call;
 
         Exchange(Send send, Operation operation, Function<Outcome.Done<R>, MemberReply> answer) {
             this.send = send;
             this.operation = operation;
             this.answer = answer;
-            node = 1 + (firstNode + send.member()) % world.scenario().nodes();
+            node = node(send.member());
+        }
+
+        void start(ResponseListener<?> listener, Supplier<Channel.Attempt> transmit) {
+            call = login.send(operation, node, listener, transmit);
+            attempts.put(send, call);
         }
 
         @Override
@@ -164,9 +207,23 @@ final class CoreTransport {
             if (outcome instanceof Outcome.Done<R> done) {
                 end(answer.apply(done));
             } else if (outcome instanceof Outcome.Rejected) {
-                end(rejection(send, outcome.cause()));
+                reject(outcome.cause());
+            } else if (send.call() instanceof StoreCall && !ClientLibrary.isTransient(outcome.cause())) {
+                end(new MemberReply.Aborted(outcome.cause().name()));
             } else {
                 end(new MemberReply.Failed(false, outcome.cause().name()));
+            }
+        }
+
+        void reject(Cause cause) {
+            if (cause == Cause.LEASE_NOT_FOUND && send.call() instanceof StoreCall.Revoke revoke) {
+                end(lease(revoke.leaseId(), 0));
+            } else if (call.reportIfTokenRejected(cause)) {
+                end(new MemberReply.TokenRejected(cause.name()));
+            } else if (ClientLibrary.isTransient(cause)) {
+                end(new MemberReply.Failed(true, cause.name()));
+            } else {
+                end(new MemberReply.Refused(cause.name()));
             }
         }
 
@@ -177,7 +234,11 @@ final class CoreTransport {
 
         void end(MemberReply reply) {
             cancel(send);
-            deliver(reply);
+            if (operation.draws.percent(QUEUED_REPLY_PERCENT)) {
+                operation.after(operation.draws.logUniform(1, 1 + operation.units(1) / 8), () -> deliver(reply));
+            } else {
+                deliver(reply);
+            }
         }
 
         void deliver(MemberReply reply) {
@@ -198,8 +259,8 @@ final class CoreTransport {
             world.tell(() -> new WatchEvent.Asked((int) exchange.operation.number, exchange.node, startRevision));
             WatchCommand.Options options = new WatchCommand.Options(watch.puts(), watch.deletes(), true, true, true);
             WatchCommand create = new WatchCommand.Create(0, watch.keys(), startRevision, options);
-            attempts.put(
-                    exchange.send, channel.watch(exchange.operation, exchange.node, true, this, it -> it.send(create)));
+            exchange.start(
+                    this, () -> channel.watch(exchange.operation, exchange.node, true, this, it -> it.send(create)));
         }
 
         @Override
@@ -215,9 +276,9 @@ final class CoreTransport {
             } else if (reply instanceof WatchReply.Compacted it) {
                 exchange.end(new StoreReply.Compacted(CLUSTER, it.compactRevision()));
             } else if (reply instanceof WatchReply.Rejected it) {
-                exchange.end(rejection(exchange.send, Watcher.causeOf(it.reason())));
+                exchange.reject(Watcher.causeOf(it.reason()));
             } else if (reply instanceof WatchReply.Denied it) {
-                exchange.end(rejection(exchange.send, Watcher.causeOf(it.reason())));
+                exchange.reject(Watcher.causeOf(it.reason()));
             }
         }
 

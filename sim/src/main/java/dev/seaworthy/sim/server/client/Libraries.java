@@ -28,13 +28,18 @@ final class Libraries {
         add(null, new Credentials.Certificate(user));
         add(null, Credentials.NONE);
         add(null, new Credentials.Token("forged"));
-        application =
-                new CoreClient(world, new Channel(world, endpoint, all.size(), User.ROOT, Credentials.NONE), first());
+        application = coreClient(User.ROOT, Credentials.NONE);
     }
 
     private void add(String login, Credentials credentials) {
-        Channel channel = new Channel(world, endpoint, all.size(), login, credentials);
-        all.add(etcdStyle ? new EtcdClient(world, channel, first()) : new CoreClient(world, channel, first()));
+        all.add(
+                etcdStyle
+                        ? new EtcdClient(world, new Channel(world, endpoint, all.size(), login, credentials), first())
+                        : coreClient(login, credentials));
+    }
+
+    private CoreClient coreClient(String login, Credentials credentials) {
+        return new CoreClient(world, new Channel(world, endpoint, all.size(), null, credentials), login, first());
     }
 
     private int first() {

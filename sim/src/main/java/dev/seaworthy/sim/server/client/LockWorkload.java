@@ -77,13 +77,7 @@ final class LockWorkload implements ClientLibrary.SessionListener {
     /** A call at any member that shares its entry with the other calls of its lease, and is soon given up. */
     private void campaignAndCancel(long lease) {
         DrawSequence draws = operation.draws;
-        ResponseListener<LockRequest.QueueEntry> ignored = new ResponseListener<>() {
-            @Override
-            public void onOutcome(Outcome<LockRequest.QueueEntry> outcome) {}
-
-            @Override
-            public void onConnectionLost(boolean sent) {}
-        };
+        ResponseListener<LockRequest.QueueEntry> ignored = ResponseListener.ignoring();
         int node = 1 + draws.below(operation.world.scenario().nodes());
         LockRequest.Acquire acquire = new LockRequest.Acquire(ELECTION, lease, NO_VALUE);
         Channel.Attempt attempt = library.channel().send(operation, node, acquire, Call.NO_TIMEOUT, true, ignored);

@@ -3,6 +3,8 @@ package dev.seaworthy.sim.server.client;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.User;
+import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.event.ClientEvent;
@@ -11,6 +13,7 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.oracle.CallRecord;
 import dev.seaworthy.sim.server.oracle.CallWords;
+import dev.seaworthy.sim.server.oracle.Passwords;
 import java.util.function.Supplier;
 
 /** One operation of a client or watcher, which may take many calls. Times are virtual nanoseconds. */
@@ -85,6 +88,12 @@ final class Operation {
     /** The newest state of the store, which stands in for what a user knows from elsewhere, such as a password. */
     StoreView store() {
         return world.oracles().log().latest().store();
+    }
+
+    /** A login with the user's current password. */
+    AuthRequest.Authenticate login(String user) {
+        User known = store().auth().user(user);
+        return new AuthRequest.Authenticate(user, known == null ? "" : Passwords.of(known.passwordHash()));
     }
 
     /** The origin of the next call. */

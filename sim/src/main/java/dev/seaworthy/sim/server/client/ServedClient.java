@@ -3,7 +3,6 @@ package dev.seaworthy.sim.server.client;
 import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.Range;
-import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.kernel.Concern;
@@ -121,32 +120,9 @@ final class ServedClient {
         } else if (maintenance) {
             AdminWorkload.maintain(operation, libraries.draw(operation, 50));
         } else if (application) {
-            useApplication(operation);
+            ApplicationWorkload.perform(operation, libraries.application());
         }
         return locks || leases || users || members || maintenance || application;
-    }
-
-    private void useApplication(Operation operation) {
-        if (operation.draws.percent(40)) {
-            operation.begin(() -> "query the application");
-            libraries.application().query(operation, operation.draws.percent(30), it -> operation.end(words(it)));
-            return;
-        }
-        byte[] command = operation.uniqueValue();
-        operation.begin(() -> "command for the application");
-        libraries.application().execute(operation, command, outcome -> {
-            if (outcome instanceof RequestOutcome.Refused || outcome instanceof RequestOutcome.Unavailable) {
-                world.oracles().commandRejected(command);
-            }
-            operation.end(words(outcome));
-        });
-    }
-
-    private static String words(RequestOutcome outcome) {
-        if (outcome instanceof RequestOutcome.Unknown) {
-            return "outcome unknown";
-        }
-        return outcome instanceof RequestOutcome.Done ? "done" : "rejected";
     }
 
     /** Whether the client has finished. Called repeatedly after the heal; begins the closing operation in time. */

@@ -1,0 +1,55 @@
+package dev.seaworthy.sim.server.client;
+
+import dev.seaworthy.retry.ClientCore;
+import dev.seaworthy.retry.RequestOutcome;
+
+/** Operations on the state machine beside the store, and on their sessions. Stateless. */
+final class ApplicationWorkload {
+    /** More commands than a session has room for. */
+    private static final int BURST_COMMANDS = ClientCore.SEQUENCES_MAX + 4;
+
+    private ApplicationWorkload() {}
+
+    static void perform(Operation operation, CoreClient client) {
+        int percentile = operation.draws.below(100);
+        if (percentile < 35) {
+            operation.begin(() -> "query the application");
+            client.query(operation, operation.draws.percent(30), it -> operation.end(words(it)));
+        } else if (percentile < 36) {
+            operation.begin(() -> BURST_COMMANDS + " commands for the application");
+            for (int left = BURST_COMMANDS; left > 0; left--) {
+                execute(operation, client);
+            }
+        } else {
+            operation.begin(() -> "command for the application");
+            execute(operation, client);
+            if (percentile < 41) {
+                whileUnderWay(operation, () -> client.close(operation));
+            } else if (percentile < 51) {
+                whileUnderWay(operation, () -> client.loseSession(operation));
+            }
+        }
+    }
+
+    private static void whileUnderWay(Operation operation, Runnable action) {
+        operation.after(operation.draws.logUniform(1 + operation.units(1) / 1000, operation.units(1)), action);
+    }
+
+    /** The operation ends with the first outcome of any of its commands. */
+    private static void execute(Operation operation, CoreClient client) {
+        byte[] command = operation.uniqueValue();
+        client.execute(operation, command, outcome -> {
+            if (outcome instanceof RequestOutcome.Refused || outcome instanceof RequestOutcome.Unavailable) {
+                operation.world.oracles().commandRejected(command);
+            }
+            operation.end(words(outcome));
+        });
+    }
+
+    private static String words(RequestOutcome outcome) {
+        if (outcome instanceof RequestOutcome.Unknown) {
+            return "outcome unknown";
+        }
+        return outcome instanceof RequestOutcome.Done ? "done" : "rejected";
+    }
+}
