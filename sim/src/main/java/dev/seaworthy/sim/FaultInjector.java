@@ -172,6 +172,9 @@ final class FaultInjector {
     }
 
     private void end(Fault fault, SimNode victim) {
+        if (fault.kind().endsProcess()) {
+            victim.endDraining();
+        }
         if (fault.kind() == FaultKind.UPGRADE) {
             victim.upgrade();
         }
@@ -225,6 +228,7 @@ final class FaultInjector {
             node.storage().work().endStall();
             node.storage().errors().disarm();
             node.storage().makeRoom();
+            node.endDraining();
             if (!node.isNewest()) {
                 // The heal completes the rolling upgrade.
                 node.kill();
@@ -260,7 +264,7 @@ final class FaultInjector {
             }
             switch (fault.kind()) {
                 case CRASH -> victim.crash();
-                case KILL, UPGRADE -> victim.kill();
+                case KILL, UPGRADE -> victim.terminate();
                 case WIPE -> victim.wipe();
                 case LOSE_SUFFIX -> victim.damage().loseSuffix(fault.id());
                 case BIT_ROT -> victim.damage().rot(fault.id());

@@ -22,6 +22,8 @@ import java.nio.ByteBuffer;
  */
 final class NodeProcess {
     private static final int ORDERLY_EXIT_PPM = 500_000;
+    /** Of the orderly exits, those that let calls finish first. */
+    private static final int DRAINING_EXIT_PPM = 600_000;
 
     private final SimNode node;
     private final World world;
@@ -37,6 +39,7 @@ final class NodeProcess {
     private Replica replica;
     private boolean paused;
     private boolean leased;
+    private boolean draining;
 
     /** How many damaged frames the process has received; it must refuse exactly as many. */
     private long damagedFrames;
@@ -87,9 +90,50 @@ final class NodeProcess {
         }
     }
 
+    /**
+     * May begin to shut down as a member in production does: the server goes on serving calls for a while, then waits
+     * for the outcomes of its proposals, each for at most a progress unit, and then the process exits.
+     *
+     * @return false if the process is to exit at once
+     */
+    boolean beginDraining() {
+        if (draining
+                || !exitsOrderly()
+                || !world.draws().chance(DRAINING_EXIT_PPM, Concern.SERVER, -id, incarnation, 1)) {
+            return false;
+        }
+        draining = true;
+        long unitNanos = world.scenario().progressUnitNanos();
+        world.tell(() -> new MachineEvent.ShutdownBegun(id));
+        server.core().beginShutdown();
+        after(world.draws().below(unitNanos, Concern.SERVER, -id, incarnation, 2), () -> {
+            server.core().whenDrained(() -> after(0, node::kill));
+            after(unitNanos, node::kill);
+            run();
+        });
+        run();
+        return true;
+    }
+
+    private void after(long nanos, Runnable action) {
+        world.served().schedule(world.now() + nanos, id, () -> {
+            if (node.process() == this) {
+                action.run();
+            }
+        });
+    }
+
+    boolean isDraining() {
+        return draining;
+    }
+
+    private boolean exitsOrderly() {
+        return server != null && !paused && world.draws().chance(ORDERLY_EXIT_PPM, Concern.SERVER, -id, incarnation, 0);
+    }
+
     /** Lets the server, if there is one, end its calls in an orderly way before the process exits. */
     void shutDown() {
-        if (server != null && !paused && world.draws().chance(ORDERLY_EXIT_PPM, Concern.SERVER, -id, incarnation, 0)) {
+        if (exitsOrderly()) {
             server.core().beginShutdown();
             run();
             if (node.process() == this) {

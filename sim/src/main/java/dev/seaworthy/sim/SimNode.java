@@ -208,6 +208,20 @@ final class SimNode {
         }
     }
 
+    /** The process is asked to exit. It does so at once, or after it has drained its calls. */
+    void terminate() {
+        if (isUp() && !process.beginDraining()) {
+            kill();
+        }
+    }
+
+    /** A process that is still draining its calls has no more time for that. */
+    void endDraining() {
+        if (isUp() && process.isDraining()) {
+            kill();
+        }
+    }
+
     /** The process is killed. The machine keeps what the process wrote, but nobody waits for its syncs any more. */
     void kill() {
         if (isUp()) {

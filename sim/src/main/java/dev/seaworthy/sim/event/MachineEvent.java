@@ -56,6 +56,14 @@ public sealed interface MachineEvent extends NodeEvent {
         }
     }
 
+    /** The process begins to shut down, and drains its calls until it is {@link Killed}. */
+    record ShutdownBegun(int node) implements MachineEvent {
+        @Override
+        public String line() {
+            return "begins to shut down";
+        }
+    }
+
     /** The process is killed; the machine keeps what it wrote. */
     record Killed(int node, int unsynced) implements MachineEvent {
         @Override
