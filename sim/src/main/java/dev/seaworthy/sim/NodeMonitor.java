@@ -1,5 +1,6 @@
 package dev.seaworthy.sim;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
@@ -21,6 +22,7 @@ import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.oracle.Conduct;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.oracle.ServerOracles;
+import dev.seaworthy.sim.server.oracle.SnapshotDemandOracle;
 import java.util.ArrayDeque;
 
 /** Observes one node's replica: informs the oracles, fires the triggers of faults, and tells the listener. */
@@ -34,6 +36,9 @@ final class NodeMonitor implements ReplicaObserver {
 
     /** Null if causes are not judged. */
     private Conduct conduct;
+
+    /** Null without a server, or if the release takes no snapshots. */
+    private SnapshotDemandOracle snapshotDemand;
 
     private boolean rare;
     private long chunks;
@@ -55,6 +60,9 @@ final class NodeMonitor implements ReplicaObserver {
     /** A process starts with what its disk holds. */
     void started(Restored restored, CoreOptions options) {
         conduct = world.judgesCauses() ? new Conduct(world.oracles(), options, node.localNow()) : null;
+        boolean servesWithSnapshots =
+                world.served() != null && Capabilities.have(options.capabilities(), Capabilities.SNAPSHOT);
+        snapshotDemand = servesWithSnapshots ? new SnapshotDemandOracle(world.served(), node.id()) : null;
         arrived.clear();
         narrator.started();
         leading = false;
@@ -92,7 +100,25 @@ final class NodeMonitor implements ReplicaObserver {
         }
     }
 
+    /** The server has sent a frame to another member's server. */
+    void serviceFrameSent() {
+        if (!leading) {
+            happened(TriggerEvent.WRITE_FORWARDED);
+        }
+    }
+
+    /** A snapshot of the replica's own is durable. */
+    void snapshotSaved() {
+        if (snapshotDemand != null) {
+            snapshotDemand.saved();
+        }
+        happened(TriggerEvent.SNAPSHOT_SAVED);
+    }
+
     void turnEnded() {
+        if (snapshotDemand != null && !node.core().isHalted()) {
+            snapshotDemand.ran();
+        }
         if (conduct != null) {
             conduct.onTurnEnded(node.replica().nextDeadlineNanos());
         }
@@ -159,6 +185,9 @@ final class NodeMonitor implements ReplicaObserver {
     @Override
     public void onSnapshotCaptured(EntryId last) {
         world.tell(() -> new ProtocolEvent.SnapshotTaken(node.id(), last.index()));
+        if (snapshotDemand != null) {
+            snapshotDemand.captured();
+        }
         happened(TriggerEvent.SNAPSHOT_CAPTURED);
     }
 
@@ -169,6 +198,9 @@ final class NodeMonitor implements ReplicaObserver {
         StateDigest state = node.process().stateDigest();
         world.states().state(snapshot.last().index(), node.process().machine());
         world.oracles().onRestored(node.id(), snapshot, state.high(), state.low());
+        if (snapshotDemand != null) {
+            snapshotDemand.restored(node.process().server().store());
+        }
         tellSessions();
     }
 
@@ -179,6 +211,9 @@ final class NodeMonitor implements ReplicaObserver {
         boolean first = world.oracles().onApplied(node.id(), entry, result, state.high(), state.low());
         world.tell(() -> new ProtocolEvent.Applied(node.id(), entry.index()));
         tellSessions();
+        if (snapshotDemand != null) {
+            snapshotDemand.applied(entry.index(), node.process().server().store());
+        }
         if (first && world.served() != null) {
             firstServed(entry, result);
         } else if (first && result != null) {

@@ -8,7 +8,6 @@ import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.scenario.FaultKind;
-import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
 import java.io.ByteArrayOutputStream;
@@ -46,7 +45,7 @@ final class NodeSnapshots implements SnapshotStore {
                 blobs.syncThrough(operations);
                 world.states().snapshot(last.index(), copy);
                 world.oracles().onSnapshotSaved(node.id(), snapshot);
-                world.happened(TriggerEvent.SNAPSHOT_SAVED, node.id());
+                node.monitor().snapshotSaved();
                 node.replica().snapshotSaved(snapshot);
                 node.run();
             });

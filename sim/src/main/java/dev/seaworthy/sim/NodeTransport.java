@@ -34,6 +34,7 @@ final class NodeTransport implements Transport {
             world.tell(() -> new MessageEvent.Sent(
                     node, Packets.ofService(world.node(node).member(), to, whole), null));
             sendFrame((int) to.nodeId(), whole, whole.getInt(whole.position() + Integer.BYTES), true);
+            monitor.serviceFrameSent();
         } else {
             sendFrame((int) to.nodeId(), whole, monitor.lastSentIdentity(), monitor.wasRare());
         }

@@ -22,6 +22,8 @@ final class Meanings {
             "a member that runs an older release is sent only what it understands",
             "CheckersAgree",
             "both ways of checking the clients' history reach the same verdict",
+            "ClientConduct",
+            "a client renews a lease at another member in time, and ends leases and watches if another cluster answers",
             "ClusterTime",
             "time along the log never goes back, and goes on while a node leads",
             "CommitIsMonotonic",
@@ -106,6 +108,8 @@ final class Meanings {
             "Snapshot",
             "a snapshot has the content it claims, is durable before a log relies on it, and"
                     + " never replaces a newer state",
+            "SnapshotDemand",
+            "a member takes a snapshot after the first lease or user, and when authentication is switched",
             "SnapshotIsReplay",
             "a restored state is the one that the log entries produce",
             "StateMachineAnswers",

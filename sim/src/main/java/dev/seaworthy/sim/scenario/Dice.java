@@ -40,7 +40,8 @@ final class Dice {
         LOCKS(25),
         LATENCY(26),
         SERVER(27),
-        SERVED_WORKLOAD(28);
+        SERVED_WORKLOAD(28),
+        SERVER_FAULTS(29);
 
         private final int code;
 

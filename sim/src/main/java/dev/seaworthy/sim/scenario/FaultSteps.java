@@ -8,6 +8,8 @@ import static dev.seaworthy.sim.scenario.Step.*;
 import static dev.seaworthy.sim.scenario.Strike.*;
 import static dev.seaworthy.sim.scenario.TriggerEvent.*;
 
+import java.util.function.LongFunction;
+
 /**
  * Steps that several templates share, and steps that are code, because they strike nodes other than the one that
  * reached a moment or because what comes later in them depends on what was drawn earlier.
@@ -112,6 +114,27 @@ final class FaultSteps {
                 .or(4, BECAME_LEADER)
                 .draw(dice, plan, nth);
         plan.on(trigger, kind, null, dice.logUniform(plan.electionNanos(), plan.stallNanos() * 3));
+    }
+
+    /** Kills all voters but one for a moment, so that the term ends whichever of them leads. */
+    static void restartOthers(Dice dice, FaultPlan plan, Trigger trigger) {
+        for (long node = 1; node <= plan.voters(); node++) {
+            if (node != trigger.node()) {
+                plan.on(trigger, KILL, null, node, SHORT_WHILE.drawNanos(dice, plan));
+            }
+        }
+    }
+
+    /** The writes of two terms queue up behind a sync that hangs, and find the disk full when it ends. */
+    static void fillBehindStall(Dice dice, FaultPlan plan, int nth) {
+        long node = dice.between(1, plan.voters());
+        int occurrence = dice.logUniform(1, 60);
+        LongFunction<Trigger> after = nanos -> new Trigger(FOLLOWER_APPENDED, node, occurrence, nanos);
+        long stallNanos = elections(4, 6).drawNanos(dice, plan);
+        plan.on(after.apply(0), STALL_DISK, null, stallNanos);
+        restartOthers(dice, plan, after.apply(0));
+        restartOthers(dice, plan, after.apply(stallNanos / 2));
+        plan.on(after.apply(stallNanos - 1), FULL_DISK, null, AN_ELECTION.drawNanos(dice, plan));
     }
 
     static void crashVoter(Dice dice, FaultPlan plan, int nth) {

@@ -182,12 +182,12 @@ public record Scenario(
         return server == null && needed ? ServerSpec.plain(progressUnitNanos()) : server;
     }
 
-    /** This scenario with another workload and server. */
-    Scenario served(WorkloadSpec calls, ServerSpec by) {
+    /** This scenario with another workload and server, and the faults that are aimed at it. */
+    Scenario served(WorkloadSpec calls, ServerSpec by, String name, List<Fault> allFaults) {
         return new Scenario(
                 format,
                 seed,
-                profile,
+                name,
                 nodes,
                 voters,
                 limits,
@@ -198,7 +198,7 @@ public record Scenario(
                 sessions,
                 calls,
                 actions,
-                faults,
+                allFaults,
                 healNanos,
                 operations,
                 expect,

@@ -19,7 +19,7 @@ import java.util.Locale;
  *       magnitude; the absence of one kind often lets the others get further;
  *   <li><b>slow</b> (2 %): all disks or all links slower than the election timeout, also after the heal;
  *   <li><b>triggered</b> (40 %): faults and changes at the moments of the protocol at which they hurt most, see
- *       {@link Template}.
+ *       {@link Template} and {@link ServerTemplate}.
  * </ul>
  *
  * <p>A {@link Portfolio} may select a single profile, among them <b>calm</b> and <b>corpus</b>, which are not in the
@@ -39,6 +39,7 @@ public final class ScenarioGenerator {
     private static final int WATCHED_PERCENT = 30;
     private static final int LOCKED_PERCENT = 30;
     private static final int USERS_PERCENT = 20;
+    private static final int SERVER_TEMPLATE_PERCENT = 50;
     private static final int LONG_WORKLOAD_PERCENT = 40;
     private static final int CALM_WORKLOAD_UNITS = 20;
     private static final long LEASED_STORM_NANOS_MIN = 3_000_000_000L;
@@ -132,7 +133,22 @@ public final class ScenarioGenerator {
                 drawn.hasUsers() || dice.chance(30) ? dice.logUniform(50_000, 400_000) : null,
                 leasePpm != null && dice.chance(50) ? dice.logUniform(100_000, 400_000) : null);
         ServerKnobs knobs = new ServerKnobs(dice(Dice.Part.SERVER), scenario.progressUnitNanos());
-        return scenario.served(workload, knobs.draw(scenario.nodes(), hazards.allows(Hazards.Circumstance.MEMBERSHIP)));
+        ServerSpec server = knobs.draw(scenario.nodes(), hazards.allows(Hazards.Circumstance.MEMBERSHIP));
+        return withServerFaults(scenario, workload, server);
+    }
+
+    private Scenario withServerFaults(Scenario scenario, WorkloadSpec workload, ServerSpec server) {
+        Dice dice = dice(Dice.Part.SERVER_FAULTS);
+        if (profile != Profile.TRIGGERED || !dice.chance(SERVER_TEMPLATE_PERCENT)) {
+            return scenario.served(workload, server, scenario.profile(), scenario.faults());
+        }
+        ServerTemplate template = dice.oneOf(ServerTemplate.values());
+        FaultPlan plan =
+                new FaultPlan(scenario.nodes(), scenario.voters(), scenario.limits(), scenario.healNanos(), hazards);
+        plan.faults().addAll(scenario.faults());
+        template.add(dice, plan);
+        String name = scenario.profile() + ", " + Hazards.word(template).replace('-', ' ');
+        return scenario.served(workload, server, name, plan.faults());
     }
 
     private Scenario scenario(int wantedNodes) {

@@ -47,7 +47,8 @@ final class ServerKnobs {
                 share(70, 100_000, 900_000),
                 share(60, 10_000, 200_000),
                 share(50, 20_000, 600_000),
-                dice.chance(40) ? dice.logUniform(16, 600) : 0);
+                dice.chance(40) ? dice.logUniform(16, 600) : 0,
+                dice.chance(20) ? dice.between(unitNanos, 20 * unitNanos) : null);
     }
 
     private int share(int percent, int minPpm, int maxPpm) {

@@ -23,6 +23,8 @@ import java.util.List;
  * @param cancelPpm the share of operations that their client cancels early
  * @param slowReaderPpm the share of responses and watch streams that their client reads slowly
  * @param valueBytesMax the largest padding of a value
+ * @param clusterIdChangeNanos from when on the store's replies to the client core name another cluster, as after a
+ *     restore from a backup; null for never
  */
 public record ServerSpec(
         ServerLimits limits,
@@ -36,7 +38,8 @@ public record ServerSpec(
         int burstPpm,
         int cancelPpm,
         int slowReaderPpm,
-        int valueBytesMax) {
+        int valueBytesMax,
+        Long clusterIdChangeNanos) {
     /** A count or size from which on a limit is never reached in a simulation. */
     static final int AMPLE = 1 << 28;
 
@@ -88,7 +91,8 @@ public record ServerSpec(
                 new ServerLimits.Leases(1, 1, 2 * unitNanos, unitNanos / 8 + 1, 20, KvLimits.RENEWALS_MAX),
                 new ServerLimits.Users(3_600_000_000_000L, AMPLE, AMPLE),
                 AMPLE);
-        return new ServerSpec(limits, WatchLimits.of(1 << 20, 2 * unitNanos), List.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        return new ServerSpec(
+                limits, WatchLimits.of(1 << 20, 2 * unitNanos), List.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, null);
     }
 
     /** Whether the queues and budgets are so large that no call needs to be rejected for overload. */
@@ -99,6 +103,11 @@ public record ServerSpec(
                 && limits.responses().connectionBytesMax() >= AMPLE
                 && limits.responses().backupsMax() >= AMPLE
                 && limits.users().hashingWaitingMax() >= AMPLE;
+    }
+
+    /** Whether the cluster id has changed by this virtual time. */
+    public boolean hasNewClusterIdAt(long nowNanos) {
+        return clusterIdChangeNanos != null && nowNanos >= clusterIdChangeNanos;
     }
 
     /** The same with other limits. */
@@ -115,6 +124,7 @@ public record ServerSpec(
                 burstPpm,
                 cancelPpm,
                 slowReaderPpm,
-                valueBytesMax);
+                valueBytesMax,
+                clusterIdChangeNanos);
     }
 }

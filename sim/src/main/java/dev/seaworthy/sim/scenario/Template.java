@@ -259,11 +259,12 @@ enum Template {
             on(soonAfter(80, LEADER_COMMITTED), fault(AN_ELECTION, READ_ERROR)),
             on(soonAfter(8, CHUNK_SENT), fault(AN_ELECTION, READ_ERROR)),
             FaultSteps::crashVoter),
-    /** The leader's disk fills up, and then perhaps its successor's. */
+    /** The leader's disk fills up, and then perhaps its successor's, or one for which merged batches wait. */
     NO_SPACE_LEFT(
             on(times(1, 3), each(BECAME_LEADER, upToElections(3)), fault(timeouts(8), FULL_DISK)),
             on(soonAfter(100, FOLLOWER_APPENDED), fault(AN_ELECTION, FULL_DISK)),
-            on(soonAfter(80, LEADER_COMMITTED), fault(A_WHILE, CRASH, KILL))),
+            on(soonAfter(80, LEADER_COMMITTED), fault(A_WHILE, CRASH, KILL)),
+            FaultSteps::fillBehindStall),
 
     // Networks, clocks and syncs that fail a replica when it relies on them.
 

@@ -59,5 +59,7 @@ public enum TriggerEvent {
     /** A batch is durable, and the replica has processed the completion. */
     SYNC_DONE,
     /** A leader obtains a lease after a time without one. */
-    LEASE_RENEWED
+    LEASE_RENEWED,
+    /** A follower's server sends its leader a frame with writes, or with questions about their outcomes. */
+    WRITE_FORWARDED
 }

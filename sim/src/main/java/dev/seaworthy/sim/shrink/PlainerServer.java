@@ -9,7 +9,7 @@ import java.util.List;
 /** Simplifies the server of a scenario, one group of settings at a time, towards the plain one. */
 final class PlainerServer {
     /** The number of shares that {@link #withoutShare} knows. */
-    private static final int SHARES = 10;
+    private static final int SHARES = 11;
 
     private PlainerServer() {}
 
@@ -61,6 +61,7 @@ final class PlainerServer {
                 share == 6 ? 0 : spec.burstPpm(),
                 share == 7 ? 0 : spec.cancelPpm(),
                 share == 8 ? 0 : spec.slowReaderPpm(),
-                share == 9 ? 0 : spec.valueBytesMax());
+                share == 9 ? 0 : spec.valueBytesMax(),
+                share == 10 ? null : spec.clusterIdChangeNanos());
     }
 }

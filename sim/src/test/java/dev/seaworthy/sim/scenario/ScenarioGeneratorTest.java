@@ -215,7 +215,7 @@ class ScenarioGeneratorTest {
                 }
             }
         }
-        assertEquals(Template.values().length, seen.size(), seen::toString);
+        assertEquals(Template.values().length + ServerTemplate.values().length, seen.size(), seen::toString);
     }
 
     /**
@@ -228,6 +228,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("c5f924e2f0b454fe26c6be77d4158407", digest.hex());
+        assertEquals("d4a88fc9cd9a7483d90e903ff1ee07e9", digest.hex());
     }
 }

@@ -43,7 +43,8 @@ class ScenarioSchemaTest {
             "leasePpm",
             "watchers",
             "userPpm",
-            "lockPpm");
+            "lockPpm",
+            "clusterIdChangeNanos");
 
     /** The definitions of the schema and the records that they describe; "" is the scenario itself. */
     private static final Map<String, Class<?>> RECORDS = Map.ofEntries(

@@ -15,6 +15,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.watch.WatchReply;
 import dev.seaworthy.sim.server.Environment;
+import dev.seaworthy.sim.server.oracle.ClientOracle;
 import dev.seaworthy.sim.server.oracle.ProcessOracle;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -29,6 +30,7 @@ final class CoreClient implements ClientLibrary {
     private final Environment world;
     private final ClientCore core;
     private final CoreTransport transport;
+    private final ClientOracle oracle;
     /** By request, what to do with the effects about it. */
     private final TreeMap<Long, Consumer<ClientEffect>> requests = new TreeMap<>();
 
@@ -44,6 +46,7 @@ final class CoreClient implements ClientLibrary {
      */
     CoreClient(Environment world, Channel channel, String user, int firstNode) {
         this.world = world;
+        oracle = new ClientOracle(world);
         core = new ClientCore(
                 world.scenario().nodes(), world.scenario().workload().retryNanos());
         transport = new CoreTransport(world, channel, user, firstNode, this);
@@ -207,6 +210,7 @@ final class CoreClient implements ClientLibrary {
 
     /** The transport has a reply. */
     void onReply(Operation operation, ClientEffect.Send attempt, MemberReply reply) {
+        oracle.onReply(attempt, reply);
         current = operation;
         core.onReply(world.now(), attempt, reply);
         carryOut();
@@ -218,6 +222,7 @@ final class CoreClient implements ClientLibrary {
             carryOut(effects.remove());
         }
         long deadlineNanos = Math.max(world.now(), core.nextDeadlineNanos());
+        oracle.onIdle(deadlineNanos);
         if (deadlineNanos < timerNanos) {
             timerNanos = deadlineNanos;
             world.schedule(deadlineNanos, 0, this::onTimer);
@@ -233,6 +238,7 @@ final class CoreClient implements ClientLibrary {
     }
 
     private void carryOut(ClientEffect effect) {
+        oracle.onEffect(effect);
         Consumer<ClientEffect> handler = null;
         if (effect instanceof ClientEffect.Send send) {
             transport.send(send, current);

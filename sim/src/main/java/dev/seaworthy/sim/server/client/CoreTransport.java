@@ -103,10 +103,14 @@ final class CoreTransport {
         if (call instanceof StoreCall.Watch watch) {
             new WatchExchange(send, operation).open((Watch) watch.keys(), watch.startRevision());
         } else if (call instanceof StoreCall.Unary unary) {
-            unary(send, operation, (Request<?>) unary.request(), done -> new StoreReply.Response(CLUSTER, done));
+            unary(
+                    send,
+                    operation,
+                    (Request<?>) unary.request(),
+                    done -> new StoreReply.Response(storeClusterId(), done));
         } else if (call instanceof StoreCall.Acquire it) {
             LockRequest.Acquire acquire = new LockRequest.Acquire((byte[]) it.name(), it.leaseId(), new byte[0]);
-            unary(send, operation, acquire, done -> new StoreReply.Response(CLUSTER, done));
+            unary(send, operation, acquire, done -> new StoreReply.Response(storeClusterId(), done));
         } else if (call instanceof StoreCall.Grant it) {
             LeaseRequest.Grant grant = new LeaseRequest.Grant(0, it.ttlSeconds());
             unary(
@@ -131,8 +135,13 @@ final class CoreTransport {
         }
     }
 
-    private static MemberReply lease(long id, long ttlSeconds) {
-        return new StoreReply.LeaseState(CLUSTER, id, ttlSeconds);
+    /** A cluster that was restored from a backup of this very moment differs in nothing but its id. */
+    private long storeClusterId() {
+        return world.spec().hasNewClusterIdAt(world.now()) ? CLUSTER + 1 : CLUSTER;
+    }
+
+    private MemberReply lease(long id, long ttlSeconds) {
+        return new StoreReply.LeaseState(storeClusterId(), id, ttlSeconds);
     }
 
     private MemberReply sessionReply(MemberCall call, ApplicationRequest.Submitted response) {
@@ -274,7 +283,7 @@ final class CoreTransport {
             } else if (reply instanceof WatchReply.Progress) {
                 update(WatchUpdate.Kind.PROGRESS, reply, List.of());
             } else if (reply instanceof WatchReply.Compacted it) {
-                exchange.end(new StoreReply.Compacted(CLUSTER, it.compactRevision()));
+                exchange.end(new StoreReply.Compacted(storeClusterId(), it.compactRevision()));
             } else if (reply instanceof WatchReply.Rejected it) {
                 exchange.reject(Watcher.causeOf(it.reason()));
             } else if (reply instanceof WatchReply.Denied it) {
@@ -283,7 +292,7 @@ final class CoreTransport {
         }
 
         private void update(WatchUpdate.Kind kind, WatchReply reply, List<Long> revisions) {
-            exchange.deliver(new WatchUpdate(CLUSTER, kind, reply.revision(), revisions, reply));
+            exchange.deliver(new WatchUpdate(storeClusterId(), kind, reply.revision(), revisions, reply));
         }
 
         @Override

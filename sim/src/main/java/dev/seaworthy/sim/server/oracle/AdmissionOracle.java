@@ -12,17 +12,27 @@ import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.port.ServerLimits;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Checks that a process holds no more calls than its limits allow, and counts none that has ended. Stateless. */
+/**
+ * Checks that a process holds no more calls than its limits allow, counts none that has ended, and reports overload
+ * only if it is overloaded. Immutable.
+ */
 final class AdmissionOracle {
     static final String ADMISSION = "Admission";
 
     private final ClusterFacts cluster;
     private final int node;
 
+    /** What was committed when the process started. It has not caught up before it has applied that. */
+    private final long startupIndex;
+
     AdmissionOracle(ClusterFacts cluster, int node) {
         this.cluster = cluster;
         this.node = node;
+        startupIndex = cluster.committedIndex();
     }
 
     /** @param open the calls that the core has seen and has not ended */
@@ -51,6 +61,34 @@ final class AdmissionOracle {
             if (usage.responseBytes() == 0 && usage.jobs() == 0) {
                 call.report(cluster, ADMISSION, "NOT_WOKEN", "has waited in vain at a member that is idle");
             }
+        }
+    }
+
+    /**
+     * Until a member has caught up, its calls for keys and leases wait in their queue and use nothing else. So only a
+     * full queue is a reason to report overload.
+     *
+     * @param known the calls that have arrived, which include all that the core holds
+     */
+    void checkOverloadAtStartup(CallRecord<?> call, Supplier<Stream<CallRecord<?>>> known) {
+        boolean waitsForStartup = call.request() instanceof KvRequest || call.request() instanceof LeaseRequest;
+        if (call.rejection() != Cause.TOO_MANY_REQUESTS
+                || !waitsForStartup
+                || cluster.appliedIndex(node) >= startupIndex) {
+            return;
+        }
+        LongSummaryStatistics others = known.get()
+                .filter(it -> it.outcome == null && isCounted(it.request()))
+                .mapToLong(it -> it.call.bytes())
+                .summaryStatistics();
+        ServerLimits.Calls limits = cluster.spec().limits().calls();
+        if (others.getCount() < limits.waitingMax()
+                && (others.getCount() == 0 || others.getSum() + call.call.bytes() <= limits.waitingBytesMax())) {
+            call.report(
+                    cluster,
+                    ADMISSION,
+                    "NOT_OVERLOADED",
+                    "was rejected for overload by a starting member with only " + others.getCount() + " other calls");
         }
     }
 

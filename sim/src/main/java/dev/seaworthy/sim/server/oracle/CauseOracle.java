@@ -36,6 +36,15 @@ final class CauseOracle {
         }
     }
 
+    /** Only logins and streams report overload as a timeout. For other calls, that would hide the reason. */
+    void endedAtOnce(CallRecord<?> call) {
+        if (call.request() instanceof KvRequest
+                && call.rejection() == Cause.TIMED_OUT
+                && call.call.timeoutNanos() > 0) {
+            call.report(cluster, FAILURE_CAUSE, "EARLY_TIMEOUT", "was rejected with a timeout without having waited");
+        }
+    }
+
     /** Whether jetcd or the Go client would give up its watches for good, or Patroni its leadership. */
     private static boolean isFatalToClients(CallRecord<?> call, Cause cause) {
         Request<?> request = call.request();
@@ -56,6 +65,10 @@ final class CauseOracle {
                 && call.request() instanceof KvRequest.CompactAt compact
                 && compact.revision() == 0) {
             return log.latest().store().compacted() > 0;
+        }
+        if (rejected.cause() == Cause.LEASE_EXISTS && call.request() instanceof LeaseRequest.Grant grant) {
+            // An id that the member has chosen exists only if this very call has been executed before.
+            return grant.id() != 0;
         }
         return rejected.cause() != Cause.MEMBER_UNHEARD || mayRunEarlierRelease(call, rejected.nodeId());
     }

@@ -1,28 +1,28 @@
 package dev.seaworthy.sim.server.oracle;
 
 import static dev.seaworthy.sim.event.Sentence.index;
+import static dev.seaworthy.sim.event.Sentence.node;
 
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.sim.oracle.HeldLeaseOracle;
-import dev.seaworthy.sim.oracle.ViolationSink;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.List;
 
 /**
  * Checks that every grant and renewal that a member acknowledges was committed after its call arrived, and passes it on
- * to the {@link HeldLeaseOracle}. Stateless.
+ * to the {@link HeldLeaseOracle}. Also checks that a renewal waits only for the leader's answer. Stateless.
  */
 final class KeepAliveOracle {
     static final String KEEP_ALIVE = "KeepAlive";
 
-    private final ViolationSink sink;
+    private final ClusterFacts cluster;
     private final CommittedLog log;
     private final HeldLeaseOracle held;
 
-    KeepAliveOracle(ViolationSink sink, CommittedLog log, HeldLeaseOracle held) {
-        this.sink = sink;
+    KeepAliveOracle(ClusterFacts cluster, CommittedLog log, HeldLeaseOracle held) {
+        this.cluster = cluster;
         this.log = log;
         this.held = held;
     }
@@ -40,11 +40,34 @@ final class KeepAliveOracle {
         }
     }
 
+    /**
+     * A follower whose disk hangs applies nothing, and must still keep its clients' leases alive. Each write that waits
+     * to be applied has a committed entry of its own, so there must be enough entries that are no renewals.
+     */
+    void checkWaiting(int node) {
+        long appliedIndex = cluster.appliedIndex(node);
+        int waiting = appliedIndex < log.latest().index() ? cluster.usage(node).unapplied() : 0;
+        if (waiting == 0) {
+            return;
+        }
+        long renewals = log.after(appliedIndex).stream()
+                .filter(state -> state.command() instanceof LeaseCommand.Renew)
+                .count();
+        if (waiting > cluster.committedIndex() - appliedIndex - renewals) {
+            cluster.report(
+                    KEEP_ALIVE,
+                    "WAITS_FOR_APPLYING",
+                    node(node),
+                    " holds back the answer to a renewal until it has applied the entries after ",
+                    index(appliedIndex));
+        }
+    }
+
     private void check(CallRecord<?> call, long id, long ttlSeconds) {
         if (ttlSeconds == 0) {
             if (log.since(call.committedIndex).stream()
                     .allMatch(it -> it.store().lease(id) != null)) {
-                call.report(sink, KEEP_ALIVE, "LIVE_LEASE_DENIED", "was told that lease ", id, " has ended");
+                call.report(cluster, KEEP_ALIVE, "LIVE_LEASE_DENIED", "was told that lease ", id, " has ended");
             }
             return;
         }
@@ -61,7 +84,7 @@ final class KeepAliveOracle {
         }
         if (backing == null) {
             call.report(
-                    sink,
+                    cluster,
                     KEEP_ALIVE,
                     "NOT_RENEWED",
                     "was told that lease " + id + " lasts for " + ttlSeconds + " s, but no entry after ",

@@ -10,6 +10,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Checks that every call of one process ends exactly once and by its deadline, and runs the other oracles that judge a
@@ -69,6 +70,7 @@ public final class ProcessOracle {
         call.outcome = outcome;
         open.remove(call);
         admission.ended(call);
+        admission.checkOverloadAtStartup(call, () -> Stream.concat(open.stream(), arrived.stream()));
         changed.add(call);
         if (!call.call.relayed()) {
             localIndex = Math.max(localIndex, oracles.ended(call));
@@ -80,7 +82,9 @@ public final class ProcessOracle {
         for (CallRecord<?> call : arrived) {
             call.startedNanos = localNanos;
             leaderLoss.started(call);
-            if (call.outcome == null) {
+            if (call.outcome != null) {
+                oracles.endedAtOnce(call);
+            } else {
                 call.deadlineNanos = localNanos + Math.min(timeoutNanos(call), Long.MAX_VALUE - localNanos);
                 nextDeadlineNanos = Math.min(nextDeadlineNanos, call.deadlineNanos);
                 open.add(call);
@@ -94,6 +98,7 @@ public final class ProcessOracle {
         if (!arrived.isEmpty() || !changed.isEmpty()) {
             admission.check(open);
         }
+        oracles.ran(node);
         arrived.clear();
         changed.clear();
         checkDeadlines(localNanos);

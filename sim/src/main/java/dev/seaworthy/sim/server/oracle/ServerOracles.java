@@ -153,6 +153,16 @@ public final class ServerOracles {
         return executed != null && call.request() instanceof KvRequest.Write ? executed.index() : 0;
     }
 
+    /** The core has ended a call in the run in which it first saw it. */
+    void endedAtOnce(CallRecord<?> call) {
+        causes.endedAtOnce(call);
+    }
+
+    /** The core of a node has run. */
+    void ran(int node) {
+        keepAlives.checkWaiting(node);
+    }
+
     void processEnded(int node) {
         locks.processEnded(node);
         handovers.processEnded(node);

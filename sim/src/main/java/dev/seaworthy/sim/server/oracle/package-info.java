@@ -11,16 +11,22 @@
  *       everything that was committed before that member started.
  *   <li>{@code Authorization}: a call runs as the user who sent it and needs that user's permissions, at whichever
  *       member; valid credentials are not rejected.
- *   <li>{@code KeepAlive}: a positive answer is backed by a renewal that was committed after the call arrived.
+ *   <li>{@code KeepAlive}: a positive answer is backed by a renewal that was committed after the call arrived. It does
+ *       not wait for its member to apply the entry.
  *   <li>{@code LockQueue}: the holder of a lock is the head of its queue, and no entry outlives its call. A holder
  *       keeps its entry, and a waiter is woken when its turn has come.
  *   <li>{@code Quota}: a full store takes no more data, and one with space does not reject it.
  *   <li>{@code MemberRequests}: lists and changes of members agree with the committed configurations and records.
  *       Members record their names, and learners that are to vote are promoted.
- *   <li>{@code Admission}: a member holds no more calls than its limits allow, and counts none that has ended.
+ *   <li>{@code Admission}: a member holds no more calls than its limits allow, and counts none that has ended. A
+ *       starting member reports overload only if a queue is full.
  *   <li>{@code LeaderLoss}: without a leader, calls that require one end in time, and others wait for the election.
  *   <li>{@code FailureCause}: the cause of a failure is true, and etcd's clients recover from it.
  *   <li>{@code Availability}: in a calm cluster, no call times out or fails for a transient cause.
+ *   <li>{@code SnapshotDemand}: a member takes a snapshot after the first lease or user, and when authentication is
+ *       switched.
+ *   <li>{@code ClientConduct}: the client core takes a renewal from a silent member to another in time, and ends its
+ *       leases and watches when another cluster answers.
  *   <li>{@code Idle}: at rest, all counters and budgets of all members are zero.
  * </ul>
  *
