@@ -41,6 +41,7 @@ final class Subsystems {
     private final Writer writer;
     private final QueryExecutor queries;
     private final KeepAliveBatcher keepAlives;
+    private final LeaseExpiry expiry;
     private final KeyWaiters lockWaiters;
     private final TokenLeases tokens;
     private final PasswordHandler passwords;
@@ -58,6 +59,7 @@ final class Subsystems {
         writer = new Writer(server, this::execute, forwarding);
         queries = new QueryExecutor(server);
         keepAlives = new KeepAliveBatcher(server, writer);
+        expiry = new LeaseExpiry(server, this::execute);
         lockWaiters = new KeyWaiters(server);
         tokens = new TokenLeases(server, writer, keepAlives);
         passwords = new PasswordHandler(server, writer, tokens);
@@ -76,7 +78,7 @@ final class Subsystems {
 
         server.store().start(forwarding);
         startup.start();
-        server.timers().every(server.taskIntervalNanos(), new LeaseExpiry(server, this::execute)::check);
+        server.timers().every(server.taskIntervalNanos(), expiry::check);
         server.timers().every(server.taskIntervalNanos(), new MemberReconciler(server, writer)::check);
     }
 
@@ -113,6 +115,7 @@ final class Subsystems {
     void afterRun() {
         forwarding.afterRun();
         writer.afterRun();
+        expiry.afterRun();
         lockWaiters.afterRun();
         gate.afterRun();
         if (server.store().takeSnapshotWanted()) {

@@ -3,6 +3,7 @@ package dev.seaworthy.server;
 import static dev.seaworthy.server.TestCluster.MILLI;
 import static dev.seaworthy.server.TestCluster.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -71,6 +72,21 @@ class KeepAliveTest {
         cluster.heal();
 
         assertNull(cluster.await(renewal).cause());
+    }
+
+    @Test
+    void expiryThatMetBackpressureIsRetriedWithTheNextCommit() {
+        cluster.call(1, new LeaseRequest.Grant(6, 2));
+        cluster.replica(1).diskCondition(DiskCondition.BUSY);
+        // Ends 10 ms after a periodic check.
+        cluster.run(2_410 * MILLI - cluster.now % (200 * MILLI));
+        assertNotNull(cluster.view(1).lease(6));
+        cluster.replica(1).diskCondition(DiskCondition.OK);
+
+        cluster.call(1, TestCluster.put("k", 1));
+        cluster.run(20 * MILLI);
+
+        assertNull(cluster.view(1).lease(6));
     }
 
     @Test

@@ -17,6 +17,9 @@ public final class LeaseExpiry {
     private final TaskExecutor executor;
     private boolean proposing;
 
+    /** The applied index when the last command failed; {@link Long#MAX_VALUE} if no retry is due. */
+    private long failedAtIndex = Long.MAX_VALUE;
+
     /** Creates an instance that does nothing until {@link #check} is called. */
     public LeaseExpiry(ServerContext server, TaskExecutor executor) {
         this.server = server;
@@ -37,8 +40,21 @@ public final class LeaseExpiry {
                     if (outcome instanceof Outcome.Done) {
                         // One command ends only so many leases.
                         check();
+                    } else {
+                        failedAtIndex = server.replica().appliedIndex();
                     }
                 });
+    }
+
+    /**
+     * Called after the replica has run. A command that met backpressure is retried with the next commit, because
+     * clients that retry more often than {@link #check} is called could take all room in the log.
+     */
+    public void afterRun() {
+        if (server.replica().appliedIndex() > failedAtIndex) {
+            failedAtIndex = Long.MAX_VALUE;
+            check();
+        }
     }
 
     /**
