@@ -107,11 +107,13 @@ public final class MemberChangeExecution {
     }
 
     private void remove(Member member) {
+        configureWithout(member, rules.withoutNode(member.nodeId()));
+    }
+
+    private void configureWithout(Member leaving, Configuration target) {
         // A node id counts as used only once it has had a record.
-        boolean recorded = rules.records().of(member.nodeId()) != null;
-        introduce(
-                recorded ? null : rules.introduction(member),
-                () -> configure(rules.withoutNode(member.nodeId()), null, () -> forget(member)));
+        boolean recorded = rules.records().of(leaving.nodeId()) != null;
+        introduce(recorded ? null : rules.introduction(leaving), () -> configure(target, null, () -> forget(leaving)));
     }
 
     /** @param replaced null if the voters are to be one more */
@@ -119,7 +121,7 @@ public final class MemberChangeExecution {
         if (replaced == null) {
             configure(rules.configuration().withVoter(learner), null, () -> succeed(0));
         } else {
-            configure(rules.configuration().replacing(replaced, learner), null, () -> forget(replaced));
+            configureWithout(replaced, rules.configuration().replacing(replaced, learner));
         }
     }
 
