@@ -136,6 +136,11 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public boolean wasAskedByServer(Configuration target) {
+        return asked.stream().anyMatch(change -> change.target().equals(target));
+    }
+
+    @Override
     public boolean isMember(int node) {
         return world.oracles().isMember(node);
     }

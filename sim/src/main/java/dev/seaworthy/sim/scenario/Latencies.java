@@ -4,6 +4,8 @@ import dev.seaworthy.engine.core.Limits;
 
 /** The network and the disks of a scenario, without faults. */
 record Latencies(NetworkSpec network, DiskSpec disk) {
+    private static final long SLOW_MERGE_BYTES_MIN = 2048;
+
     private static final int SYNC_TIMEOUTS_MAX = 8;
     private static final int DELAY_TIMEOUTS_MAX = 3;
 
@@ -24,9 +26,18 @@ record Latencies(NetworkSpec network, DiskSpec disk) {
                         network.lossPpm(),
                         network.duplicationPpm(),
                         network.inOrder()),
-                slowDisks
-                        ? disk.withTimes(syncNanos, syncNanos / 16, disk.readMeanNanos(), disk.snapshotMeanNanos())
-                        : disk);
+                slowDisks ? slowed(syncNanos) : disk);
+    }
+
+    /** If each slow sync served only a few entries, the clients' retries would outgrow the disk without any fault. */
+    private DiskSpec slowed(long syncNanos) {
+        return new DiskSpec(
+                syncNanos,
+                syncNanos / 16,
+                disk.readMeanNanos(),
+                disk.snapshotMeanNanos(),
+                disk.mergeBytesMax() == null ? null : Math.max(SLOW_MERGE_BYTES_MIN, disk.mergeBytesMax()),
+                disk.queueBatchesMax());
     }
 
     /** These limits with timeouts that are longer by a sync and a round trip. */

@@ -174,6 +174,10 @@ public final class Connection {
 
         private void deliver(Message message) {
             if (world.network().connection(from, to) != link) {
+                if (Math.max(from, to) <= world.scenario().nodes()) {
+                    // A fault that is long over has broken a relay's idle connection, and only now has an effect.
+                    world.disturb();
+                }
                 reset();
             } else if (!broken) {
                 message.delivery().run();

@@ -30,6 +30,9 @@ public interface ClusterFacts extends ViolationSink {
     /** The newest committed configuration. */
     Configuration configuration();
 
+    /** Whether a server has asked for this configuration. The operator's changes bypass the servers. */
+    boolean wasAskedByServer(Configuration target);
+
     /** Whether a machine, with its current disk, is in the newest committed configuration. */
     boolean isMember(int node);
 

@@ -16,12 +16,21 @@ final class MemberOracle {
     private final ClusterFacts cluster;
     private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
     private final TreeSet<Long> assigned = new TreeSet<>();
+    /** No server knows that these ids were used, unless they have had a record. */
+    private final TreeSet<Long> removedByOperator = new TreeSet<>();
 
     MemberOracle(ClusterFacts cluster) {
         this.cluster = cluster;
     }
 
     void committed(long index, Configuration configuration) {
+        if (!configurations.isEmpty() && !cluster.wasAskedByServer(configuration)) {
+            for (Member member : configurations.lastEntry().getValue().members()) {
+                if (!has(configuration.members(), member.nodeId())) {
+                    removedByOperator.add(member.nodeId());
+                }
+            }
+        }
         configurations.put(index, configuration);
     }
 
@@ -40,10 +49,9 @@ final class MemberOracle {
             call.report(cluster, MEMBER_REQUESTS, "NOT_CHANGED", "succeeded, but no committed configuration shows it");
         }
         long added = list.addedNodeId();
-        if (added != 0
-                && (!assigned.add(added)
-                        || configurations.headMap(from, true).values().stream()
-                                .anyMatch(it -> has(it.members(), added)))) {
+        boolean wasMember = !removedByOperator.contains(added)
+                && configurations.headMap(from, true).values().stream().anyMatch(it -> has(it.members(), added));
+        if (added != 0 && (!assigned.add(added) || wasMember)) {
             call.report(cluster, MEMBER_REQUESTS, "ID_REUSED", "got node id ", added, " a second time");
         }
     }
