@@ -216,11 +216,6 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public int leader() {
-        return world.oracles().leader();
-    }
-
-    @Override
     public void membershipAsked(int node, MembershipChange change) {
         asked.add(change);
         world.oracles().membershipAsked(node, change);

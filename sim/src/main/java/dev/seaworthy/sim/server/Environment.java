@@ -49,9 +49,6 @@ public interface Environment extends ClusterFacts {
     /** The member that a machine is with its current disk. */
     Member member(int node);
 
-    /** The running leader of the newest term; 0 if there is none. */
-    int leader();
-
     /** A server asks its replica for a membership change. */
     void membershipAsked(int node, MembershipChange change);
 
