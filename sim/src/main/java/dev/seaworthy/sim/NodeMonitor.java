@@ -41,6 +41,7 @@ final class NodeMonitor implements ReplicaObserver {
     private SnapshotDemandOracle snapshotDemand;
 
     private boolean rare;
+    private boolean aboutRead;
     private long chunks;
     private boolean leading;
     private long electedNanos;
@@ -79,6 +80,11 @@ final class NodeMonitor implements ReplicaObserver {
     /** Whether the last message sent is anything but entries, a heartbeat or their acknowledgment. */
     boolean wasRare() {
         return rare;
+    }
+
+    /** Whether the last message sent asks for a read index, or reports one. */
+    boolean wasAboutRead() {
+        return aboutRead;
     }
 
     /** How many chunks of snapshots the machine has taken. */
@@ -155,6 +161,7 @@ final class NodeMonitor implements ReplicaObserver {
         rare = message instanceof Message.AppendEntriesReply reply
                 ? !reply.success()
                 : !(message instanceof Message.AppendEntries);
+        aboutRead = message instanceof Message.ReadIndex || message instanceof Message.ReadIndexReply;
         trigger(message);
         if (world.isTraced()) {
             world.tell(narrator.sent(message));

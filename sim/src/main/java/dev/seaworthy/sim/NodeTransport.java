@@ -36,7 +36,11 @@ final class NodeTransport implements Transport {
             sendFrame((int) to.nodeId(), whole, whole.getInt(whole.position() + Integer.BYTES), true);
             monitor.serviceFrameSent();
         } else {
-            sendFrame((int) to.nodeId(), whole, monitor.lastSentIdentity(), monitor.wasRare());
+            boolean arrives = sendFrame((int) to.nodeId(), whole, monitor.lastSentIdentity(), monitor.wasRare());
+            if (!arrives && monitor.wasAboutRead() && world.served() != null) {
+                // Unlike entries, a read is repeated only after an election timeout, so this loss is a fault.
+                world.served().disturb();
+            }
         }
     }
 
@@ -52,8 +56,8 @@ final class NodeTransport implements Transport {
         return whole.flip();
     }
 
-    /** Hands a frame to the network. */
-    private void sendFrame(int to, ByteBuffer frame, long identity, boolean rare) {
+    /** Hands a frame to the network; false if it is lost. */
+    private boolean sendFrame(int to, ByteBuffer frame, long identity, boolean rare) {
         int copies = network.route(world.now(), node, to, identity, frame.remaining(), rare);
         world.calm().busyUntil(network.lastInOrderNanos(node, to));
         long number = world.nextFrame();
@@ -76,6 +80,7 @@ final class NodeTransport implements Transport {
                             damaged ? flight | FrameFlight.DAMAGED : flight,
                             bytes);
         }
+        return copies > 0;
     }
 
     private Fate lossTo(int to) {
