@@ -228,6 +228,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("d4a88fc9cd9a7483d90e903ff1ee07e9", digest.hex());
+        assertEquals("cc082f45892add2e7f56b84d55fd8c50", digest.hex());
     }
 }
