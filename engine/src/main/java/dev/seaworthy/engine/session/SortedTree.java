@@ -96,7 +96,7 @@ public final class SortedTree<K, V> implements Iterable<SortedTree.Entry<K, V>> 
             }
             node = path.step(node, side < 0);
         }
-        return new SortedTree<>(order, path.grown(node(key, value, null, null)), Math.addExact(size, 1));
+        return new SortedTree<>(order, path.replaced(node(key, value, null, null)), Math.addExact(size, 1));
     }
 
     /** Returns a tree without the key, or this tree if the key is absent. */
@@ -185,27 +185,11 @@ public final class SortedTree<K, V> implements Iterable<SortedTree.Entry<K, V>> 
             return left ? node.left : node.right;
         }
 
-        /**
-         * Returns the new root after the node at this position was replaced by one of the same height, which needs no
-         * rebalancing.
-         */
+        /** Returns the new root after the subtree at this position was replaced by one at most a level higher. */
         Node<K, V> replaced(Node<K, V> there) {
             Node<K, V> below = there;
             for (int i = depth - 1; i >= 0; i--) {
-                Node<K, V> node = nodes[i];
-                below = isLeft(i)
-                        ? new Node<>(node.key, node.value, below, node.right, node.height)
-                        : new Node<>(node.key, node.value, node.left, below, node.height);
-            }
-            return below;
-        }
-
-        /** Returns the new root after a node was added at this position, which was empty. */
-        Node<K, V> grown(Node<K, V> there) {
-            Node<K, V> below = there;
-            for (int i = depth - 1; i >= 0; i--) {
-                Node<K, V> node = nodes[i];
-                below = isLeft(i) ? balanced(node, below, node.right) : balanced(node, node.left, below);
+                below = isLeft(i) ? withLeft(nodes[i], below) : withRight(nodes[i], below);
             }
             return below;
         }
@@ -219,10 +203,10 @@ public final class SortedTree<K, V> implements Iterable<SortedTree.Entry<K, V>> 
     private Node<K, V> without(Node<K, V> node, K key) {
         int side = order.compare(key, node.key);
         if (side < 0) {
-            return balanced(node, without(node.left, key), node.right);
+            return withLeft(node, without(node.left, key));
         }
         if (side > 0) {
-            return balanced(node, node.left, without(node.right, key));
+            return withRight(node, without(node.right, key));
         }
         if (node.left == null || node.right == null) {
             return node.left == null ? node.right : node.left;
@@ -239,7 +223,20 @@ public final class SortedTree<K, V> implements Iterable<SortedTree.Entry<K, V>> 
     }
 
     private static <K, V> Node<K, V> withoutLeftmost(Node<K, V> node) {
-        return node.left == null ? node.right : balanced(node, withoutLeftmost(node.left), node.right);
+        return node.left == null ? node.right : withLeft(node, withoutLeftmost(node.left));
+    }
+
+    /** Most changes keep a subtree's height. Its sibling is then not read, which would cost a cache miss per level. */
+    private static <K, V> Node<K, V> withLeft(Node<K, V> node, Node<K, V> left) {
+        return height(left) == height(node.left)
+                ? new Node<>(node.key, node.value, left, node.right, node.height)
+                : balanced(node, left, node.right);
+    }
+
+    private static <K, V> Node<K, V> withRight(Node<K, V> node, Node<K, V> right) {
+        return height(right) == height(node.right)
+                ? new Node<>(node.key, node.value, node.left, right, node.height)
+                : balanced(node, node.left, right);
     }
 
     /**
