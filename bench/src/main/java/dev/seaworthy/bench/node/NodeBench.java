@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -84,6 +85,12 @@ public final class NodeBench implements Callable<Integer> {
     private boolean alone;
 
     @Option(
+            names = "--baseline",
+            paramLabel = "JAR",
+            description = "Compare with another build instead of etcd: its bench/target/seaworthy-bench.jar.")
+    private Path baseline;
+
+    @Option(
             names = "--jvm",
             split = " ",
             paramLabel = "OPTIONS",
@@ -99,13 +106,23 @@ public final class NodeBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (baseline != null && !Files.isRegularFile(baseline)) {
+            System.err.println("--baseline: " + baseline + " is not a file. Run bench/run --help in the other"
+                    + " checkout to build its bench/target/seaworthy-bench.jar.");
+            return ExitCode.USAGE;
+        }
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "node-bench");
         List<Servers> systems = new ArrayList<>();
         try {
             systems.add(SeaworthyServers.make(root.resolve("seaworthy"), NODES, jvm, logStore.kind())
                     .start());
             Optional<Path> etcd = alone ? Optional.empty() : EtcdServers.program();
-            if (etcd.isPresent()) {
+            if (baseline != null) {
+                var build = new SeaworthyServers.Build(
+                        "baseline", baseline.toAbsolutePath().toString());
+                systems.add(SeaworthyServers.make(root.resolve("baseline"), build, NODES, jvm, logStore.kind())
+                        .start());
+            } else if (etcd.isPresent()) {
                 systems.add(EtcdServers.start(etcd.get(), root.resolve("etcd"), NODES));
             } else if (!alone) {
                 System.out.println("There is no etcd on the PATH, so there is nothing to compare with (on Debian:"

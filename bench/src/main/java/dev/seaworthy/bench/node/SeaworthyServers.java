@@ -12,19 +12,31 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Starts nodes with the users' command, from the class path of this process.
+ * Starts nodes with the users' command.
  *
  * @param folder the folder with their data
+ * @param build the code that they run
  * @param jvm options for their JVMs
  * @param clientPorts the port on which each serves clients
  */
-record SeaworthyServers(Path folder, List<String> jvm, int[] clientPorts) {
-    /** Creates a new cluster in this folder, which is created, too. Does not start it. */
+record SeaworthyServers(Path folder, Build build, List<String> jvm, int[] clientPorts) {
+    /** A build of Seaworthy, with its name in the results. */
+    record Build(String name, String classPath) {
+        static final Build CURRENT = new Build("seaworthy", System.getProperty("java.class.path"));
+    }
+
+    /** Creates a new cluster of the current build in this folder, which is created, too. Does not start it. */
     static SeaworthyServers make(Path folder, int nodes, List<String> jvm, LogStoreKind logStore)
+            throws IOException, InterruptedException {
+        return make(folder, Build.CURRENT, nodes, jvm, logStore);
+    }
+
+    static SeaworthyServers make(Path folder, Build build, int nodes, List<String> jvm, LogStoreKind logStore)
             throws IOException, InterruptedException {
         Files.createDirectories(folder);
         int[] ports = Servers.freePorts(2 * nodes);
         List<String> command = command(
+                build,
                 List.of(),
                 "init",
                 "--dir=" + folder,
@@ -41,7 +53,7 @@ record SeaworthyServers(Path folder, List<String> jvm, int[] clientPorts) {
             throw new IOException("no cluster could be made: " + Files.readString(log));
         }
         return new SeaworthyServers(
-                folder, jvm, IntStream.of(ports).limit(nodes).toArray());
+                folder, build, jvm, IntStream.of(ports).limit(nodes).toArray());
     }
 
     /** Starts all nodes. */
@@ -49,11 +61,11 @@ record SeaworthyServers(Path folder, List<String> jvm, int[] clientPorts) {
         List<ServerProcess> processes = new ArrayList<>();
         for (int i = 0; i < clientPorts.length; i++) {
             Path home = folder.resolve("node-" + (i + 1));
-            List<String> command =
-                    command(jvm, "node", "--config=" + home.resolve("node.properties"), "--stop-at-end-of-input");
+            List<String> command = command(
+                    build, jvm, "node", "--config=" + home.resolve("node.properties"), "--stop-at-end-of-input");
             processes.add(ServerProcess.start(command, clientPorts[i], home.resolve("log")));
         }
-        return Servers.of("seaworthy", processes);
+        return Servers.of(build.name(), processes);
     }
 
     private static String addresses(int[] ports, int from, int count) {
@@ -62,13 +74,13 @@ record SeaworthyServers(Path folder, List<String> jvm, int[] clientPorts) {
                 .collect(Collectors.joining(","));
     }
 
-    private static List<String> command(List<String> jvm, String... arguments) {
+    private static List<String> command(Build build, List<String> jvm, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
         command.addAll(NodeJvm.OPTIONS);
         command.addAll(jvm);
         command.add("-Dfile.encoding=UTF-8");
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of("-cp", build.classPath(), Main.class.getName()));
         command.addAll(List.of(arguments));
         return command;
     }
