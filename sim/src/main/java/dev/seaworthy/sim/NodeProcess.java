@@ -92,7 +92,8 @@ final class NodeProcess {
 
     /**
      * May begin to shut down as a member in production does: the server goes on serving calls for a while, then waits
-     * for the outcomes of its proposals, each for at most a progress unit, and then the process exits.
+     * for the outcomes of its proposals, and transfers leadership. Then the process exits, at the latest after two
+     * progress units.
      *
      * @return false if the process is to exit at once
      */
@@ -107,12 +108,18 @@ final class NodeProcess {
         world.tell(() -> new MachineEvent.ShutdownBegun(id));
         server.core().beginShutdown();
         after(world.draws().below(unitNanos, Concern.SERVER, -id, incarnation, 2), () -> {
-            server.core().whenDrained(() -> after(0, node::kill));
+            server.core().whenDrained(() -> after(0, this::transferLeadership));
             after(unitNanos, node::kill);
             run();
         });
         run();
         return true;
+    }
+
+    private void transferLeadership() {
+        // A replica that does not lead fails at once.
+        replica.transferLeadership(0, outcome -> after(0, node::kill));
+        run();
     }
 
     private void after(long nanos, Runnable action) {

@@ -21,10 +21,13 @@ import java.util.TreeMap;
  * <p>A lease also ends soon after its time. That time counts while the cluster is calm. Each change of leader adds the
  * time since the last entry, which is at most {@link ServerLimits.Leases#idleNanosMax}, and the time without a leader.
  *
+ * <p>No time counts on standby.
+ *
  * <p>Times are virtual nanoseconds. Not thread safe.
  */
 public final class HeldLeaseOracle {
-    static final String HELD_LEASE = "HeldLease";
+    /** The name of the property. */
+    public static final String HELD_LEASE = "HeldLease";
 
     /** How much faster than true time a clock may run, in parts per million: a lease lasts longer by this part. */
     private static final int DRIFT_MAX_PPM = 10_000;
@@ -52,6 +55,8 @@ public final class HeldLeaseOracle {
     private long calmSinceNanos = Long.MAX_VALUE;
     private long checkedNanos;
     private long appliedNanos;
+    /** When the last standby has ended; {@link Long#MAX_VALUE} during one. */
+    private long standbyEndNanos;
 
     /** A lease from its grant to its end. */
     private static final class Known {
@@ -113,6 +118,7 @@ public final class HeldLeaseOracle {
                 }
             }
         }
+        standbyEndNanos = store.lease(Lease.STANDBY) == null ? Math.min(standbyEndNanos, now) : Long.MAX_VALUE;
         if (command instanceof LeaseCommand.Grant grant && !known.containsKey(grant.id())) {
             renew(now, index, List.of(grant.id()), store);
         } else if (command instanceof LeaseCommand.Renew renewal) {
@@ -182,9 +188,10 @@ public final class HeldLeaseOracle {
     /**
      * Reports a lease that stays for too long. Called periodically.
      *
-     * @param calmNanos since when the cluster has been calm under one leader; {@link Long#MAX_VALUE} if it is not
+     * @param ledNanos since when the cluster has been calm under one leader; {@link Long#MAX_VALUE} if it is not
      */
-    public void checkExpiry(long now, long calmNanos) {
+    public void checkExpiry(long now, long ledNanos) {
+        long calmNanos = Math.max(ledNanos, standbyEndNanos);
         long idleNanos = bySlowestClock(now - Math.max(calmNanos, appliedNanos));
         if (!known.isEmpty() && idleNanos > idleNanosMax + reactionNanos) {
             sink.report(

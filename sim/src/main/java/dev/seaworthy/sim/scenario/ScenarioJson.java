@@ -31,7 +31,8 @@ import java.nio.file.Path;
  * {@code sessions}, {@code operations}, {@code expect} and {@code server} of a scenario, {@code commitDelayNanos} of
  * its limits, {@code slowTurnsPpm} and {@code loadedBytesMax} of its replicas, {@code leasePpm}, {@code watchers},
  * {@code userPpm} and {@code lockPpm} of its workload, {@code mergeBytesMax} and {@code queueBatchesMax} of its disk,
- * {@code clusterIdChangeNanos} of its server, {@code shape} and {@code trigger} of a fault.
+ * {@code clusterIdChangeNanos}, {@code attemptNanos} and {@code standbyNanos} of its server, {@code shape} and
+ * {@code trigger} of a fault.
  *
  * <p>Scenarios of older formats are read just as strictly and keep their meaning.
  */

@@ -48,7 +48,10 @@ final class ServerKnobs {
                 share(60, 10_000, 200_000),
                 share(50, 20_000, 600_000),
                 dice.chance(40) ? dice.logUniform(16, 600) : 0,
-                dice.chance(20) ? dice.between(unitNanos, 20 * unitNanos) : null);
+                dice.chance(20) ? dice.between(unitNanos, 20 * unitNanos) : null,
+                // As in production, an attempt may last longer than a short lease.
+                dice.chance(10) ? unitNanos + dice.between(SECOND_NANOS / 4, 2 * SECOND_NANOS) : null,
+                dice.chance(10) ? dice.between(unitNanos, 10 * unitNanos) : null);
     }
 
     private int share(int percent, int minPpm, int maxPpm) {

@@ -25,6 +25,8 @@ import java.util.List;
  * @param valueBytesMax the largest padding of a value
  * @param clusterIdChangeNanos from when on the store's replies to the client core name another cluster, as after a
  *     restore from a backup; null for never
+ * @param attemptNanos how long the client core waits for one member; null for {@link WorkloadSpec#retryNanos}
+ * @param standbyNanos when the first client puts the cluster on standby for a while; null for never
  */
 public record ServerSpec(
         ServerLimits limits,
@@ -39,7 +41,9 @@ public record ServerSpec(
         int cancelPpm,
         int slowReaderPpm,
         int valueBytesMax,
-        Long clusterIdChangeNanos) {
+        Long clusterIdChangeNanos,
+        Long attemptNanos,
+        Long standbyNanos) {
     /** A count or size from which on a limit is never reached in a simulation. */
     static final int AMPLE = 1 << 28;
 
@@ -55,6 +59,12 @@ public record ServerSpec(
                 throw new IllegalArgumentException(
                         "a server's probabilities lie between 0 and 1000000 ppm, not at " + ppm);
             }
+        }
+        if (attemptNanos != null && attemptNanos < 1) {
+            throw new IllegalArgumentException("attemptNanos must be positive, not " + attemptNanos);
+        }
+        if (standbyNanos != null && standbyNanos < 0) {
+            throw new IllegalArgumentException("standbyNanos must not be negative, but is " + standbyNanos);
         }
         if (workerMeanNanos < 0 || valueBytesMax < 0 || valueBytesMax > VALUE_BYTES_MAX) {
             throw new IllegalArgumentException("need workerMeanNanos >= 0 and valueBytesMax from 0 to "
@@ -92,7 +102,7 @@ public record ServerSpec(
                 new ServerLimits.Users(3_600_000_000_000L, AMPLE, AMPLE),
                 AMPLE);
         return new ServerSpec(
-                limits, WatchLimits.of(1 << 20, 2 * unitNanos), List.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, null);
+                limits, WatchLimits.of(1 << 20, 2 * unitNanos), List.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, null, null, null);
     }
 
     /** Whether the queues and budgets are so large that no call needs to be rejected for overload. */
@@ -125,6 +135,8 @@ public record ServerSpec(
                 cancelPpm,
                 slowReaderPpm,
                 valueBytesMax,
-                clusterIdChangeNanos);
+                clusterIdChangeNanos,
+                attemptNanos,
+                standbyNanos);
     }
 }

@@ -37,7 +37,13 @@ enum ServerTemplate {
             on(
                     times(3, 6),
                     each(BECAME_LEADER, (dice, plan) -> dice.between(1, plan.patienceNanos())),
-                    cut(elections(1, 2), ISOLATE_FROM_PEERS)));
+                    cut(elections(1, 2), ISOLATE_FROM_PEERS))),
+
+    /**
+     * The leader dies, and writes wait for the next. A member is paused as soon as that one is elected, until those
+     * writes have timed out. Does it retry them when it resumes?
+     */
+    PAUSED_BEFORE_RETRY(repeat(times(1, 3), ServerTemplate::pauseAfterElection));
 
     private final List<Step> steps;
 
@@ -67,6 +73,20 @@ enum ServerTemplate {
         plan.at(atNanos, FULL_DISK, null, 0, forNanos);
         plan.at(atNanos, dice.oneOf(ECHO, ECHO, STALE), null, 0, forNanos);
         plan.at(atNanos + forNanos, READ_ONLY, null, 0, AN_ELECTION.drawNanos(dice, plan));
+    }
+
+    private static void pauseAfterElection(Dice dice, FaultPlan plan, int nth) {
+        Trigger committed = new Trigger(LEADER_COMMITTED, 0, dice.logUniform(1, 30), 0);
+        plan.on(committed, KILL, null, AN_ELECTION.drawNanos(dice, plan));
+        // The delay lets the first message of the new leader arrive.
+        Trigger elected =
+                new Trigger(BECAME_LEADER, 0, nth + dice.between(0, 1), dice.between(1, plan.patienceNanos() / 8 + 1));
+        plan.on(
+                elected,
+                PAUSE,
+                null,
+                dice.between(1, plan.voters()),
+                elections(2, 8).drawNanos(dice, plan));
     }
 
     /** Without them, no other member can be elected while the leader is cut off. */

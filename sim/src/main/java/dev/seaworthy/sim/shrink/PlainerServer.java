@@ -9,7 +9,7 @@ import java.util.List;
 /** Simplifies the server of a scenario, one group of settings at a time, towards the plain one. */
 final class PlainerServer {
     /** The number of shares that {@link #withoutShare} knows. */
-    private static final int SHARES = 11;
+    private static final int SHARES = 13;
 
     private PlainerServer() {}
 
@@ -62,6 +62,8 @@ final class PlainerServer {
                 share == 7 ? 0 : spec.cancelPpm(),
                 share == 8 ? 0 : spec.slowReaderPpm(),
                 share == 9 ? 0 : spec.valueBytesMax(),
-                share == 10 ? null : spec.clusterIdChangeNanos());
+                share == 10 ? null : spec.clusterIdChangeNanos(),
+                share == 11 ? null : spec.attemptNanos(),
+                share == 12 ? null : spec.standbyNanos());
     }
 }

@@ -44,7 +44,9 @@ class ScenarioSchemaTest {
             "watchers",
             "userPpm",
             "lockPpm",
-            "clusterIdChangeNanos");
+            "clusterIdChangeNanos",
+            "attemptNanos",
+            "standbyNanos");
 
     /** The definitions of the schema and the records that they describe; "" is the scenario itself. */
     private static final Map<String, Class<?>> RECORDS = Map.ofEntries(

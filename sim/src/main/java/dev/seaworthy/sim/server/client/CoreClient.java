@@ -14,11 +14,13 @@ import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.watch.WatchReply;
+import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.oracle.ClientOracle;
 import dev.seaworthy.sim.server.oracle.ProcessOracle;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -47,8 +49,11 @@ final class CoreClient implements ClientLibrary {
     CoreClient(Environment world, Channel channel, String user, int firstNode) {
         this.world = world;
         oracle = new ClientOracle(world);
+        Scenario scenario = world.scenario();
         core = new ClientCore(
-                world.scenario().nodes(), world.scenario().workload().retryNanos());
+                scenario.nodes(),
+                Objects.requireNonNullElse(
+                        world.spec().attemptNanos(), scenario.workload().retryNanos()));
         transport = new CoreTransport(world, channel, user, firstNode, this);
     }
 

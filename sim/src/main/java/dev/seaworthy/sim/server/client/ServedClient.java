@@ -33,6 +33,7 @@ final class ServedClient {
     /** By number, the operations and their times; null if the client performs its whole workload. */
     private final TreeMap<Long, Long> steps;
 
+    private final StandbyWorkload standby;
     private final List<Operation> begun = new ArrayList<>();
     private long lastBegunNanos;
     private boolean hasBegunAll;
@@ -46,11 +47,21 @@ final class ServedClient {
         this.number = number;
         workload = world.scenario().workload();
         libraries = new Libraries(world, world.scenario().nodes() + number, UserWorkload.userOf(number));
+        standby = new StandbyWorkload(world, number, libraries, workload.operationsPerClient() + 1L);
         List<ClientStep> listed = world.scenario().operations();
         steps = listed == null ? null : new TreeMap<>();
         if (listed != null) {
             listed.stream().filter(it -> it.client() == number).forEach(it -> steps.put(it.operation(), it.atNanos()));
         }
+    }
+
+    /** Schedules the beginning of a standby, which is left out if the client is closing by then. */
+    void scheduleStandby(long atNanos) {
+        world.schedule(atNanos, 0, () -> {
+            if (closingNanos < 0) {
+                standby.begin();
+            }
+        });
     }
 
     /** Schedules the first operation from this number on. */
@@ -136,6 +147,7 @@ final class ServedClient {
             begun.add(closing);
             close(closing);
         }
+        standby.finish();
         return done;
     }
 

@@ -34,6 +34,9 @@ public final class ServedClients {
     public void start() {
         clients.forEach(client -> client.schedule(0));
         watchers.forEach(Watcher::start);
+        if (world.spec().standbyNanos() != null && !clients.isEmpty()) {
+            clients.get(0).scheduleStandby(world.spec().standbyNanos());
+        }
     }
 
     /** Since when a client, from 1, has been waiting for an answer that is due; -1 if it is not. */

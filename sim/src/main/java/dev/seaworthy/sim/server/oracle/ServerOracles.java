@@ -27,6 +27,7 @@ public final class ServerOracles {
     private final KeepAliveOracle keepAlives;
     private final LockOracle locks;
     private final LockHandoverOracle handovers;
+    private final StandbyOracle standby;
     private final FencingOracle fencing;
     private final ApplicationOracle application;
     private final MemberOracle members;
@@ -47,6 +48,7 @@ public final class ServerOracles {
         keepAlives = new KeepAliveOracle(cluster, log, leases);
         locks = new LockOracle(cluster, log, logins);
         handovers = new LockHandoverOracle(cluster, log);
+        standby = new StandbyOracle(cluster);
         fencing = new FencingOracle(cluster);
         application = new ApplicationOracle(cluster);
         members = new MemberOracle(cluster);
@@ -91,6 +93,7 @@ public final class ServerOracles {
         } else if (state.tookEffect()) {
             writes.executed(state);
             leases.executed(cluster.now(), entry.index(), state.command(), store);
+            standby.executed(state, entry.term());
             fencing.executed(entry.index(), state.command(), store);
             handovers.executed(state);
             if (LockOracle.isQueueing(state.command())) {

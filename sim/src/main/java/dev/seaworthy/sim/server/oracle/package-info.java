@@ -13,6 +13,7 @@
  *       member; valid credentials are not rejected.
  *   <li>{@code KeepAlive}: a positive answer is backed by a renewal that was committed after the call arrived. It does
  *       not wait for its member to apply the entry.
+ *   <li>{@code HeldLease}: no leader expires leases on standby.
  *   <li>{@code LockQueue}: the holder of a lock is the head of its queue, and no entry outlives its call. A holder
  *       keeps its entry, and a waiter is woken when its turn has come.
  *   <li>{@code Quota}: a full store takes no more data, and one with space does not reject it.
