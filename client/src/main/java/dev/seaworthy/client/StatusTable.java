@@ -1,15 +1,14 @@
 package dev.seaworthy.client;
 
+import dev.seaworthy.retry.FailureKind;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
-import dev.seaworthy.retry.StoreCall;
-import dev.seaworthy.retry.StoreReply;
 import io.grpc.Status;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.util.Objects;
 import java.util.Set;
 
-/** Maps the status of a failed gRPC call to the reply that the core decides on. */
+/** Maps the status of a failed gRPC call to its {@link FailureKind}. */
 final class StatusTable {
     /** What any member would refuse in the same way, whatever the call. */
     private static final Set<Status.Code> PERMANENT = Set.of(
@@ -33,30 +32,23 @@ final class StatusTable {
 
     /** @param notExecuted whether the attempt was certainly not executed */
     static MemberReply replyTo(MemberCall call, String address, Status status, boolean notExecuted) {
-        String reason = address + ": " + describe(status);
-        if (Login.isOutdated(status)) {
-            return new MemberReply.TokenRejected(reason);
-        } else if (call instanceof StoreCall.Revoke revoke && LEASE_NOT_FOUND.equals(status.getDescription())) {
-            return new StoreReply.LeaseState(0, revoke.leaseId(), 0);
-        } else if (isTransient(call, status, notExecuted)) {
-            return new MemberReply.Failed(notExecuted, reason);
-        }
-        return notExecuted ? new MemberReply.Refused(reason) : new MemberReply.Aborted(reason);
+        return classify(status).replyTo(call, notExecuted, address + ": " + describe(status));
     }
 
-    private static boolean isTransient(MemberCall call, Status status, boolean notExecuted) {
+    static FailureKind classify(Status status) {
         String text = Objects.requireNonNullElse(status.getDescription(), "");
-        if (!(call instanceof StoreCall)) {
-            // Members can differ in whether they run the state machine, and a session makes every retry safe.
-            return !(notExecuted && PERMANENT.contains(status.getCode()));
-        } else if (status.getCause() instanceof OutOfMemoryError) {
-            return false;
-        } else if (call instanceof StoreCall.Watch) {
-            return !PERMANENT.contains(status.getCode());
-        }
         // etcd has no status codes for the refusals of locks and elections.
         boolean isLockRefusal = text.startsWith("mutex: ") || text.startsWith("election: ");
-        return text.equals(TOO_MANY_REQUESTS) || (TRANSIENT.contains(status.getCode()) && !isLockRefusal);
+        if (Login.isOutdated(status)) {
+            return FailureKind.TOKEN_REJECTED;
+        } else if (text.equals(LEASE_NOT_FOUND)) {
+            return FailureKind.LEASE_NOT_FOUND;
+        } else if (PERMANENT.contains(status.getCode()) || status.getCause() instanceof OutOfMemoryError) {
+            return FailureKind.PERMANENT;
+        } else if (text.equals(TOO_MANY_REQUESTS) || (TRANSIENT.contains(status.getCode()) && !isLockRefusal)) {
+            return FailureKind.TRANSIENT;
+        }
+        return FailureKind.PRECONDITION;
     }
 
     private static String describe(Status status) {

@@ -4,6 +4,7 @@
  *
  * <p>Start reading at {@link dev.seaworthy.retry.ClientCore}. Its {@code RetryScheduler} sends the attempts of all
  * requests. Each kind of request is an {@code Operation}: a single call, a command in a session, a watch, a lease or a
- * lock. {@link dev.seaworthy.retry.TokenCache} decides when to log in.
+ * lock. {@link dev.seaworthy.retry.TokenCache} decides when to log in, and {@link dev.seaworthy.retry.FailureKind}
+ * which failures are retried.
  */
 package dev.seaworthy.retry;

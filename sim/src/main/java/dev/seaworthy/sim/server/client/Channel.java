@@ -59,7 +59,7 @@ final class Channel {
 
     /** Whether logging in may help against a rejection. If so, the next call logs in first. */
     boolean renewsToken(Cause cause) {
-        boolean helps = user != null && (cause == Cause.INVALID_TOKEN || cause == Cause.NOT_AUTHENTICATED);
+        boolean helps = user != null && CauseTable.needsLogin(cause);
         needsLogin |= helps;
         return helps;
     }

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.server.client;
 
 import dev.seaworthy.kv.Event;
 import dev.seaworthy.kv.watch.Watch;
+import dev.seaworthy.retry.FailureKind;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
@@ -76,10 +77,6 @@ interface ClientLibrary {
 
     /** Whether another member, or the same one later, may serve a call that has failed for this cause. */
     static boolean isTransient(Cause cause) {
-        return switch (cause) {
-            case NO_LEADER, NOT_LEADER, TIMED_OUT, OUTCOME_UNKNOWN, CANCELLED, STOPPED, TOO_MANY_REQUESTS -> true;
-            case MEMBER_UNHEARD, UNHEALTHY_CLUSTER, INTERNAL_ERROR -> true;
-            default -> false;
-        };
+        return CauseTable.classify(cause) == FailureKind.TRANSIENT;
     }
 }

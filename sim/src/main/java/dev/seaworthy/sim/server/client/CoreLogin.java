@@ -50,7 +50,7 @@ final class CoreLogin {
 
         /** Whether this cause of the call's rejection is about its token. If so, the cache learns of it. */
         boolean reportIfTokenRejected(Cause cause) {
-            boolean rejected = user != null && (cause == Cause.INVALID_TOKEN || cause == Cause.NOT_AUTHENTICATED);
+            boolean rejected = user != null && CauseTable.needsLogin(cause);
             if (rejected && attempt != null) {
                 tokens.onRejected(token);
             }

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.kv.Event;
 import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.retry.ClientEffect.Send;
+import dev.seaworthy.retry.FailureKind;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.SessionId;
@@ -217,23 +218,16 @@ final class CoreTransport {
                 end(answer.apply(done));
             } else if (outcome instanceof Outcome.Rejected) {
                 reject(outcome.cause());
-            } else if (send.call() instanceof StoreCall && !ClientLibrary.isTransient(outcome.cause())) {
-                end(new MemberReply.Aborted(outcome.cause().name()));
             } else {
-                end(new MemberReply.Failed(false, outcome.cause().name()));
+                Cause cause = outcome.cause();
+                end(CauseTable.classify(cause).replyTo(send.call(), false, cause.name()));
             }
         }
 
         void reject(Cause cause) {
-            if (cause == Cause.LEASE_NOT_FOUND && send.call() instanceof StoreCall.Revoke revoke) {
-                end(lease(revoke.leaseId(), 0));
-            } else if (call.reportIfTokenRejected(cause)) {
-                end(new MemberReply.TokenRejected(cause.name()));
-            } else if (ClientLibrary.isTransient(cause)) {
-                end(new MemberReply.Failed(true, cause.name()));
-            } else {
-                end(new MemberReply.Refused(cause.name()));
-            }
+            FailureKind kind =
+                    call.reportIfTokenRejected(cause) ? FailureKind.TOKEN_REJECTED : CauseTable.classify(cause);
+            end(kind.replyTo(send.call(), true, cause.name()));
         }
 
         @Override
