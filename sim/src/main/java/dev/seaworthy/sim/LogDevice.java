@@ -4,11 +4,14 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.sim.event.DiskEvent;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.storage.DiskFullException;
 import dev.seaworthy.storage.DurableLogStore;
 import dev.seaworthy.storage.StoreException;
+import java.util.ArrayDeque;
+import java.util.Collections;
 
 /**
  * Performs the reads and writes of one process's log in virtual time, and reports their results to its replica and to
@@ -26,6 +29,9 @@ final class LogDevice {
         FAILED
     }
 
+    private record PendingRead(long term, long firstIndex) {}
+
+    private final ArrayDeque<PendingRead> pendingReads = new ArrayDeque<>();
     private final SimNode node;
     private final World world;
     private final NodeStorage storage;
@@ -51,9 +57,25 @@ final class LogDevice {
         }
     }
 
+    /** The replica asks for entries. It needs them at most once for each other node, and once for itself. */
+    void readRequested(long firstIndex) {
+        PendingRead read = new PendingRead(node.core().term(), firstIndex);
+        pendingReads.add(read);
+        if (Collections.frequency(pendingReads, read) > world.scenario().nodes()) {
+            world.report(
+                    "Flow",
+                    "REPEATED_READ",
+                    node.place(),
+                    " has more reads from ",
+                    Sentence.index(firstIndex),
+                    " waiting for its disk than there are nodes");
+        }
+    }
+
     /** @param onRead runs when the read has succeeded, before the replica's next turn */
     void read(long firstIndex, long lastIndex, Runnable onRead) {
         storage.work().read(Digest.mix(firstIndex) + lastIndex, () -> {
+            pendingReads.remove();
             if (storage.errors().failsRead()) {
                 storage.disk().failNextRead(true);
             }

@@ -62,6 +62,7 @@ final class QueuedLog implements NodeLog {
 
     @Override
     public void read(long firstIndex, long lastIndex) {
+        device.readRequested(firstIndex);
         scheduler.read(firstIndex, lastIndex);
         startNext();
     }

@@ -41,6 +41,7 @@ final class UnqueuedLog implements NodeLog {
 
     @Override
     public void read(long firstIndex, long lastIndex) {
+        device.readRequested(firstIndex);
         device.read(firstIndex, lastIndex, () -> {});
     }
 

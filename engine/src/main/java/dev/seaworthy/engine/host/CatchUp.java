@@ -23,6 +23,7 @@ final class CatchUp {
      */
     private record Append(Message.AppendEntries header, int asked, List<LogEntry> inMemory) {}
 
+    private final ArrayDeque<Append> appends = new ArrayDeque<>();
     private final ArrayDeque<Message.InstallSnapshot> chunks = new ArrayDeque<>();
     private final Ports ports;
     private final Outbox outbox;
@@ -37,14 +38,23 @@ final class CatchUp {
     }
 
     /**
-     * Sends {@code header} with its entries once those up to {@code lastRead} (inclusive) have been read.
+     * Sends {@code header} with its entries once those up to {@code lastRead} (inclusive) have been read. Drops the
+     * message if an earlier one with the same entries still waits: heartbeats overtake that one, the member rejects
+     * them, and the core sends the entries again after each round trip. The reads would pile up before the log's
+     * writes.
      *
      * @param inMemory the entries after {@code lastRead}, which may not have been handed to the store yet
      */
     void send(Message.AppendEntries header, long lastRead, List<LogEntry> inMemory) {
+        for (Append earlier : appends) {
+            Message.AppendEntries same = earlier.header();
+            if (same.prev().equals(header.prev()) && same.to().equals(header.to()) && same.term() == header.term()) {
+                return;
+            }
+        }
         long firstRead = header.prev().index() + 1;
-        Append append = new Append(header, (int) (lastRead - firstRead + 1), inMemory);
-        reads.read(firstRead, lastRead, read -> entriesRead(append, read));
+        appends.add(new Append(header, (int) (lastRead - firstRead + 1), inMemory));
+        reads.read(firstRead, lastRead, read -> entriesRead(appends.remove(), read));
     }
 
     void send(Effect.SendChunk effect) {

@@ -63,6 +63,21 @@ class CatchUpTest {
     }
 
     @Test
+    void heartbeatsThatOvertakeAnAppendDoNotRepeatItsRead() {
+        ReplicaHarness node = laggingFollower(1000);
+        for (int round = 0; round < 5; round++) {
+            node.acknowledge(3, 1, 0);
+            node.run();
+            node.receive(new Message.AppendEntriesReply(member(3), member(1), 1, false, 4, new EntryId(1, 1), 0, 0));
+            node.run();
+        }
+        assertEquals(1, node.disk.questions());
+        node.disk.answer(node.replica);
+        node.run();
+        assertEquals("abc", ReplicaHarness.commands(node.carriers(3).get(0)));
+    }
+
+    @Test
     void anAnswerThatComesAfterTheLeadershipIsLostIsNotSent() {
         ReplicaHarness node = laggingFollower(1000);
         node.receive(new Message.RequestVoteReply(member(2), member(1), 7, false));
