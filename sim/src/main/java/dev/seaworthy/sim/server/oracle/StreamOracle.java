@@ -73,6 +73,9 @@ public final class StreamOracle {
     public void onReply(WatchReply reply, long credit) {
         if (credit <= 1) {
             progressDueNanos = -1;
+        } else if (progressDueNanos >= 0 && reply instanceof WatchReply.Events) {
+            // Progress must not overtake events, so it is due only when the stream has caught up.
+            progressDueNanos = cluster.now();
         }
         if (credit <= 0 && !inBatch && (reply instanceof WatchReply.Events || reply instanceof WatchReply.Progress)) {
             report("NO_CREDIT", "ignores flow control");
