@@ -72,6 +72,10 @@ final class OperatorDesk implements OperatorWorld {
         operator.heal(world.now());
     }
 
+    void transferAtRest() {
+        operator.transferAtRest(world.now());
+    }
+
     /** Every change the operator has requested. */
     List<MembershipChange> asked() {
         return operator.asked();

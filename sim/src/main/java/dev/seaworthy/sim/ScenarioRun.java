@@ -27,8 +27,8 @@ import java.util.function.LongConsumer;
  * event.
  *
  * <p>First the storm: faults strike and clients work until the heal time. Then the calm: everything is healed, and the
- * cluster must come to rest, with every operation answered and all replicas in the same state. At the end the clients'
- * history is judged.
+ * cluster must come to rest, with every operation answered and all replicas in the same state. It must do so again
+ * after a transfer of leadership. At the end the clients' history is judged.
  *
  * <p>Deterministic: the same scenario gives the same events, the same hash and the same result, on every JVM.
  */
@@ -49,6 +49,7 @@ public final class ScenarioRun {
     private ProtocolStates states;
 
     private long events;
+    private boolean transferred;
     private boolean settled;
 
     /**
@@ -271,6 +272,12 @@ public final class ScenarioRun {
     private void checkSettled() {
         settled = liveness.isSettled(world.now(), snapshot)
                 && (world.served() == null || world.served().isIdle());
+        if (settled && !transferred) {
+            // Only now, because a new leader begins with fresh state, which would hide a standstill under this one.
+            transferred = true;
+            settled = false;
+            world.desk().transferAtRest();
+        }
         if (!settled) {
             world.queue().schedule(world.now() + LOOK_EVERY_NANOS, EventKind.LOOK, 0, 0, null);
         }

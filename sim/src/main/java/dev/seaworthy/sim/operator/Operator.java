@@ -23,9 +23,8 @@ import java.util.List;
  *                   +----- pauses &lt;--refused---+
  * </pre>
  *
- * <p>At the heal the operator drops all actions. Instead it replaces every member whose disk is lost, and then
- * transfers leadership, unless the leader is the only voter. The cluster comes to rest only if both succeed in bounded
- * time.
+ * <p>At the heal the operator drops all actions. Instead it replaces every member whose disk is lost. When the cluster
+ * has come to rest, it transfers leadership, unless the leader is the only voter. Both must succeed in bounded time.
  *
  * <p>Driven by events, each of which carries the virtual time. Not thread safe.
  */
@@ -102,9 +101,16 @@ public final class Operator {
         due.clear();
         current = null;
         open = null;
-        for (ActionKind kind : List.of(ActionKind.REPLACE, ActionKind.TRANSFER)) {
-            due.add(new Due(new MembershipAction(REPAIR_ID, kind, Manner.PATIENT, 0, 1, 0, null), 0));
-        }
+        repair(now, ActionKind.REPLACE);
+    }
+
+    /** The healed cluster has come to rest: begins a transfer of leadership, which must succeed, too. */
+    public void transferAtRest(long now) {
+        repair(now, ActionKind.TRANSFER);
+    }
+
+    private void repair(long now, ActionKind kind) {
+        due.add(new Due(new MembershipAction(REPAIR_ID, kind, Manner.PATIENT, 0, 1, 0, null), 0));
         next(now);
     }
 
