@@ -3,6 +3,7 @@ package dev.seaworthy.sim.disk;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.Verdict;
+import dev.seaworthy.storage.WriteBatch;
 
 /**
  * A real store that goes through everything a {@link SimDisk} goes through: a port, which may be implemented outside
@@ -31,6 +32,28 @@ public interface Platter {
      * @throws PlatterException if it cannot be opened
      */
     Opened open(SlotStore slots);
+
+    /** How a batch fails. */
+    enum Failure {
+        /** It is rejected, and the store stays usable. */
+        NO_SPACE,
+        /** It is not written completely. */
+        WRITE,
+        /** It is written, and the next opening finds it unless the power fails before. */
+        SYNC
+    }
+
+    /**
+     * The simulated disk fails a batch. By default, the real store does not notice.
+     *
+     * @param store the store that is open
+     * @throws PlatterException if the store mishandles the failure
+     */
+    default void writeFailing(OrderedStore store, WriteBatch batch, Failure failure) {
+        if (failure == Failure.SYNC) {
+            store.write(batch, true);
+        }
+    }
 
     /**
      * The power fails: the last {@code lost} batches are lost, all others are durable. What remains of the first lost

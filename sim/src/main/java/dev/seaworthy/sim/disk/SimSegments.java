@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.disk;
 
+import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.storage.SegmentFiles;
 import dev.seaworthy.storage.StoreException;
 import java.nio.file.Path;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * One machine's segment files, as unreliable as {@link SegmentFiles} permits. All calls since the last power failure
@@ -34,8 +36,86 @@ final class SimSegments implements SegmentFiles {
     private final TreeMap<Long, Inode> named = new TreeMap<>();
     private final TreeMap<Long, Inode> durablyNamed = new TreeMap<>();
     private final List<Call> calls = new ArrayList<>();
+    /** The positions of the writes whose sync has failed: no later sync covers them. */
+    private final TreeSet<Integer> neverSynced = new TreeSet<>();
+
     private Inode open;
+    private boolean justOpened;
     private int lastWrite;
+    private long usableBytes = Long.MAX_VALUE;
+    private boolean damaged;
+
+    /** The failure of the next batch, and what decides on its details; null for none. */
+    private Platter.Failure failure;
+
+    private Chance failureChance;
+
+    /** Files with what these hold now, all of it durable. */
+    SimSegments copy() {
+        SimSegments copy = new SimSegments();
+        named.forEach((number, file) -> {
+            Inode same = new Inode();
+            same.now = file.now.clone();
+            same.durable = file.now.clone();
+            copy.named.put(number, same);
+        });
+        copy.durablyNamed.putAll(copy.named);
+        return copy;
+    }
+
+    /** Flips a bit, zeroes sectors, cuts a file or deletes one, durably. Returns what it did. For a new copy. */
+    String damage(DrawSequence draws) {
+        damaged = true;
+        long number = draws.percent(40) ? named.lastKey() : draws.oneOf(numbers());
+        Inode file = named.get(number);
+        int at = draws.below(file.now.length);
+        int sector = at & -SECTOR_BYTES;
+        int kind = draws.below(10);
+        String what;
+        if (kind < 4) {
+            file.now[at] ^= (byte) (1 << draws.below(Byte.SIZE));
+            what = "has a wrong bit in byte " + at;
+        } else if (kind < 8) {
+            int end = Math.min(file.now.length, sector + SECTOR_BYTES * (int) draws.logUniform(1, 16));
+            Arrays.fill(file.now, sector, end, (byte) 0);
+            what = "has zeros from byte " + sector + " to " + end;
+        } else if (kind < 9) {
+            file.now = Arrays.copyOf(file.now, at);
+            what = "is cut at byte " + at;
+        } else {
+            named.remove(number);
+            durablyNamed.remove(number);
+            what = "is missing";
+        }
+        file.durable = file.now.clone();
+        return "segment " + number + " " + what;
+    }
+
+    void setUsableBytes(long bytes) {
+        usableBytes = bytes;
+    }
+
+    /** Makes the next batch fail: in its sync, or in some call before it is completely written. */
+    void fail(Platter.Failure next, Chance chance) {
+        failure = next;
+        failureChance = chance;
+    }
+
+    /** Whether the last call was a write whose sync has failed. */
+    boolean endsWithFailedSync() {
+        return neverSynced.contains(calls.size() - 1);
+    }
+
+    private InjectedErrorException injected(String call) {
+        failure = null;
+        return new InjectedErrorException("the disk cannot " + call + ": input/output error");
+    }
+
+    private void mayFail(String call) {
+        if (failure == Platter.Failure.WRITE && failureChance.below(4, 0) == 0) {
+            throw injected(call);
+        }
+    }
 
     /** The number of calls that changed or synced something since the last power failure. */
     int calls() {
@@ -49,20 +129,25 @@ final class SimSegments implements SegmentFiles {
 
     /**
      * The power fails during the call at this position, and the later ones never happened. A write in progress lacks at
-     * least one of its new sectors. Every other sector and name that no sync has covered is decided by a coin.
+     * least one of its new sectors. If the last call was a write whose sync has failed, and it is not the one in
+     * progress, it survives. Every other sector and name that no sync has covered is decided by a coin.
      */
     void crash(int during, Chance chance) {
         for (int i = 0; i <= during && i < calls.size(); i++) {
             long call = (long) i << Integer.SIZE;
             Chance ofCall = (bound, what) -> chance.below(bound, call + what);
             if (calls.get(i) instanceof Write write) {
-                settle(write, isSynced(write.file(), i, during), i == during, ofCall);
+                boolean complete = neverSynced.contains(i)
+                        ? i == calls.size() - 1 && i < during
+                        : isSynced(write.file(), i, during);
+                settle(write, complete, i == during, ofCall);
             } else if (calls.get(i) instanceof Naming naming
                     && (isSynced(null, i, during) || ofCall.below(2, 0) == 0)) {
                 apply(naming, durablyNamed);
             }
         }
         calls.clear();
+        neverSynced.clear();
         named.clear();
         named.putAll(durablyNamed);
         named.values().forEach(file -> file.now = file.durable.clone());
@@ -73,7 +158,7 @@ final class SimSegments implements SegmentFiles {
     }
 
     private static void settle(Write write, boolean synced, boolean interrupted, Chance chance) {
-        int missing = interrupted ? anyNewSector(write, chance) : -1;
+        int missing = interrupted ? anyNewSector(write, write.file().durable, chance) : -1;
         for (int at = 0; at < write.pages().length; at += SECTOR_BYTES) {
             if (synced || at != missing && chance.below(4, at) > 0) {
                 byte[] content = atLeast(
@@ -84,13 +169,13 @@ final class SimSegments implements SegmentFiles {
         }
     }
 
-    /** Where in a write some sector is that is neither zeros nor on the disk already; -1 if there is none. */
-    private static int anyNewSector(Write write, Chance chance) {
+    /** Where in a write some sector is that is neither zeros nor in the file before; -1 if there is none. */
+    private static int anyNewSector(Write write, byte[] before, Chance chance) {
         List<Integer> sectors = new ArrayList<>();
         for (int at = 0; at < write.pages().length; at += SECTOR_BYTES) {
             byte[] sector = part(write.pages(), at, SECTOR_BYTES);
             if (!Arrays.equals(sector, ZEROS)
-                    && !Arrays.equals(sector, part(write.file().durable, write.offset() + at, SECTOR_BYTES))) {
+                    && !Arrays.equals(sector, part(before, write.offset() + at, SECTOR_BYTES))) {
                 sectors.add(at);
             }
         }
@@ -113,6 +198,7 @@ final class SimSegments implements SegmentFiles {
     }
 
     private void change(Naming naming) {
+        mayFail("change a directory");
         apply(naming, named);
         calls.add(naming);
     }
@@ -144,19 +230,45 @@ final class SimSegments implements SegmentFiles {
             change(new Naming(new Inode(), 0, number));
         }
         open = named.get(number);
+        justOpened = true;
     }
 
     @Override
     public void write(int offset, byte[] pages, int bytes) {
         assert offset % PAGE_BYTES == 0 && bytes % PAGE_BYTES == 0 : bytes + " bytes at " + offset;
+        Write write = new Write(open, offset, Arrays.copyOf(pages, bytes));
+        boolean fails = failure == Platter.Failure.WRITE;
+        if (fails) {
+            leaveOutSectors(write);
+        }
         open.now = atLeast(open.now, offset + bytes);
-        System.arraycopy(pages, 0, open.now, offset, bytes);
+        System.arraycopy(write.pages(), 0, open.now, offset, bytes);
         lastWrite = calls.size();
-        calls.add(new Write(open, offset, Arrays.copyOf(pages, bytes)));
+        calls.add(write);
+        if (fails) {
+            throw injected("write");
+        }
+    }
+
+    /** Replaces some sectors of a write, among them a new one, by what the file holds. */
+    private void leaveOutSectors(Write write) {
+        int missing = anyNewSector(write, open.now, failureChance);
+        for (int at = 0; at < write.pages().length; at += SECTOR_BYTES) {
+            if (at == missing || failureChance.below(4, at) == 0) {
+                System.arraycopy(part(open.now, write.offset() + at, SECTOR_BYTES), 0, write.pages(), at, SECTOR_BYTES);
+            }
+        }
     }
 
     @Override
     public void sync() {
+        // The first write to a file is the store's own, and not the batch that is to fail.
+        boolean isFirstBatch = justOpened;
+        justOpened = false;
+        if (failure == Platter.Failure.SYNC && !isFirstBatch) {
+            neverSynced.add(lastWrite);
+            throw injected("sync");
+        }
         calls.add(new Sync(open));
     }
 
@@ -172,18 +284,21 @@ final class SimSegments implements SegmentFiles {
 
     @Override
     public void syncNames() {
+        mayFail("sync a directory");
         calls.add(new Sync(null));
     }
 
-    /** Fails: these files never rot, and what a power failure leaves must not look as if they had. */
+    /** Fails without damage, because what a power failure or an error leaves must not look like it. */
     @Override
     public void keepCopy(long number) {
-        throw new StoreException("segment " + number + " is taken for damaged");
+        if (!damaged) {
+            throw new StoreException("segment " + number + " is taken for damaged");
+        }
     }
 
     @Override
     public long usableBytes() {
-        return Long.MAX_VALUE;
+        return usableBytes;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.disk;
 
+import dev.seaworthy.storage.DiskFullException;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
@@ -22,6 +23,7 @@ public final class SimStore implements OrderedStore {
     /** The real store behind the disk; null if there is none. */
     private OrderedStore below;
 
+    private Platter platter;
     private Verdict verdict = new Verdict.Clean();
     /** Why the store refuses every call; null while it is usable. */
     private String refusal;
@@ -35,7 +37,8 @@ public final class SimStore implements OrderedStore {
      *
      * @throws PlatterException if they hold different pairs
      */
-    void standOn(Platter platter, WriteBatch damage) {
+    void standOn(Platter real, WriteBatch damage) {
+        platter = real;
         Platter.Opened opened = platter.open(disk.slots());
         below = opened.store();
         verdict = opened.verdict();
@@ -74,12 +77,31 @@ public final class SimStore implements OrderedStore {
     @Override
     public void write(WriteBatch batch, boolean sync) {
         refuseUnlessUsable();
-        disk.write(batch);
+        try {
+            disk.write(batch);
+        } catch (DiskFullException e) {
+            failBelow(batch, Platter.Failure.NO_SPACE);
+            throw e;
+        } catch (InjectedErrorException e) {
+            failBelow(batch, Platter.Failure.WRITE);
+            throw e;
+        }
+        if (sync) {
+            try {
+                disk.sync(null);
+            } catch (InjectedErrorException e) {
+                failBelow(batch, Platter.Failure.SYNC);
+                throw e;
+            }
+        }
         if (below != null) {
             below.write(batch, sync);
         }
-        if (sync) {
-            disk.sync(null);
+    }
+
+    private void failBelow(WriteBatch batch, Platter.Failure failure) {
+        if (below != null) {
+            platter.writeFailing(below, batch, failure);
         }
     }
 

@@ -53,9 +53,11 @@ public enum Concern {
     /** How a client's connection behaves: its flow control, and when its ends notice that it is broken. */
     CONNECTION(25),
     /** What an operation of a served run does. */
-    CALL(26);
+    CALL(26),
+    /** The options of a segment store, and the faults of its files. */
+    SEGMENTS(27);
 
-    static final int CODE_MAX = 26;
+    static final int CODE_MAX = 27;
 
     private final int code;
 
