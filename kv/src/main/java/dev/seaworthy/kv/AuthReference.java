@@ -226,9 +226,13 @@ final class AuthReference {
                 }
             }
         }
+        if (!keys.contains(keys.first())) {
+            // An empty range: see KeyRange.cover.
+            return allowed.stream().anyMatch(range -> Arrays.compareUnsigned(range.first(), keys.first()) <= 0);
+        }
         tried.remove(new byte[0]);
         return tried.stream()
-                .filter(key -> keys.contains(key) || Arrays.equals(key, keys.first()))
+                .filter(keys::contains)
                 .allMatch(key -> allowed.stream().anyMatch(range -> range.contains(key)));
     }
 

@@ -66,7 +66,10 @@ public record KeyRange(byte[] first, byte[] end) {
         return !isOpen() && (other.isOpen() || Arrays.compareUnsigned(next(), other.next()) < 0);
     }
 
-    /** Whether ranges together contain every key that could be in {@code wanted}. */
+    /**
+     * Whether ranges together contain every key that could be in {@code wanted}. If that is empty, whether one of them
+     * begins at or before it. The answer decides on commands in the log, so it must stay the same in every release.
+     */
     static boolean cover(List<KeyRange> ranges, KeyRange wanted) {
         List<KeyRange> inOrder = new ArrayList<>(ranges);
         inOrder.sort((a, b) -> Arrays.compareUnsigned(a.first, b.first));
