@@ -11,6 +11,7 @@ import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.StateDigest;
@@ -20,6 +21,7 @@ import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.oracle.Conduct;
+import dev.seaworthy.sim.oracle.SnapshotScheduleOracle;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.oracle.ServerOracles;
 import dev.seaworthy.sim.server.oracle.SnapshotDemandOracle;
@@ -40,6 +42,9 @@ final class NodeMonitor implements ReplicaObserver {
     /** Null without a server, or if the release takes no snapshots. */
     private SnapshotDemandOracle snapshotDemand;
 
+    /** Null if the release takes no snapshots. */
+    private SnapshotScheduleOracle snapshotSchedule;
+
     private boolean rare;
     private boolean aboutRead;
     private long chunks;
@@ -59,11 +64,13 @@ final class NodeMonitor implements ReplicaObserver {
     }
 
     /** A process starts with what its disk holds. */
-    void started(Restored restored, CoreOptions options) {
+    void started(Restored restored, ReplicaOptions replica) {
+        CoreOptions options = replica.core();
         conduct = world.judgesCauses() ? new Conduct(world.oracles(), options, node.localNow()) : null;
-        boolean servesWithSnapshots =
-                world.served() != null && Capabilities.have(options.capabilities(), Capabilities.SNAPSHOT);
-        snapshotDemand = servesWithSnapshots ? new SnapshotDemandOracle(world.served(), node.id()) : null;
+        boolean takesSnapshots = Capabilities.have(options.capabilities(), Capabilities.SNAPSHOT);
+        boolean serves = world.served() != null;
+        snapshotDemand = takesSnapshots && serves ? new SnapshotDemandOracle(world.served(), node.id()) : null;
+        snapshotSchedule = takesSnapshots ? new SnapshotScheduleOracle(replica, node.id(), serves, world) : null;
         arrived.clear();
         narrator.started();
         leading = false;
@@ -114,7 +121,8 @@ final class NodeMonitor implements ReplicaObserver {
     }
 
     /** A snapshot of the replica's own is durable. */
-    void snapshotSaved() {
+    void snapshotSaved(SnapshotMeta snapshot) {
+        snapshotSchedule.saved(snapshot.bytes());
         if (snapshotDemand != null) {
             snapshotDemand.saved();
         }
@@ -122,6 +130,9 @@ final class NodeMonitor implements ReplicaObserver {
     }
 
     void turnEnded() {
+        if (snapshotSchedule != null && !node.core().isHalted()) {
+            snapshotSchedule.ran();
+        }
         if (snapshotDemand != null && !node.core().isHalted()) {
             snapshotDemand.ran();
         }
@@ -192,6 +203,9 @@ final class NodeMonitor implements ReplicaObserver {
     @Override
     public void onSnapshotCaptured(EntryId last) {
         world.tell(() -> new ProtocolEvent.SnapshotTaken(node.id(), last.index()));
+        if (snapshotSchedule != null) {
+            snapshotSchedule.captured();
+        }
         if (snapshotDemand != null) {
             snapshotDemand.captured();
         }
@@ -205,6 +219,9 @@ final class NodeMonitor implements ReplicaObserver {
         StateDigest state = node.process().stateDigest();
         world.states().state(snapshot.last().index(), node.process().machine());
         world.oracles().onRestored(node.id(), snapshot, state.high(), state.low());
+        if (snapshotSchedule != null) {
+            snapshotSchedule.restored(snapshot.bytes());
+        }
         if (snapshotDemand != null) {
             snapshotDemand.restored(node.process().server().store());
         }
@@ -218,6 +235,9 @@ final class NodeMonitor implements ReplicaObserver {
         boolean first = world.oracles().onApplied(node.id(), entry, result, state.high(), state.low());
         world.tell(() -> new ProtocolEvent.Applied(node.id(), entry.index()));
         tellSessions();
+        if (snapshotSchedule != null) {
+            snapshotSchedule.applied(entry);
+        }
         if (snapshotDemand != null) {
             snapshotDemand.applied(entry.index(), node.process().server().store());
         }

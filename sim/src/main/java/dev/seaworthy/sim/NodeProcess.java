@@ -72,7 +72,7 @@ final class NodeProcess {
         world.oracles().onStarted(id, node.storage().withAllPayloads(restored), node.capabilities());
         int capabilities = server != null && node.isNewest() ? server.capabilities() : node.capabilities();
         ReplicaOptions options = world.options(node.member(), incarnation, capabilities);
-        node.monitor().started(restored, options.core());
+        node.monitor().started(restored, options);
         Ports ports = new Ports(
                 node.storage().logStore(),
                 node.storage().snapshotStore(),

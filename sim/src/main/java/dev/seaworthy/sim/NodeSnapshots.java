@@ -45,7 +45,7 @@ final class NodeSnapshots implements SnapshotStore {
                 blobs.syncThrough(operations);
                 world.states().snapshot(last.index(), copy);
                 world.oracles().onSnapshotSaved(node.id(), snapshot);
-                node.monitor().snapshotSaved();
+                node.monitor().snapshotSaved(snapshot);
                 node.replica().snapshotSaved(snapshot);
                 node.run();
             });

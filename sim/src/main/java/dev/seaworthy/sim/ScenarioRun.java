@@ -17,8 +17,11 @@ import dev.seaworthy.sim.kernel.EventQueue;
 import dev.seaworthy.sim.operator.OperatorReply;
 import dev.seaworthy.sim.operator.OperatorRequest;
 import dev.seaworthy.sim.oracle.LivenessOracle;
+import dev.seaworthy.sim.oracle.SnapshotScheduleOracle;
+import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -75,9 +78,15 @@ public final class ScenarioRun {
                         scenario.progressUnitNanos(),
                         scenario.workload().retryNanos(),
                         scenario.healNanos(),
-                        (long) scenario.replica().snapshotEntries()
-                                + scenario.limits().trailingEntries()),
+                        logEntriesMax(scenario)),
                 world);
+    }
+
+    private static long logEntriesMax(Scenario scenario) {
+        ReplicaSpec replica = scenario.replica();
+        long byCost =
+                Objects.requireNonNullElse(replica.snapshotLogBytesMax(), 0L) / SnapshotScheduleOracle.ENTRY_BYTES;
+        return Math.max(replica.snapshotEntries(), byCost) + scenario.limits().trailingEntries();
     }
 
     /**

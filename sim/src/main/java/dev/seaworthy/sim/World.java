@@ -32,6 +32,7 @@ import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** What the parts of one run share: time, randomness, network, disks, oracles, and its listener. Not thread safe. */
@@ -109,7 +110,11 @@ final class World implements ViolationSink {
                 scenario.machines().get(id - 1).electionPriority(),
                 spec.hasLeases() ? new ClockBound(spec.leaseDriftPpm()) : null,
                 capabilities);
-        return new ReplicaOptions(core, spec.snapshotEntries(), spec.logCacheBytesMax());
+        return new ReplicaOptions(
+                core,
+                spec.snapshotEntries(),
+                spec.logCacheBytesMax(),
+                Objects.requireNonNullElse(spec.snapshotLogBytesMax(), 0L));
     }
 
     /** The subject of the test. */

@@ -13,7 +13,8 @@ import dev.seaworthy.engine.wire.FrameCodec;
  *     memory; evicted entries are read from the store when a follower needs them
  * @param snapshotLogBytesMax 0 if {@code snapshotEntries} alone decides. Otherwise snapshots are spaced by their cost:
  *     the next one waits until the entries since the last one take twice its size, or this many bytes if that is less.
- *     And this many bytes of entries, or 256 MiB, count as {@code snapshotEntries}, however few they are
+ *     And this many bytes of entries, or 256 MiB, count as {@code snapshotEntries}, however few they are. An entry
+ *     counts 64 bytes more than its payload
  */
 public record ReplicaOptions(CoreOptions core, int snapshotEntries, long logCacheBytesMax, long snapshotLogBytesMax) {
     /** Upper bounds on what a frame adds to the payload of each entry, and to all entries together. */

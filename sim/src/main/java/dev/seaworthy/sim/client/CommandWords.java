@@ -9,7 +9,7 @@ import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.kv.UserCommand;
-import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Locale;
 
 /** Describes commands of the key-value store for people. Stateless. */
@@ -93,6 +93,13 @@ public final class CommandWords {
     }
 
     private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.UTF_8);
+        StringBuilder text = new StringBuilder();
+        for (byte each : bytes) {
+            text.append(
+                    each >= ' '
+                            ? Character.toString(each)
+                            : "\\x" + HexFormat.of().toHexDigits(each));
+        }
+        return text.toString();
     }
 }

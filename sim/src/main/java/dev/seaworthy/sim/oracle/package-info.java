@@ -25,7 +25,8 @@
  *   <li>SnapshotIsReplay: a state restored from a snapshot, or shown to a client, is not the one that the entries yield
  *       ({@code ApplyOracle})
  *   <li>Snapshot: a snapshot does not match the entry, time and configuration it claims; a log starts from it before it
- *       is durable or after it was deleted; or it replaces newer state ({@code SnapshotOracle})
+ *       is durable or after it was deleted; or it replaces newer state ({@code SnapshotOracle}); it is taken earlier or
+ *       later than the options say ({@code SnapshotScheduleOracle})
  *   <li>PersistBeforeSend: a message promises what the sender's disk does not hold ({@code PromiseOracle})
  *   <li>OneVotePerTerm: a member votes for two candidates in one term ({@code VoteOracle})
  *   <li>TermIsMonotonic: the term or incarnation on a disk decreases ({@code VoteOracle})

@@ -106,7 +106,7 @@ final class Meanings {
             "SharedArrays",
             "a state machine that shares arrays with its replica does not change the bytes of its commands",
             "Snapshot",
-            "a snapshot has the content it claims, is durable before a log relies on it, and"
+            "a snapshot is taken when due, has the content it claims, is durable before a log relies on it, and"
                     + " never replaces a newer state",
             "SnapshotDemand",
             "a member takes a snapshot after the first lease or user, and when authentication is switched",

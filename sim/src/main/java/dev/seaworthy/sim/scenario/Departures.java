@@ -86,6 +86,10 @@ public final class Departures {
                             ? "a snapshot after every entry"
                             : String.format(Locale.ROOT, "a snapshot every %,d entries", replica.snapshotEntries()));
         }
+        if (replica.snapshotLogBytesMax() != null) {
+            words.add(String.format(
+                    Locale.ROOT, "snapshots spaced by their cost, up to %,d bytes", replica.snapshotLogBytesMax()));
+        }
         number("bytes of the log cached in memory", replica.logCacheBytesMax(), ReplicaSpec.PLAIN.logCacheBytesMax());
     }
 

@@ -96,7 +96,7 @@ final class Knobs {
         int inflightMessagesMax = small || dice.chance(10) ? dice.between(1, 2) : usual.inflightMessagesMax();
         int appendBytesMax = dice.chance(10) ? dice.logUniform(64, 4096) : usual.appendBytesMax();
         long inflightBytesMax = dice.chance(10) ? dice.logUniform(64L, 8192L) : usual.inflightBytesMax();
-        long uncommittedBytesMax = dice.chance(10) ? dice.logUniform(4096L, 65536L) : usual.uncommittedBytesMax();
+        long uncommittedBytesMax = dice.chance(10) ? dice.logUniform(64L, 8192L) : usual.uncommittedBytesMax();
         boolean smallChunks = wishes.contains(Wish.SMALL_CHUNKS) ? dice.chance(85) : dice.chance(40);
         int chunkBytesMax = smallChunks ? dice.logUniform(200, 2_000) : usual.chunkBytesMax();
         boolean shortLogs = wishes.contains(Wish.SHORT_LOGS) ? dice.chance(90) : dice.chance(70);
@@ -119,8 +119,9 @@ final class Knobs {
     }
 
     ReplicaSpec replica(List<MachineSpec> machines) {
-        int snapshotEntries =
-                dice(Dice.Part.SNAPSHOTS).logUniform(4, wishes.contains(Wish.FREQUENT_SNAPSHOTS) ? 12 : 60);
+        Dice snapshots = dice(Dice.Part.SNAPSHOTS);
+        boolean frequent = wishes.contains(Wish.FREQUENT_SNAPSHOTS);
+        int snapshotEntries = snapshots.logUniform(4, frequent ? 12 : 60);
         Dice cache = dice(Dice.Part.CACHE);
         long logCacheBytesMax = cache.chance(50) ? cache.logUniform(1L, 2_000L) - 1 : 64L << 20;
         Dice leases = dice(Dice.Part.LEASES);
@@ -130,7 +131,8 @@ final class Knobs {
                 logCacheBytesMax,
                 leased ? driftBoundPpm(machines) : ReplicaSpec.NO_LEASES,
                 SLOW_TURNS_PPM,
-                cache.chance(30) ? cache.logUniform(1L, 2_000L) - 1 : null);
+                cache.chance(30) ? cache.logUniform(1L, 2_000L) - 1 : null,
+                snapshots.chance(40) ? snapshots.logUniform(300L, frequent ? 1_500L : 12_000L) : null);
     }
 
     /** The tightest drift bound that holds for all clocks: how much faster the fastest runs than the slowest. */

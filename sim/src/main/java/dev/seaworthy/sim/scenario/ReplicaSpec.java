@@ -11,9 +11,16 @@ package dev.seaworthy.sim.scenario;
  *     million; null for none
  * @param loadedBytesMax the memory for the entries that a start loads; older ones are replayed from the disk. Null for
  *     no limit
+ * @param snapshotLogBytesMax spaces snapshots by their cost, as in {@link dev.seaworthy.engine.host.ReplicaOptions};
+ *     null if {@code snapshotEntries} alone decides
  */
 public record ReplicaSpec(
-        int snapshotEntries, long logCacheBytesMax, int leaseDriftPpm, Integer slowTurnsPpm, Long loadedBytesMax) {
+        int snapshotEntries,
+        long logCacheBytesMax,
+        int leaseDriftPpm,
+        Integer slowTurnsPpm,
+        Long loadedBytesMax,
+        Long snapshotLogBytesMax) {
     /** The value of {@code leaseDriftPpm} for no leases. */
     public static final int NO_LEASES = -1;
 
@@ -33,7 +40,16 @@ public record ReplicaSpec(
         this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, slowTurnsPpm, null);
     }
 
+    /** A setup with a snapshot every {@code snapshotEntries}, whatever it costs. */
+    public ReplicaSpec(
+            int snapshotEntries, long logCacheBytesMax, int leaseDriftPpm, Integer slowTurnsPpm, Long loadedBytesMax) {
+        this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, slowTurnsPpm, loadedBytesMax, null);
+    }
+
     public ReplicaSpec {
+        if (snapshotLogBytesMax != null && snapshotLogBytesMax < 1) {
+            throw new IllegalArgumentException("snapshotLogBytesMax is at least 1, not " + snapshotLogBytesMax);
+        }
         if (loadedBytesMax != null && loadedBytesMax < 0) {
             throw new IllegalArgumentException("loadedBytesMax is not negative, got " + loadedBytesMax);
         }

@@ -6,6 +6,7 @@ import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.server.watch.WatchLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Draws the server of a scenario. Each group of limits is either ample, or so small that it is reached. Not thread
@@ -51,7 +52,15 @@ final class ServerKnobs {
                 dice.chance(20) ? dice.between(unitNanos, 20 * unitNanos) : null,
                 // As in production, an attempt may last longer than a short lease.
                 dice.chance(10) ? unitNanos + dice.between(SECOND_NANOS / 4, 2 * SECOND_NANOS) : null,
-                dice.chance(10) ? dice.between(unitNanos, 10 * unitNanos) : null);
+                dice.chance(10) ? dice.between(unitNanos, 10 * unitNanos) : null,
+                requestFeatures());
+    }
+
+    private List<RequestFeature> requestFeatures() {
+        List<RequestFeature> features = Stream.of(RequestFeature.values())
+                .filter(any -> dice.chance(50))
+                .toList();
+        return features.isEmpty() ? null : features;
     }
 
     private int share(int percent, int minPpm, int maxPpm) {

@@ -27,6 +27,7 @@ import java.util.List;
  *     restore from a backup; null for never
  * @param attemptNanos how long the client core waits for one member; null for {@link WorkloadSpec#retryNanos}
  * @param standbyNanos when the first client puts the cluster on standby for a while; null for never
+ * @param requestFeatures what requests use beyond the common ones; null for nothing
  */
 public record ServerSpec(
         ServerLimits limits,
@@ -43,7 +44,8 @@ public record ServerSpec(
         int valueBytesMax,
         Long clusterIdChangeNanos,
         Long attemptNanos,
-        Long standbyNanos) {
+        Long standbyNanos,
+        List<RequestFeature> requestFeatures) {
     /** A count or size from which on a limit is never reached in a simulation. */
     static final int AMPLE = 1 << 28;
 
@@ -52,6 +54,7 @@ public record ServerSpec(
 
     public ServerSpec {
         relayNodes = List.copyOf(relayNodes);
+        requestFeatures = requestFeatures == null ? null : List.copyOf(requestFeatures);
         requirePositive(limits);
         int[] shares = {etcdClientPpm, memberPpm, maintenancePpm, applicationPpm, burstPpm, cancelPpm, slowReaderPpm};
         for (int ppm : shares) {
@@ -102,7 +105,22 @@ public record ServerSpec(
                 new ServerLimits.Users(3_600_000_000_000L, AMPLE, AMPLE),
                 AMPLE);
         return new ServerSpec(
-                limits, WatchLimits.of(1 << 20, 2 * unitNanos), List.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0, null, null, null);
+                limits,
+                WatchLimits.of(1 << 20, 2 * unitNanos),
+                List.of(),
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                null,
+                null,
+                null,
+                null);
     }
 
     /** Whether the queues and budgets are so large that no call needs to be rejected for overload. */
@@ -137,6 +155,7 @@ public record ServerSpec(
                 valueBytesMax,
                 clusterIdChangeNanos,
                 attemptNanos,
-                standbyNanos);
+                standbyNanos,
+                requestFeatures);
     }
 }

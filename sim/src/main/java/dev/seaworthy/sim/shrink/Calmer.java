@@ -134,33 +134,26 @@ final class Calmer {
         if (scenario.sessions() != null) {
             forms.add(draft -> draft.sessions = SessionLimits.DEFAULT);
         }
-        int snapshotEntries = replica.snapshotEntries();
+        int entries = replica.snapshotEntries();
         long cache = replica.logCacheBytesMax();
+        int drift = replica.leaseDriftPpm();
         Integer slow = replica.slowTurnsPpm();
-        forms.add(draft -> draft.replica = ReplicaSpec.PLAIN);
         Long loaded = replica.loadedBytesMax();
-        if (loaded != null) {
-            forms.add(draft -> draft.replica = new ReplicaSpec(snapshotEntries, cache, replica.leaseDriftPpm(), slow));
+        Long cost = replica.snapshotLogBytesMax();
+        List<ReplicaSpec> plainer = new ArrayList<>(List.of(
+                ReplicaSpec.PLAIN,
+                new ReplicaSpec(entries, cache, drift, slow, loaded, null),
+                new ReplicaSpec(entries, cache, drift, slow, null, cost),
+                new ReplicaSpec(entries, cache, drift, null, loaded, cost),
+                new ReplicaSpec(entries, CACHE_BYTES, ReplicaSpec.NO_LEASES, slow, loaded, cost),
+                new ReplicaSpec(entries, cache, ReplicaSpec.NO_LEASES, slow, loaded, cost),
+                new ReplicaSpec(entries, CACHE_BYTES, drift, slow, loaded, cost),
+                new ReplicaSpec(NO_SNAPSHOTS, cache, drift, slow, loaded, cost)));
+        // If snapshots matter, taking them earlier reduces the number of operations needed.
+        for (int sooner = 1; entries < NO_SNAPSHOTS && sooner < entries; sooner *= 2) {
+            plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, cost));
         }
-        if (slow != null) {
-            forms.add(draft ->
-                    draft.replica = new ReplicaSpec(snapshotEntries, cache, replica.leaseDriftPpm(), null, loaded));
-        }
-        forms.add(draft ->
-                draft.replica = new ReplicaSpec(snapshotEntries, CACHE_BYTES, ReplicaSpec.NO_LEASES, slow, loaded));
-        forms.add(
-                draft -> draft.replica = new ReplicaSpec(snapshotEntries, cache, ReplicaSpec.NO_LEASES, slow, loaded));
-        forms.add(draft ->
-                draft.replica = new ReplicaSpec(snapshotEntries, CACHE_BYTES, replica.leaseDriftPpm(), slow, loaded));
-        forms.add(draft -> draft.replica = new ReplicaSpec(NO_SNAPSHOTS, cache, replica.leaseDriftPpm(), slow, loaded));
-        if (snapshotEntries < NO_SNAPSHOTS) {
-            // If snapshots matter, taking them earlier reduces the number of operations needed.
-            for (int entries = 1; entries < snapshotEntries; entries *= 2) {
-                int sooner = entries;
-                forms.add(
-                        draft -> draft.replica = new ReplicaSpec(sooner, cache, replica.leaseDriftPpm(), slow, loaded));
-            }
-        }
+        plainer.forEach(spec -> forms.add(draft -> draft.replica = spec));
         return forms.all();
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 /** Simplifies the server of a scenario, one group of settings at a time, towards the plain one. */
 final class PlainerServer {
     /** The number of shares that {@link #withoutShare} knows. */
-    private static final int SHARES = 13;
+    private static final int SHARES = 14;
 
     private PlainerServer() {}
 
@@ -64,6 +64,7 @@ final class PlainerServer {
                 share == 9 ? 0 : spec.valueBytesMax(),
                 share == 10 ? null : spec.clusterIdChangeNanos(),
                 share == 11 ? null : spec.attemptNanos(),
-                share == 12 ? null : spec.standbyNanos());
+                share == 12 ? null : spec.standbyNanos(),
+                share == 13 ? null : spec.requestFeatures());
     }
 }

@@ -46,7 +46,9 @@ class ScenarioSchemaTest {
             "lockPpm",
             "clusterIdChangeNanos",
             "attemptNanos",
-            "standbyNanos");
+            "standbyNanos",
+            "requestFeatures",
+            "snapshotLogBytesMax");
 
     /** The definitions of the schema and the records that they describe; "" is the scenario itself. */
     private static final Map<String, Class<?>> RECORDS = Map.ofEntries(

@@ -136,7 +136,7 @@ final class AdminWorkload {
             default ->
                 new WatchCommand.Create(
                         draws.below(3),
-                        draws.percent(10) ? empty : KeyWorkload.keys(operation),
+                        draws.percent(10) ? empty : KeyWorkload.keys(operation).range(),
                         draws.oneOf(List.of(-1L, 0L, 1L, operation.store().revision() + 5)),
                         new WatchCommand.Options(true, true, draws.percent(50), true, draws.percent(50)));
         };

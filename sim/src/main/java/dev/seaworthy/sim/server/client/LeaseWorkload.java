@@ -49,7 +49,7 @@ final class LeaseWorkload {
         ClientLibrary.SessionListener listener = new ClientLibrary.SessionListener() {
             @Override
             public void onGranted(long lease) {
-                Put put = new Put(KeyWorkload.key(operation), operation.uniqueValue(), false, lease, false);
+                Put put = new Put(KeyWorkload.keys(operation).key(), operation.uniqueValue(), false, lease, false);
                 KeyWorkload.write(operation, library, put, outcome -> {});
             }
 

@@ -128,7 +128,7 @@ final class UserWorkload {
         KeyRange keys = switch (draws.below(5)) {
             case 0 -> KeyRange.all();
             case 1 -> KeyRange.prefix("lock".getBytes(US_ASCII));
-            default -> KeyWorkload.keys(operation);
+            default -> KeyWorkload.keys(operation).range();
         };
         return new Permission(
                 keys,

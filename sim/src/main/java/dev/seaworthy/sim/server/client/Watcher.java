@@ -106,7 +106,9 @@ final class Watcher {
             } else if (from == 0) {
                 long near = Math.max(1, operation.store().revision() + 3 - draws.below(REVISIONS_BACK));
                 int filter = draws.below(8);
-                KeyRange keys = draws.percent(30) ? KeyRange.all() : KeyWorkload.keys(operation);
+                KeyRange keys = draws.percent(30)
+                        ? KeyRange.all()
+                        : KeyWorkload.keys(operation).range();
                 watch = new Watch(keys, draws.oneOf(List.of(0L, 1L, near, near)), filter != 0, filter != 1);
             } else {
                 watch = new Watch(watch.keys(), from, watch.puts(), watch.deletes());

@@ -4,8 +4,10 @@ import static dev.seaworthy.sim.event.Sentence.index;
 
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Identity;
+import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Lease;
+import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Role;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.User;
@@ -19,6 +21,7 @@ import dev.seaworthy.sim.client.HistoryRecorder;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.oracle.ViolationSink;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -84,6 +87,21 @@ final class ReadOracle {
                     "was answered with " + done.value() + " from ",
                     index(done.index()),
                     ", but the specification requires one of " + expected);
+        } else if (read.query() instanceof Range range && done.value() instanceof KvReply.RangeReply reply) {
+            checkLargeRead(call, state.store(), range, reply);
+        }
+    }
+
+    /** The gRPC adapter builds a reply only up to a size, and streams the pairs of a larger one. */
+    private void checkLargeRead(CallRecord<?> call, StoreView store, Range range, KvReply.RangeReply reply) {
+        List<KeyValue> streamed = new ArrayList<>();
+        store.pairs(range).forEachRemaining(streamed::add);
+        if (!streamed.equals(reply.pairs())) {
+            call.report(
+                    sink,
+                    Specification.AS_SPECIFIED,
+                    "WRONG_STREAM",
+                    "would be streamed as " + streamed + ", but the specification requires " + reply.pairs());
         }
     }
 

@@ -1,0 +1,17 @@
+package dev.seaworthy.sim.scenario;
+
+/** A part of the grammar of requests that a run may add to the common ones. Each seed enables a random subset. */
+public enum RequestFeature {
+    /** Ranges between any two keys, also empty and inverted ones, prefixes of keys, and ranges without an end. */
+    ANY_RANGES,
+    /** Keys with the bytes 0x00 and 0xFF, which are the limits of ranges, and keys that are prefixes of others. */
+    BINARY_KEYS,
+    /** Deletions of ranges without an end, which also remove the keys of locks and elections. */
+    OPEN_DELETIONS,
+    /** Each bound on revisions by itself, and revisions far in the past and in the future. */
+    ANY_REVISIONS,
+    /** Empty values, equal values, and comparisons with values and leases that exist. */
+    SHARED_VALUES,
+    /** Transactions with more operations or comparisons in one list than the first releases allow. */
+    LONG_LISTS
+}
