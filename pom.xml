@@ -50,6 +50,7 @@
         <bcrypt.version>7.2.0</bcrypt.version>
         <picocli.version>4.7.7</picocli.version>
         <diffutils.version>4.16</diffutils.version>
+        <jacoco.version>0.8.16</jacoco.version>
         <jetcd.version>0.8.7</jetcd.version>
         <junit.version>6.1.3</junit.version>
         <jazzer.version>0.30.0</jazzer.version>
@@ -206,6 +207,11 @@
                 <groupId>dev.seaworthy</groupId>
                 <artifactId>seaworthy-cli</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.jacoco</groupId>
+                <artifactId>org.jacoco.core</artifactId>
+                <version>${jacoco.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.github.java-diff-utils</groupId>

@@ -28,6 +28,7 @@ import dev.seaworthy.cli.common.Surroundings;
 import dev.seaworthy.cli.common.Terminals;
 import dev.seaworthy.cli.common.TlsOptions;
 import dev.seaworthy.cli.common.Version;
+import dev.seaworthy.cli.coverage.CoverageCommand;
 import dev.seaworthy.cli.doctor.DoctorCommand;
 import dev.seaworthy.cli.mutation.MutantsCommand;
 import dev.seaworthy.cli.node.ClusterCommand;
@@ -136,6 +137,7 @@ public final class Main implements Runnable {
         CommandLine sim = new CommandLine(new SimCommand(surroundings));
         sim.addSubcommand(new MergeCommand(surroundings));
         sim.addSubcommand(new DoctorCommand(surroundings, Main.class));
+        sim.addSubcommand(new CoverageCommand(surroundings));
         main.addSubcommand(sim);
         main.addSubcommand(new CampaignCommand(surroundings));
         main.addSubcommand(new Worker(surroundings));

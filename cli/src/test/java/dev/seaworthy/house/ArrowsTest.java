@@ -62,6 +62,7 @@ class ArrowsTest {
             entry("shard", Set.of()),
             entry("sim", Set.of("common", "zoo", "disk", "shard")),
             entry("campaign", Set.of("common", "sim", "zoo", "mutation", "shard")),
+            entry("coverage", Set.of("common", "sim", "zoo")),
             entry("doctor", Set.of("common", "sim")),
             entry("torture", Set.of("common", "node", "check", "zoo")));
 

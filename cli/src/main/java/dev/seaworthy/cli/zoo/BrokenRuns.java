@@ -7,6 +7,7 @@ import dev.seaworthy.sim.campaign.ScenarioRunner;
 import dev.seaworthy.sim.campaign.ScenarioVerdict;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import java.util.Map;
 import java.util.Optional;
 
 /** Runs scenarios in a simulator that is linked against broken code. For any number of threads. */
@@ -15,7 +16,12 @@ public final class BrokenRuns implements Runs {
 
     /** A simulator around this build. */
     public BrokenRuns(BrokenBuild build) {
-        broken = new BrokenClassLoader(build.classes()).runner();
+        this(build.classes());
+    }
+
+    /** A simulator in which these class files, by binary name, replace the originals. */
+    public BrokenRuns(Map<String, byte[]> classes) {
+        broken = new BrokenClassLoader(classes).runner();
     }
 
     @Override

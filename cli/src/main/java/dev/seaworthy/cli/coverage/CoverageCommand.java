@@ -1,0 +1,172 @@
+package dev.seaworthy.cli.coverage;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Figures;
+import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.cli.common.PoolWorkers;
+import dev.seaworthy.cli.common.ProgressLine;
+import dev.seaworthy.cli.common.Surroundings;
+import dev.seaworthy.cli.sim.SeedRange;
+import dev.seaworthy.sim.campaign.Runs;
+import dev.seaworthy.sim.scenario.Portfolio;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code seaworthy sim coverage}: branch coverage under simulation, per module. */
+@Command(
+        name = "coverage",
+        description = "Run seeds, and count the branches of the production code that they execute.",
+        footerHeading = "%nExit codes: ",
+        footer = "0 no violation, 1 a seed has a violation, 2 bad usage.")
+public final class CoverageCommand implements Callable<Integer> {
+    private static final int JOBS_MAX = 1_024;
+
+    private final Surroundings surroundings;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--seeds",
+            paramLabel = "FROM..TO",
+            converter = SeedRange.Converter.class,
+            description = "The seeds to run; default: 1..1000.")
+    private SeedRange seeds = new SeedRange(1, 1_000);
+
+    @Option(names = "--jobs", paramLabel = "J", description = "Number of threads; default: one per core.")
+    private Integer jobs;
+
+    @Option(
+            names = "--missed",
+            paramLabel = "MODULE",
+            split = ",",
+            description = "Also list the lines of these modules that have a branch that no seed executes.")
+    private List<String> missed = List.of();
+
+    @Option(names = "--json", description = "Print one JSON object and nothing else.")
+    private boolean json;
+
+    /** The command in these surroundings. */
+    public CoverageCommand(Surroundings surroundings) {
+        this.surroundings = surroundings;
+    }
+
+    @Override
+    public Integer call() {
+        checkOptions();
+        try (CoverageRun run = new CoverageRun()) {
+            SortedSet<Long> failed = runSeeds(run.runs());
+            if (json) {
+                Json.print(spec.commandLine().getOut(), toJson(run.coverage(), failed));
+            } else {
+                print(spec.commandLine().getOut(), run.coverage(), failed);
+            }
+            return failed.isEmpty() ? ExitCode.CLEAN : ExitCode.FOUND;
+        } catch (IOException failure) {
+            throw new BadInputException("cannot read the classes of Seaworthy: " + failure.getMessage(), failure);
+        }
+    }
+
+    private void checkOptions() {
+        if (jobs != null && (jobs < 1 || jobs > JOBS_MAX)) {
+            throw new ParameterException(spec.commandLine(), "--jobs must be from 1 to " + Figures.count(JOBS_MAX));
+        }
+        for (String module : missed) {
+            if (!ProductionClasses.MODULES.contains(module)) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        "--missed: '" + module + "' is not one of " + String.join(", ", ProductionClasses.MODULES));
+            }
+        }
+    }
+
+    /** Returns the seeds that have a violation. */
+    private SortedSet<Long> runSeeds(Runs runs) {
+        SortedSet<Long> failed = new ConcurrentSkipListSet<>();
+        AtomicLong next = new AtomicLong(seeds.from());
+        ProgressLine progress = new ProgressLine(
+                spec.commandLine().getErr(),
+                surroundings.errorIsTerminal(),
+                surroundings.nanoTime(),
+                TimeUnit.SECONDS.toNanos(10));
+        Runnable job = () -> {
+            for (long seed = next.getAndIncrement(); seed <= seeds.to(); seed = next.getAndIncrement()) {
+                if (runs.run(surroundings.simulator().scenario(seed, Portfolio.DEFAULT), null)
+                        .isPresent()) {
+                    failed.add(seed);
+                }
+                synchronized (progress) {
+                    if (!json && progress.isDue()) {
+                        progress.show(
+                                Figures.count(seed - seeds.from() + 1) + " of " + Figures.count(seeds.size(), "seed"));
+                    }
+                }
+            }
+        };
+        int threads = jobs == null ? surroundings.cores() : jobs;
+        try (PoolWorkers workers = new PoolWorkers(threads)) {
+            workers.runAll(Collections.nCopies(threads, job));
+        }
+        progress.erase();
+        return failed;
+    }
+
+    private void print(PrintWriter out, List<ModuleCoverage> modules, SortedSet<Long> failed) {
+        for (ModuleCoverage.MissedLine line : missedLines(modules)) {
+            out.println(line.file() + ":" + line.line() + ": " + line.executed() + " of " + line.branches()
+                    + " branches executed");
+        }
+        List<ModuleCoverage> rows = new ArrayList<>(modules);
+        rows.add(ModuleCoverage.total(modules));
+        out.println("module   branches   executed");
+        for (ModuleCoverage row : rows) {
+            out.println(String.format(Locale.ROOT, "%-8s %,8d %8.1f %%", row.name(), row.branches(), row.percent()));
+        }
+        if (!failed.isEmpty()) {
+            out.println();
+            out.println(Figures.count(failed.size(), "seed") + " ended early with a violation. To see the first:");
+            out.println("  ./seaworthy replay " + failed.first());
+        }
+    }
+
+    private ObjectNode toJson(List<ModuleCoverage> modules, SortedSet<Long> failed) {
+        ObjectNode result = Json.object().put("seeds", seeds.size()).put("violationsFound", failed.size());
+        ObjectNode byName = result.putObject("modules");
+        for (ModuleCoverage module : modules) {
+            byName.putObject(module.name()).put("branches", module.branches()).put("executed", module.executed());
+        }
+        ArrayNode lines = result.putArray("missed");
+        for (ModuleCoverage.MissedLine line : missedLines(modules)) {
+            lines.addObject()
+                    .put("file", line.file())
+                    .put("line", line.line())
+                    .put("branches", line.branches())
+                    .put("executed", line.executed());
+        }
+        return result;
+    }
+
+    private List<ModuleCoverage.MissedLine> missedLines(List<ModuleCoverage> modules) {
+        return modules.stream()
+                .filter(module -> missed.contains(module.name()))
+                .flatMap(module -> module.missed().stream())
+                .toList();
+    }
+}
