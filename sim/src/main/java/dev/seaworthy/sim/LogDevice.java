@@ -2,6 +2,7 @@ package dev.seaworthy.sim;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.Sentence;
@@ -12,6 +13,7 @@ import dev.seaworthy.storage.DurableLogStore;
 import dev.seaworthy.storage.StoreException;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.TreeSet;
 
 /**
  * Performs the reads and writes of one process's log in virtual time, and reports their results to its replica and to
@@ -32,6 +34,7 @@ final class LogDevice {
     private record PendingRead(long term, long firstIndex) {}
 
     private final ArrayDeque<PendingRead> pendingReads = new ArrayDeque<>();
+    private final TreeSet<Member> members = new TreeSet<>();
     private final SimNode node;
     private final World world;
     private final NodeStorage storage;
@@ -57,18 +60,21 @@ final class LogDevice {
         }
     }
 
-    /** The replica asks for entries. It needs them at most once for each other node, and once for itself. */
+    /** The replica asks for entries. It needs them at most once for each peer, and once for itself. */
     void readRequested(long firstIndex) {
         PendingRead read = new PendingRead(node.core().term(), firstIndex);
         pendingReads.add(read);
-        if (Collections.frequency(pendingReads, read) > world.scenario().nodes()) {
+        // A member may have no machine, and a machine may just have been removed.
+        members.addAll(node.core().configuration().members());
+        if (Collections.frequency(pendingReads, read)
+                > Math.max(members.size(), world.scenario().nodes())) {
             world.report(
                     "Flow",
                     "REPEATED_READ",
                     node.place(),
                     " has more reads from ",
                     Sentence.index(firstIndex),
-                    " waiting for its disk than there are nodes");
+                    " waiting for its disk than it has peers");
         }
     }
 
