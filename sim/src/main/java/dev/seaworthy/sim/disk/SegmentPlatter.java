@@ -16,12 +16,12 @@ import java.util.List;
 
 /**
  * One disk as the real {@link SegmentStore} on simulated files. Beside the faults of the {@link SimDisk}, it injects
- * some that must leave the content as it is: power failures while the store opens, and during a batch that no replica
- * has heard of. Not thread safe.
+ * some that must leave the content as it is: power failures during or right after an opening, and during a batch that
+ * no replica has heard of. Not thread safe.
  */
 final class SegmentPlatter implements Platter {
     private static final int MOMENT = -1;
-    private static final int CRASH_IN_OPENING_PERCENT = 30;
+    private static final int CRASH_IN_OPENING_PERCENT = 40;
     private static final int EXTRA_BATCH_PERCENT = 75;
     private static final int EXTRA_BATCH_PAGES_MAX = 4;
     private static final int DAMAGE_CHECK_PPM = 4_000;
@@ -67,16 +67,21 @@ final class SegmentPlatter implements Platter {
     }
 
     private SegmentStore reopen(SlotStore slots) {
-        while (true) {
-            // A power failure may lose a batch whose sync has failed, but the simulated disk has kept it.
-            boolean crashes = !files.endsWithFailedSync() && draws.percent(CRASH_IN_OPENING_PERCENT);
+        while (draws.percent(CRASH_IN_OPENING_PERCENT)) {
+            if (draws.percent(30)) {
+                files.forgetLastSync();
+            }
+            boolean needsOpening = files.endsWithFailedSync();
             int first = files.calls();
             SegmentStore store = SegmentStore.open(files, slots, options);
-            if (!crashes) {
-                return store;
+            // Until the opening is done, a batch whose sync has failed may be lost, but the simulated disk has kept it.
+            int earliest = needsOpening ? files.calls() : first;
+            if (draws.percent(50)) {
+                store.write(new WriteBatch(), true);
             }
-            files.crash((int) draws.between(first, files.calls()), this::draw);
+            files.crash((int) draws.between(earliest, files.calls()), this::draw);
         }
+        return SegmentStore.open(files, slots, options);
     }
 
     private long draw(long bound, long what) {

@@ -101,6 +101,14 @@ final class SimSegments implements SegmentFiles {
         failureChance = chance;
     }
 
+    /** If the last calls were a write and its sync, that sync turns out to have failed. */
+    void forgetLastSync() {
+        if (calls.size() == lastWrite + 2 && calls.get(lastWrite) instanceof Write) {
+            calls.remove(lastWrite + 1);
+            neverSynced.add(lastWrite);
+        }
+    }
+
     /** Whether the last call was a write whose sync has failed. */
     boolean endsWithFailedSync() {
         return neverSynced.contains(calls.size() - 1);
