@@ -104,6 +104,7 @@ public final class ScenarioJson {
                     || type == ServerSpec.class
                     || type == Integer.class
                     || type == Long.class
+                    || isListOf(RequestFeature.class, annotated.getType())
                     || isListOf(ClientStep.class, annotated.getType());
         }
     }
