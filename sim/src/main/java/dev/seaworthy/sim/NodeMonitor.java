@@ -201,6 +201,11 @@ final class NodeMonitor implements ReplicaObserver {
     }
 
     @Override
+    public void onProbe(Enum<?> probe) {
+        world.probes().hit(probe);
+    }
+
+    @Override
     public void onSnapshotCaptured(EntryId last) {
         world.tell(() -> new ProtocolEvent.SnapshotTaken(node.id(), last.index()));
         if (snapshotSchedule != null) {

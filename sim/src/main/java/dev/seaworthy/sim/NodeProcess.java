@@ -57,7 +57,7 @@ final class NodeProcess {
         turns = new SlowTurns(id, slowPpm == null ? 0 : slowPpm, world.draws());
         server = world.served() == null ? null : new SimServer(world.served(), id, incarnation);
         machine = server == null
-                ? new MonitoredMachine(world.subject().stateMachine(), node.place(), world)
+                ? new MonitoredMachine(world.subject().stateMachine(world.probes()), node.place(), world)
                 : new MonitoredMachine(server.core().stateMachine(), server::digest, node.place(), world);
         SessionLimits sessions = server == null ? world.scenario().sessions() : null;
         stateMachine = sessions == null ? null : new SessionedStateMachine(machine, sessions);

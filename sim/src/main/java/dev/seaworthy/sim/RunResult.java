@@ -1,5 +1,6 @@
 package dev.seaworthy.sim;
 
+import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -16,6 +17,7 @@ import java.util.SortedMap;
  * @param unknownOperations how many of them ended with an unknown outcome
  * @param faults how often each kind of fault struck, by name; messages lost and duplicated are counted here, too
  * @param violation the first property broken, if any
+ * @param probes by name, 1 for each probe that the run has hit and 0 for the others
  */
 public record RunResult(
         long seed,
@@ -27,4 +29,31 @@ public record RunResult(
         long operations,
         long unknownOperations,
         SortedMap<String, Long> faults,
-        Optional<Violation> violation) {}
+        Optional<Violation> violation,
+        SortedMap<String, Long> probes) {
+    /** A result without probes. */
+    public RunResult(
+            long seed,
+            String hash,
+            long events,
+            long virtualNanos,
+            long elections,
+            long commits,
+            long operations,
+            long unknownOperations,
+            SortedMap<String, Long> faults,
+            Optional<Violation> violation) {
+        this(
+                seed,
+                hash,
+                events,
+                virtualNanos,
+                elections,
+                commits,
+                operations,
+                unknownOperations,
+                faults,
+                violation,
+                Collections.emptySortedMap());
+    }
+}

@@ -319,7 +319,8 @@ public final class ScenarioRun {
                         : world.served().clients().operations(),
                 judgement.unknownOperations(),
                 world.faults().counts(),
-                Optional.ofNullable(world.violation()));
+                Optional.ofNullable(world.violation()),
+                world.probes().hits());
         world.tell(() -> new RunEnded(
                 result.hash(),
                 result.events(),

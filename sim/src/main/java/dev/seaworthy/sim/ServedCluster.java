@@ -3,6 +3,7 @@ package dev.seaworthy.sim;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.sim.event.RunEvent;
@@ -103,6 +104,11 @@ final class ServedCluster implements Environment {
     @Override
     public Scenario scenario() {
         return world.scenario();
+    }
+
+    @Override
+    public Probes probes() {
+        return world.probes();
     }
 
     @Override

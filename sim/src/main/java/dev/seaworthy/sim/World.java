@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.ReplicaProbe;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.sim.client.HistoryRecorder;
@@ -59,6 +60,7 @@ final class World implements ViolationSink {
     private final ServedCluster served;
 
     private final List<SimNode> nodes = new ArrayList<>();
+    private final ProbeHits probes;
     private final Digest hash = new Digest();
     private final SeenStates states;
     private long frames;
@@ -69,6 +71,7 @@ final class World implements ViolationSink {
         this.subject = subject;
         this.listener = listener;
         this.platters = platters;
+        probes = new ProbeHits(List.of(ReplicaProbe.class, subject.probes()));
         draws = new Draws(scenario.seed());
         network = new SimNetwork(scenario, draws);
         diskTimes = new DiskTimes(scenario, draws);
@@ -115,6 +118,10 @@ final class World implements ViolationSink {
                 spec.snapshotEntries(),
                 spec.logCacheBytesMax(),
                 Objects.requireNonNullElse(spec.snapshotLogBytesMax(), 0L));
+    }
+
+    ProbeHits probes() {
+        return probes;
     }
 
     /** The subject of the test. */

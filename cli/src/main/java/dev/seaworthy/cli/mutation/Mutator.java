@@ -174,7 +174,7 @@ final class Mutator extends TreePathScanner<Void, Void> {
     @Override
     public Void visitExpressionStatement(ExpressionStatementTree tree, Void nothing) {
         String text = text(tree);
-        if (method == null || text.startsWith("LOG.")) {
+        if (method == null || text.startsWith("LOG.") || text.contains("Probe.")) {
             return null;
         }
         boolean initializes = text.startsWith("this(")

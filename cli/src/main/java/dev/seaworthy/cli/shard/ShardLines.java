@@ -57,6 +57,8 @@ public final class ShardLines {
                 .put("busyNanos", chunk.result().busyNanos());
         ObjectNode faults = line.putObject("faults");
         totals.faults().forEach(faults::put);
+        ObjectNode probes = line.putObject("probes");
+        totals.probes().forEach(probes::put);
         ArrayNode findings = line.putArray("findings");
         for (Finding finding : chunk.result().findings()) {
             findings.addObject()
@@ -96,10 +98,6 @@ public final class ShardLines {
      */
     public static ChunkResult chunk(String text) {
         JsonNode line = parse(text);
-        TreeMap<String, Long> faults = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> fault : field(line, "faults").properties()) {
-            faults.put(fault.getKey(), fault.getValue().longValue());
-        }
         List<Finding> findings = new ArrayList<>();
         for (JsonNode finding : field(line, "findings")) {
             findings.add(new Finding(
@@ -114,11 +112,21 @@ public final class ShardLines {
                 number(line, "commits"),
                 number(line, "operations"),
                 number(line, "unknownOperations"),
-                faults,
-                text(line, "hash"));
+                counts(field(line, "faults")),
+                text(line, "hash"),
+                // Absent in the files of 0.2.0.
+                counts(line.path("probes")));
         CampaignResult result = new CampaignResult(
                 totals, number(line, "violations"), findings, number(line, "wallNanos"), number(line, "busyNanos"));
         return new ChunkResult(number(line, "from"), number(line, "to"), result);
+    }
+
+    private static TreeMap<String, Long> counts(JsonNode object) {
+        TreeMap<String, Long> counts = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> count : object.properties()) {
+            counts.put(count.getKey(), count.getValue().longValue());
+        }
+        return counts;
     }
 
     private static JsonNode parse(String text) {

@@ -42,6 +42,8 @@ public final class CampaignJson {
         json.put("operationsUnknown", totals.unknownOperations());
         ObjectNode faults = json.putObject("faults");
         totals.faults().forEach(faults::put);
+        ObjectNode probes = json.putObject("probes");
+        totals.probes().forEach(probes::put);
         json.put("hash", totals.hash());
         return json;
     }

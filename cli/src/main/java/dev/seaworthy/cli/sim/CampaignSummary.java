@@ -9,12 +9,17 @@ import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.Totals;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
 /** A campaign's result for people: two columns, then what broke. */
 public final class CampaignSummary {
     private static final int VIOLATIONS_SHOWN_MAX = 5;
+
+    /** Fewer seeds miss most probes. */
+    private static final int PROBES_SEEDS_MIN = 100;
+
     private static final String INDENT = "  ";
 
     private final PrintWriter out;
@@ -35,6 +40,17 @@ public final class CampaignSummary {
         columns.row("seeds per second and core", Figures.rate(result.seedsPerSecondPerCore()));
         columns.row("violations", result.violations());
         columns.print(out);
+        probes(result.totals());
+    }
+
+    private void probes(Totals totals) {
+        if (totals.seeds() < PROBES_SEEDS_MIN || totals.probes().isEmpty()) {
+            return;
+        }
+        List<String> missed = totals.probesNeverHit();
+        out.println(INDENT + "probes never hit: " + missed.size() + " of "
+                + totals.probes().size());
+        missed.forEach(name -> out.println(INDENT + INDENT + name));
     }
 
     /** Prints the totals of what ran at several times or on several machines. */
@@ -45,6 +61,7 @@ public final class CampaignSummary {
         columns.row("seeds per second and core", Figures.rate(result.seedsPerSecondPerCore()));
         columns.row("violations", result.violations());
         columns.print(out);
+        probes(result.totals());
         hash(result.totals().hash());
     }
 

@@ -52,7 +52,8 @@ class CoverageCommandTest {
 
     @Test
     void unknownModuleIsRejectedWithTheKnownOnes() {
-        String error = Shell.run("sim", "coverage", "--missed", "raft").expect(2).err();
+        String error =
+                Shell.run("sim", "coverage", "--missed", "raft").expect(2).err();
         assertTrue(error.contains("'raft' is not one of engine, kv,"), error);
     }
 }

@@ -59,6 +59,7 @@ class ShardCommandTest {
         JsonNode merged =
                 Shell.run("sim", "merge", folder.toString(), "--json").expect(0).json();
         assertEquals(alone, counts(merged));
+        assertTrue(merged.get("probes").get("ReplicaProbe.LOG_TRUNCATED").asInt() > 1, merged::toString);
     }
 
     @Test

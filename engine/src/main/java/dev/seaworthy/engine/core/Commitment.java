@@ -76,6 +76,7 @@ final class Commitment {
     void onReadIndex(Message.ReadIndex message) {
         if (state.role instanceof Leader leader) {
             if (leader.progressOf(message.from()) == null) {
+                state.probes.hit(ReplicaProbe.READ_INDEX_FROM_NON_MEMBER);
                 state.ignore(message, Reason.UNKNOWN_SENDER);
                 return;
             }
@@ -100,6 +101,7 @@ final class Commitment {
             state.ignore(message, Reason.IMPOSSIBLE_INDEX);
         } else {
             if (state.askedReads.hasTimedOut(message.sequence())) {
+                state.probes.hit(ReplicaProbe.READ_CONFIRMED_AFTER_TIMEOUT);
                 state.backoff.onLateRead(state.askedReads.timedOutNanos(), state.nowNanos);
             }
             state.askedReads.onReply(message.sequence(), message.readIndex(), state.effects);

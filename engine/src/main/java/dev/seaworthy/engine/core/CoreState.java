@@ -31,6 +31,9 @@ final class CoreState {
     final CoreOptions options;
     final Effects effects = new Effects();
 
+    /** Not part of the state: neither encoded nor digested. */
+    Probes probes = Probes.NONE;
+
     HardState hardState = HardState.INITIAL;
     Role role = Follower.OF_NOBODY;
     RaftLog log;

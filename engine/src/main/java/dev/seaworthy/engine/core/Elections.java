@@ -68,6 +68,7 @@ final class Elections {
         if (votedFor == null && mayVoteFor(message.last())) {
             transitions.voteFor(message.from());
             if (state.role instanceof PreCandidate) {
+                state.probes.hit(ReplicaProbe.PRE_CANDIDATE_VOTES);
                 transitions.becomeFollower(null, Reason.ELECTION_LOST);
             }
             transitions.resetElectionDeadline();
@@ -90,6 +91,7 @@ final class Elections {
         if (!(state.role instanceof Follower) || !message.from().equals(state.role.leader())) {
             state.ignore(message, Reason.UNEXPECTED_IN_ROLE);
         } else if (!mayCampaign()) {
+            state.probes.hit(ReplicaProbe.TRANSFER_TARGET_CANNOT_CAMPAIGN);
             state.ignore(message, whyNoCampaign());
         } else if (state.disk.refusal() != null) {
             // This replica could not accept entries either. A leader whose disk is full will ask another voter.
@@ -97,6 +99,7 @@ final class Elections {
         } else if (!state.log.last().equals(message.last())) {
             // The logs were equal when the leader sent this. Either the leader has appended entries since, or the
             // message belongs to an earlier transfer.
+            state.probes.hit(ReplicaProbe.TRANSFER_TARGET_LOG_DIFFERS);
             state.ignore(message, Reason.LOG_DIFFERS);
         } else {
             startElection(Reason.TRANSFER);
@@ -222,6 +225,7 @@ final class Elections {
 
     /** A leader whose disk hangs can still commit through the other members' disks, but may never recover itself. */
     private void stepDownWithStalledDisk(Leader leader) {
+        state.probes.hit(ReplicaProbe.LEADER_STEPS_DOWN_FOR_DISK);
         transfers.handOver(leader);
         transitions.becomeFollower(null, Reason.DISK_STALLED);
         transitions.resetElectionDeadline();

@@ -42,6 +42,7 @@ final class Membership {
             replication.appendConfiguration(leader, ConfigurationChange.left(configuration));
         } else if (!configuration.voters().contains(state.self())) {
             // Thesis §4.2.2: a removed leader leads until the configuration without it is committed, and no longer.
+            state.probes.hit(ReplicaProbe.LEADER_REMOVES_ITSELF);
             replication.sendCommit(leader);
             transfers.handOver(leader);
             transitions.becomeFollower(null, Reason.REMOVED);
@@ -53,6 +54,7 @@ final class Membership {
         // Ongaro's correction of 2015 to thesis §4.1: before it has committed an entry of its own term, a leader may
         // not know of a configuration that another leader committed.
         if (!leader.hasCommittedInTerm(state.commitIndex)) {
+            state.probes.hit(ReplicaProbe.CHANGE_BEFORE_FIRST_COMMIT);
             return Reason.TERM_NOT_COMMITTED;
         }
         if (!state.isConfigurationCommitted() || state.configuration().isJoint()) {
@@ -76,6 +78,7 @@ final class Membership {
             }
         }
         if (needsNewRelease(change) && someoneLacksIt()) {
+            state.probes.hit(ReplicaProbe.CHANGE_NEEDS_UPGRADE);
             return Reason.CAPABILITY_MISSING;
         }
         boolean sameVoters =

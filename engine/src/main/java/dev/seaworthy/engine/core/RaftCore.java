@@ -64,6 +64,11 @@ public final class RaftCore {
         return state;
     }
 
+    /** Reports each {@link ReplicaProbe} that this core hits from now on. A fork does not inherit this. */
+    public void reportProbesTo(Probes probes) {
+        state.probes = probes;
+    }
+
     /** Starts the replica as a follower. Must be called once, before any other event, but not after {@link #decode}. */
     public void onStart(long nowNanos) {
         state.nowNanos = nowNanos;

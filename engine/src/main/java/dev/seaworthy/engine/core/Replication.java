@@ -60,10 +60,12 @@ final class Replication {
             return new Admission(0, Reason.TRANSFERRING);
         }
         if (bytes > state.limits().entryBytesMax()) {
+            state.probes.hit(ReplicaProbe.ENTRY_TOO_LARGE);
             return new Admission(0, Reason.PAYLOAD_TOO_LARGE);
         }
         long uncommitted = state.log.bytesBetween(state.commitIndex, state.log.lastIndex());
         if (uncommitted > 0 && uncommitted + bytes > state.limits().uncommittedBytesMax()) {
+            state.probes.hit(ReplicaProbe.UNCOMMITTED_BYTES_EXCEEDED);
             return new Admission(0, Reason.TOO_MANY_UNCOMMITTED_BYTES);
         }
         long ioSeq = append(bytes);
@@ -152,6 +154,7 @@ final class Replication {
         }
         transitions.leaderContact(message.from());
         if (state.hardState.recovering() && message.recovered() == state.hardState.incarnation()) {
+            state.probes.hit(ReplicaProbe.LOST_ENTRIES_RECOVERED);
             transitions.recovered();
         }
         EntryId prev = message.prev();
@@ -186,6 +189,7 @@ final class Replication {
                 return;
             }
             if (from <= state.log.lastIndex()) {
+                state.probes.hit(ReplicaProbe.LOG_TRUNCATED);
                 truncateFrom(from, message.term());
             }
             appendNews(from, entries, news, message.term());
@@ -245,6 +249,7 @@ final class Replication {
             return null;
         }
         if (peer.isOfEarlierIncarnation(incarnation)) {
+            state.probes.hit(ReplicaProbe.REPLY_FROM_BEFORE_LOSS);
             state.ignore(message, Reason.EARLIER_INCARNATION);
             return null;
         }

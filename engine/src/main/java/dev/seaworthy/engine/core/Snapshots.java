@@ -31,6 +31,7 @@ final class Snapshots {
         } else if (index <= state.log.base().index()
                 || state.snapshot != null && index <= state.snapshot.last().index()) {
             // A newer snapshot has been installed in the meantime.
+            state.probes.hit(ReplicaProbe.OWN_SNAPSHOT_OVERTAKEN);
             drop(saved);
         } else if (state.log.termAt(index) != saved.last().term()) {
             state.halt(
@@ -78,6 +79,7 @@ final class Snapshots {
             return;
         }
         if (isHeld(snapshot)) {
+            state.probes.hit(ReplicaProbe.OFFERED_SNAPSHOT_ALREADY_HELD);
             commitment.followTo(snapshot.last().index());
             replyInstalled(message.from(), snapshot);
             return;
@@ -90,6 +92,7 @@ final class Snapshots {
             replaceIncoming(snapshot);
         }
         if (!state.incoming.snapshot().equals(snapshot)) {
+            state.probes.hit(ReplicaProbe.SNAPSHOT_OFFERED_DURING_SYNC);
             reply(message.from(), snapshot, 0);
             return;
         }
@@ -106,6 +109,7 @@ final class Snapshots {
         state.incoming = null;
         if (!sound || state.role instanceof Leader || isHeld(received)) {
             // An unsound snapshot is sent again. If the snapshot is already held, AppendEntries was faster.
+            state.probes.hit(ReplicaProbe.RECEIVED_SNAPSHOT_DROPPED);
             drop(received);
             return;
         }
@@ -138,6 +142,7 @@ final class Snapshots {
         IncomingSnapshot incoming = state.incoming;
         if (incoming != null && !incoming.finishing() && isHeld(incoming.snapshot())) {
             // AppendEntries was faster: the remaining chunks will not be sent.
+            state.probes.hit(ReplicaProbe.PARTIAL_SNAPSHOT_OVERTAKEN);
             state.incoming = null;
             drop(incoming.snapshot());
         }
@@ -168,6 +173,7 @@ final class Snapshots {
         long last = saved.last().index();
         long keepFrom = Math.max(state.log.base().index(), last - state.limits().trailingEntries());
         while (state.log.bytesBetween(keepFrom, last) > TRAILING_BYTES_MAX) {
+            state.probes.hit(ReplicaProbe.TRAILING_ENTRIES_TOO_LARGE);
             keepFrom++;
         }
         if (keepFrom > state.log.base().index()) {
@@ -207,6 +213,7 @@ final class Snapshots {
             if (state.incoming.finishing()) {
                 return;
             }
+            state.probes.hit(ReplicaProbe.PARTIAL_SNAPSHOT_REPLACED);
             drop(state.incoming.snapshot());
         }
         state.incoming = new IncomingSnapshot(snapshot, 0, false);

@@ -51,6 +51,7 @@ final class Transfers {
             }
         }
         if (!others.isEmpty()) {
+            state.probes.hit(ReplicaProbe.LEADER_LEAVES_FULL_DISK);
             begin(
                     leader,
                     others.get(state.drawBelow(others.size())),
@@ -68,6 +69,7 @@ final class Transfers {
     void onTimer(Leader leader) {
         if (leader.transfer() != null && state.nowNanos >= leader.transfer().deadlineNanos()) {
             Member target = leader.transfer().target();
+            state.probes.hit(ReplicaProbe.TRANSFER_TIMED_OUT);
             leader.transfer(null);
             state.effects.add(new Effect.EndTransfer(target, Reason.TRANSFER_TIMED_OUT));
         }

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.ReplicaProbe;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -191,6 +192,7 @@ final class Applier {
      */
     void drop(SnapshotMeta snapshot) {
         if (snapshot.last().equals(saving)) {
+            ports.observer().onProbe(ReplicaProbe.SNAPSHOT_DROPPED_WHILE_SAVED);
             unneeded.add(snapshot);
         } else {
             ports.snapshots().drop(snapshot);

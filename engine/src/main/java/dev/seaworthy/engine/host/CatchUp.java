@@ -3,6 +3,7 @@ package dev.seaworthy.engine.host;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.ReplicaProbe;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.entry.EntryBatch;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -49,6 +50,7 @@ final class CatchUp {
         for (Append earlier : appends) {
             Message.AppendEntries same = earlier.header();
             if (same.prev().equals(header.prev()) && same.to().equals(header.to()) && same.term() == header.term()) {
+                ports.observer().onProbe(ReplicaProbe.APPEND_ALREADY_WAITS_FOR_DISK);
                 return;
             }
         }

@@ -91,6 +91,7 @@ public final class Replica {
                         restored.base(),
                         restored.log(),
                         applier.appliedIndex()));
+        core.reportProbesTo(ports.observer()::onProbe);
         catchUp = new CatchUp(ports, outbox, core, logReads);
         committed = new CommittedEntries(core, log, logReads, options);
         changes = new RequestedChanges(core, ports.observer(), waiting.changes());

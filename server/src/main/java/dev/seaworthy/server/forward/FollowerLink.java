@@ -5,6 +5,7 @@ import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.leader.LeaderTask;
 import dev.seaworthy.server.leader.TaskExecutor;
+import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.server.state.ServerContext;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,10 +75,12 @@ final class FollowerLink {
                 reply(number, known.outcome, request instanceof ForwardMessage.Poll poll ? poll.offset() : 0);
             }
         } else if (!server.leads(id.term())) {
+            server.observer().onProbe(ServerProbe.FORWARDED_TO_FORMER_LEADER);
             reply(number, new Outcome.Rejected<>(Cause.NO_LEADER), 0);
         } else if (request instanceof ForwardMessage.Submit submit) {
             execute(number, submit.task());
         } else {
+            server.observer().onProbe(ServerProbe.FORWARDED_WRITE_LOST);
             send(new ForwardMessage.Missing(number));
         }
     }

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.leader.LeaderTask;
+import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.server.state.ServerContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,6 +103,7 @@ final class LeaderLink {
             if (task.active) {
                 task.active = false;
             } else if (termApplied && ++task.latePolls > LATE_POLLS_MAX) {
+                server.observer().onProbe(ServerProbe.FORMER_LEADER_SILENT);
                 end(task, new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN));
             } else {
                 outbox.add(new ForwardMessage.Poll(task.number(), task.receivedBytes));

@@ -6,6 +6,7 @@ import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.leader.LeaderTask;
 import dev.seaworthy.server.leader.TaskExecutor;
+import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.server.state.ServerContext;
 
 /**
@@ -41,6 +42,7 @@ public final class LeaseExpiry {
                         // One command ends only so many leases.
                         check();
                     } else {
+                        server.observer().onProbe(ServerProbe.LEASE_EXPIRY_FAILED);
                         failedAtIndex = server.replica().appliedIndex();
                     }
                 });

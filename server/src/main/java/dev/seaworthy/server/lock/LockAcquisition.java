@@ -13,6 +13,7 @@ import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.call.RetryPolicy;
 import dev.seaworthy.server.call.SeededIds;
 import dev.seaworthy.server.lease.LeaseWrites;
+import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.server.read.ReplicaRead;
 import dev.seaworthy.server.state.ServerContext;
 import dev.seaworthy.server.write.Write;
@@ -84,6 +85,7 @@ final class LockAcquisition {
 
     private void join(long lease) {
         if (call.scope().aborted() != null) {
+            server.observer().onProbe(ServerProbe.LOCK_ABORTED_BEFORE_JOINING);
             call.reject(call.scope().aborted());
             return;
         }
@@ -107,6 +109,7 @@ final class LockAcquisition {
         if (call.scope().aborted() == null) {
             check();
         } else {
+            server.observer().onProbe(ServerProbe.LOCK_ABORTED_WHILE_JOINING);
             leave(call.scope().aborted());
         }
     }
@@ -127,11 +130,13 @@ final class LockAcquisition {
 
     private void onPosition(KvReply reply) {
         if (reply instanceof KvReply.Refusal refusal) {
+            server.observer().onProbe(ServerProbe.LOCK_WAITER_LOSES_PERMISSION);
             leave(Cause.of(refusal.reason()));
             return;
         }
         KvReply.TransactionReply present = (KvReply.TransactionReply) reply;
         if (!present.succeeded()) {
+            server.observer().onProbe(ServerProbe.LOCK_ENTRY_GONE);
             call.reject(Cause.SESSION_EXPIRED);
             return;
         }
@@ -169,6 +174,7 @@ final class LockAcquisition {
             boolean isFinal = !RetryPolicy.retriesIdempotent(new Outcome.Rejected<>(cause));
             call.end(new Outcome.Unknown<>(isFinal ? cause : Cause.OUTCOME_UNKNOWN));
             if (RetryPolicy.retriesIdempotent(outcome)) {
+                server.observer().onProbe(ServerProbe.LOCK_ENTRY_DELETION_RETRIED);
                 server.timers().after(server.taskIntervalNanos(), () -> leave(cause));
             }
         });

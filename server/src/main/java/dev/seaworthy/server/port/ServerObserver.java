@@ -33,6 +33,9 @@ public interface ServerObserver {
     /** This member has tried to record its configured peer URL; {@code failure} is null if it has succeeded. */
     default void onPeerUrlAnnounced(Cause failure) {}
 
+    /** The server is in a rare situation. */
+    default void onProbe(ServerProbe probe) {}
+
     /** A handler or a job has thrown. Its call ends with {@link Cause#INTERNAL_ERROR}. */
     default void onBug(RuntimeException bug) {}
 }

@@ -11,6 +11,7 @@ import dev.seaworthy.server.call.RetryPolicy;
 import dev.seaworthy.server.call.Scope;
 import dev.seaworthy.server.forward.ForwardedTask;
 import dev.seaworthy.server.leader.LeaderTask;
+import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.server.read.ReplicaRead;
 import dev.seaworthy.server.state.ServerContext;
 import java.util.function.Consumer;
@@ -71,6 +72,7 @@ final class WriteOperation<R> {
             writer.routes().local().execute(write.task(), server.raft().term(), it -> onResult(it, leaderId));
         } else if (write.relayed()) {
             // The member that has relayed the write looks for the leader again, so writes never circulate.
+            server.observer().onProbe(ServerProbe.RELAYED_WRITE_AT_FOLLOWER);
             end(new Outcome.Rejected<>(Cause.NOT_LEADER));
         } else if (!server.hasLeader()) {
             onFailure(new Outcome.Rejected<>(Cause.NO_LEADER));
@@ -169,6 +171,7 @@ final class WriteOperation<R> {
         if (!RetryPolicy.retriesAny(failure)) {
             end(failure);
         } else if (scope.aborted() != null) {
+            server.observer().onProbe(ServerProbe.ABORTED_WRITE_REJECTED);
             end(new Outcome.Rejected<>(scope.aborted()));
         } else if (!server.retryLater(scope, this::attempt)) {
             end(new Outcome.Rejected<>(Cause.NO_LEADER));
@@ -179,6 +182,7 @@ final class WriteOperation<R> {
         if (phase == Phase.WAITING) {
             end(new Outcome.Rejected<>(cause == Cause.TIMED_OUT ? Cause.NO_LEADER : cause));
         } else if (forwarded != null && !forwarded.isSent()) {
+            server.observer().onProbe(ServerProbe.WRITE_ABORTED_BEFORE_FORWARDING);
             end(new Outcome.Rejected<>(cause == Cause.TIMED_OUT ? Cause.TOO_MANY_REQUESTS : cause));
         } else if (cause != Cause.CANCELLED) {
             // A cancelled write stays counted until its outcome, because it occupies memory until then.

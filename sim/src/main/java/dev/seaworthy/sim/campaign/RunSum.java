@@ -14,6 +14,7 @@ final class RunSum {
     private static final int RADIX = 16;
 
     private final TreeMap<String, Long> faults = new TreeMap<>();
+    private final TreeMap<String, Long> probes = new TreeMap<>();
     private final TreeMap<Long, Finding> lowest = new TreeMap<>();
     private long seeds;
     private long events;
@@ -39,6 +40,7 @@ final class RunSum {
         operations += run.operations();
         unknownOperations += run.unknownOperations();
         run.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+        run.probes().forEach((name, count) -> probes.merge(name, count, Long::sum));
         run.violation().ifPresent(violation -> add(new Finding(run.seed(), violation)));
     }
 
@@ -73,6 +75,7 @@ final class RunSum {
         operations += totals.operations();
         unknownOperations += totals.unknownOperations();
         totals.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+        totals.probes().forEach((name, count) -> probes.merge(name, count, Long::sum));
         hashHigh += Long.parseUnsignedLong(totals.hash(), 0, HALF, RADIX);
         hashLow += Long.parseUnsignedLong(totals.hash(), HALF, 2 * HALF, RADIX);
         itsFindings.forEach(this::keep);
@@ -82,7 +85,8 @@ final class RunSum {
 
     Totals totals() {
         String hash = HexFormat.of().toHexDigits(hashHigh) + HexFormat.of().toHexDigits(hashLow);
-        return new Totals(seeds, events, virtualNanos, elections, commits, operations, unknownOperations, faults, hash);
+        return new Totals(
+                seeds, events, virtualNanos, elections, commits, operations, unknownOperations, faults, hash, probes);
     }
 
     List<Finding> findings() {

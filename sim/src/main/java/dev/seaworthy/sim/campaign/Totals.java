@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.campaign;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,6 +19,8 @@ import java.util.TreeMap;
  * @param faults how often each kind of fault struck, by name
  * @param hash 32 hexadecimal digits over the seeds and hashes of all runs. The hash is a sum, so it does not depend on
  *     their order, and the hashes of disjoint sets of runs can be added
+ * @param probes for each {@linkplain dev.seaworthy.engine.core.Probes probe}, named {@code Enum.CONSTANT}, the number
+ *     of runs that have hit it
  */
 public record Totals(
         long seeds,
@@ -28,8 +31,39 @@ public record Totals(
         long operations,
         long unknownOperations,
         SortedMap<String, Long> faults,
-        String hash) {
+        String hash,
+        SortedMap<String, Long> probes) {
     public Totals {
         faults = Collections.unmodifiableSortedMap(new TreeMap<>(faults));
+        probes = Collections.unmodifiableSortedMap(new TreeMap<>(probes));
+    }
+
+    /** Totals without probes. */
+    public Totals(
+            long seeds,
+            long events,
+            long virtualNanos,
+            long elections,
+            long commits,
+            long operations,
+            long unknownOperations,
+            SortedMap<String, Long> faults,
+            String hash) {
+        this(
+                seeds,
+                events,
+                virtualNanos,
+                elections,
+                commits,
+                operations,
+                unknownOperations,
+                faults,
+                hash,
+                Collections.emptySortedMap());
+    }
+
+    /** The names of the probes that no run has hit, in alphabetical order. */
+    public List<String> probesNeverHit() {
+        return probes.keySet().stream().filter(name -> probes.get(name) == 0).toList();
     }
 }

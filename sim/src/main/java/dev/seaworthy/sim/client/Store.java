@@ -2,12 +2,18 @@ package dev.seaworthy.sim.client;
 
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.sim.kernel.Draws;
 import dev.seaworthy.sim.oracle.ViolationSink;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 
 /** The replicated key-value store as the subject of a run. */
 public final class Store implements Subject {
+    @Override
+    public Class<? extends Enum<?>> probes() {
+        return ServerProbe.class;
+    }
+
     @Override
     public StateMachine stateMachine() {
         return new KvStateMachine();

@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.client;
 
+import dev.seaworthy.engine.core.Probes;
+import dev.seaworthy.engine.core.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.sim.kernel.Draws;
 import dev.seaworthy.sim.oracle.ViolationSink;
@@ -12,6 +14,16 @@ import dev.seaworthy.sim.scenario.WorkloadSpec;
 public interface Subject {
     /** Creates an empty state machine, for a process that starts. */
     StateMachine stateMachine();
+
+    /** Like {@link #stateMachine()}, for one that may report probes. */
+    default StateMachine stateMachine(Probes probes) {
+        return stateMachine();
+    }
+
+    /** The enum with the subject's probes, beside those that every replica has. */
+    default Class<? extends Enum<?>> probes() {
+        return ReplicaProbe.class;
+    }
 
     /** The operations of one client, for one run. */
     Script script(int client, WorkloadSpec spec, Draws draws);

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.server;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.kernel.Draws;
@@ -16,6 +17,8 @@ public interface Environment extends ClusterFacts {
     Draws draws();
 
     SimNetwork network();
+
+    Probes probes();
 
     ServerOracles oracles();
 

@@ -13,6 +13,7 @@ import dev.seaworthy.server.ServerCore;
 import dev.seaworthy.server.port.ServerObserver;
 import dev.seaworthy.server.port.ServerOptions;
 import dev.seaworthy.server.port.ServerPorts;
+import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.server.port.Workers;
 import dev.seaworthy.sim.kernel.Concern;
 import dev.seaworthy.sim.kernel.DrawSequence;
@@ -197,6 +198,11 @@ public final class SimServer {
         @Override
         public void onMembershipOutcome(MembershipChange change, ProposalOutcome outcome) {
             world.membershipAnswered(node, change, outcome);
+        }
+
+        @Override
+        public void onProbe(ServerProbe probe) {
+            world.probes().hit(probe);
         }
 
         @Override

@@ -4,6 +4,8 @@ import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.Probes;
+import dev.seaworthy.engine.core.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
@@ -40,6 +42,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -94,7 +97,21 @@ public final class Simulation {
      */
     public static Simulation of(Supplier<? extends StateMachine> machines) {
         Objects.requireNonNull(machines, "machines");
-        return new Simulation(new UserSubject(machines, null, List.of(), new AnyAnswer()), Settings.DEFAULT);
+        return withProbes(ReplicaProbe.class, probes -> machines.get());
+    }
+
+    /**
+     * Like {@link #of}, for a state machine that marks rare situations. The result's
+     * {@link dev.seaworthy.sim.campaign.Totals#probes} say how many seeds have hit each.
+     *
+     * @param probes the enum whose constants the state machine passes to its {@link Probes}
+     * @param machines creates a new state machine that reports to the given {@link Probes}
+     */
+    public static Simulation withProbes(
+            Class<? extends Enum<?>> probes, Function<Probes, ? extends StateMachine> machines) {
+        Objects.requireNonNull(probes, "probes");
+        Objects.requireNonNull(machines, "machines");
+        return new Simulation(new UserSubject(machines, probes, null, List.of(), new AnyAnswer()), Settings.DEFAULT);
     }
 
     /** Simulates this project's key-value store with its own workload and model, for seeds 1 to 100. */
@@ -110,7 +127,7 @@ public final class Simulation {
     public Simulation workload(Workload workload) {
         Objects.requireNonNull(workload, "workload");
         UserSubject user = user();
-        return with(new UserSubject(user.machines(), workload, user.closing(), user.model()));
+        return with(new UserSubject(user.machines(), user.probes(), workload, user.closing(), user.model()));
     }
 
     /**
@@ -121,7 +138,7 @@ public final class Simulation {
      */
     public Simulation closing(Call... calls) {
         UserSubject user = user();
-        return with(new UserSubject(user.machines(), user.workload(), List.of(calls), user.model()));
+        return with(new UserSubject(user.machines(), user.probes(), user.workload(), List.of(calls), user.model()));
     }
 
     /**
@@ -132,7 +149,7 @@ public final class Simulation {
     public Simulation model(Model<?> model) {
         Objects.requireNonNull(model, "model");
         UserSubject user = user();
-        return with(new UserSubject(user.machines(), user.workload(), user.closing(), model));
+        return with(new UserSubject(user.machines(), user.probes(), user.workload(), user.closing(), model));
     }
 
     /** Sets the range of seeds, both inclusive. */

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.checker.Model;
+import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.sim.client.Script;
 import dev.seaworthy.sim.client.Specification;
@@ -9,17 +10,23 @@ import dev.seaworthy.sim.kernel.Draws;
 import dev.seaworthy.sim.oracle.ViolationSink;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * A user's state machine as the subject of a run.
  *
  * @param machines supplies a new state machine for every process that starts
+ * @param probes the enum with their probes
  * @param workload the calls of clients; null if not set yet, in which case nothing can be run
  * @param closing the calls of each client after everything is healed and its other calls are done
  * @param model judges the answers
  */
-record UserSubject(Supplier<? extends StateMachine> machines, Workload workload, List<Call> closing, Model<?> model)
+record UserSubject(
+        Function<Probes, ? extends StateMachine> machines,
+        Class<? extends Enum<?>> probes,
+        Workload workload,
+        List<Call> closing,
+        Model<?> model)
         implements Subject {
     UserSubject {
         closing = List.copyOf(closing);
@@ -27,7 +34,12 @@ record UserSubject(Supplier<? extends StateMachine> machines, Workload workload,
 
     @Override
     public StateMachine stateMachine() {
-        return machines.get();
+        return stateMachine(Probes.NONE);
+    }
+
+    @Override
+    public StateMachine stateMachine(Probes sink) {
+        return machines.apply(sink);
     }
 
     @Override

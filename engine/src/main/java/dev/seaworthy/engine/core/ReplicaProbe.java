@@ -1,0 +1,55 @@
+package dev.seaworthy.engine.core;
+
+/** The rare situations of a replica that are marked with {@link Probes}. */
+public enum ReplicaProbe {
+    /** A snapshot of the leader was installed while the replica saved an older one. */
+    OWN_SNAPSHOT_OVERTAKEN,
+    /** The leader sends a snapshot whose entries the replica has. */
+    OFFERED_SNAPSHOT_ALREADY_HELD,
+    /** Another snapshot is offered while a complete one is synced. */
+    SNAPSHOT_OFFERED_DURING_SYNC,
+    /** A complete snapshot is unsound or no longer needed. */
+    RECEIVED_SNAPSHOT_DROPPED,
+    /** Entries make a partly received snapshot unnecessary. */
+    PARTIAL_SNAPSHOT_OVERTAKEN,
+    /** Another snapshot replaces a partly received one. */
+    PARTIAL_SNAPSHOT_REPLACED,
+    /** A compaction keeps fewer trailing entries because of their size. */
+    TRAILING_ENTRIES_TOO_LARGE,
+    /** A replica votes for another while it asks for pre-votes. */
+    PRE_CANDIDATE_VOTES,
+    /** The target of a transfer is recovering, stalled, or no voter. */
+    TRANSFER_TARGET_CANNOT_CAMPAIGN,
+    /** The log of the target of a transfer is not the one that the leader names. */
+    TRANSFER_TARGET_LOG_DIFFERS,
+    /** A leader steps down because its disk is stalled. */
+    LEADER_STEPS_DOWN_FOR_DISK,
+    /** A replica outside the configuration asks for a read index. */
+    READ_INDEX_FROM_NON_MEMBER,
+    /** The leader confirms a read that has timed out. */
+    READ_CONFIRMED_AFTER_TIMEOUT,
+    /** A leader begins a transfer because its disk is full. */
+    LEADER_LEAVES_FULL_DISK,
+    /** The target of a transfer has not taken over in time. */
+    TRANSFER_TIMED_OUT,
+    /** A leader commits a configuration in which it is no voter. */
+    LEADER_REMOVES_ITSELF,
+    /** A change is requested before the leader has committed an entry of its term. */
+    CHANGE_BEFORE_FIRST_COMMIT,
+    /** A change needs a capability that a member lacks. */
+    CHANGE_NEEDS_UPGRADE,
+    /** A replica has recovered the entries that its disk lost. */
+    LOST_ENTRIES_RECOVERED,
+    /** A follower removes entries that conflict with the log of the leader. */
+    LOG_TRUNCATED,
+    /** A reply arrives that a member sent before its disk lost entries. */
+    REPLY_FROM_BEFORE_LOSS,
+    /** A proposal is rejected because too many bytes wait for a quorum. */
+    UNCOMMITTED_BYTES_EXCEEDED,
+    /** A proposal is rejected because of its size. */
+    ENTRY_TOO_LARGE,
+    /** Entries are to be sent again while they are still read from the disk. */
+    APPEND_ALREADY_WAITS_FOR_DISK,
+    /** A snapshot is dropped while an equal one is saved. */
+    SNAPSHOT_DROPPED_WHILE_SAVED
+}

@@ -1,0 +1,34 @@
+package dev.seaworthy.sim;
+
+import dev.seaworthy.engine.core.Probes;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The probes of one run, and which of them were hit. Not thread safe. */
+final class ProbeHits implements Probes {
+    private final TreeMap<String, Long> hits = new TreeMap<>();
+
+    /** @param declared the enums whose constants are reported even if they are not hit */
+    ProbeHits(List<Class<? extends Enum<?>>> declared) {
+        for (Class<? extends Enum<?>> type : declared) {
+            for (Enum<?> probe : type.getEnumConstants()) {
+                hits.put(nameOf(probe), 0L);
+            }
+        }
+    }
+
+    private static String nameOf(Enum<?> probe) {
+        return probe.getDeclaringClass().getSimpleName() + "." + probe.name();
+    }
+
+    @Override
+    public void hit(Enum<?> probe) {
+        hits.put(nameOf(probe), 1L);
+    }
+
+    /** By name, 1 for a probe that was hit and 0 for the others. */
+    SortedMap<String, Long> hits() {
+        return hits;
+    }
+}
