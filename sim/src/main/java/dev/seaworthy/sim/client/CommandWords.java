@@ -81,7 +81,8 @@ public final class CommandWords {
     private static String words(Transaction transaction) {
         boolean isCas = transaction.conditions().size() == 1
                 && transaction.then().size() == 1
-                && transaction.then().get(0) instanceof Put
+                && transaction.then().get(0) instanceof Put first
+                && first.value() != null
                 && transaction.otherwise().size() == 1;
         if (!isCas) {
             return "transaction";

@@ -228,6 +228,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("4d28e3daef8c7174874c0466daaf46e8", digest.hex());
+        assertEquals("00893bee5236dff044066788a60381ec", digest.hex());
     }
 }
