@@ -1,5 +1,6 @@
 package dev.seaworthy.sim;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.sim.scenario.TriggerEvent;
@@ -55,8 +56,8 @@ final class CalmPeriod {
         for (Member member : configuration.members()) {
             SimNode node = member.nodeId() > world.scenario().nodes() ? null : world.node((int) member.nodeId());
             if (node == null || !node.member().equals(member)) {
-                // A learner that does not exist holds up nothing.
-                if (configuration.isVoter(member)) {
+                // A learner that does not exist delays nothing, unless the leader remembers that it ran an old release.
+                if (configuration.isVoter(member) || node != null && beganWithOldRelease(node)) {
                     return false;
                 }
             } else if (!node.isUp()
@@ -68,5 +69,9 @@ final class CalmPeriod {
             }
         }
         return true;
+    }
+
+    private boolean beganWithOldRelease(SimNode node) {
+        return world.scenario().machines().get(node.id() - 1).capabilities() != Capabilities.ALL;
     }
 }
