@@ -282,9 +282,13 @@ public final class ScenarioRun {
         settled = liveness.isSettled(world.now(), snapshot)
                 && (world.served() == null || world.served().isIdle());
         if (settled && !transferred) {
-            // Only now, because a new leader begins with fresh state, which would hide a standstill under this one.
+            // Only now, because a new leader begins with fresh state, which would hide a stall under this one.
             transferred = true;
             settled = false;
+            liveness.restartConvergence(world.now());
+            if (world.served() != null) {
+                world.served().restartIdleWait();
+            }
             world.desk().transferAtRest();
         }
         if (!settled) {

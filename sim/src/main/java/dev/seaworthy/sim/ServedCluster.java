@@ -69,6 +69,11 @@ final class ServedCluster implements Environment {
         return clients.finish() && oracles.leases().haveEnded();
     }
 
+    /** The servers were idle and are given new work: the time for {@link #isIdle} begins again. */
+    void restartIdleWait() {
+        restSinceNanos = -1;
+    }
+
     /**
      * Whether the watchers have seen everything and all members are idle. Called repeatedly while everything else is at
      * rest; reports a violation if that takes too long.

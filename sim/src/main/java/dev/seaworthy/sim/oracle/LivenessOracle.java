@@ -154,6 +154,11 @@ public final class LivenessOracle {
         return laggard == 0 && cluster.leader() != 0 && cluster.mustRest(cluster.leader());
     }
 
+    /** The cluster was at rest and is given new work: the time for equal states counts from now. */
+    public void restartConvergence(long nowNanos) {
+        busyAt = nowNanos;
+    }
+
     private void checkLeader(long now, Snapshot cluster) {
         if (cluster.leader() != 0 && cluster.mustRest(cluster.leader())) {
             leaderSeenAt = now;
