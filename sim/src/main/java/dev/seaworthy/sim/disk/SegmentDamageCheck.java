@@ -19,8 +19,8 @@ import java.util.List;
 
 /**
  * Damages a copy of a disk with segments, on which every batch is acknowledged, and opens its log. The log must be
- * unchanged, or be recovering, or refuse to open. That must also hold if the power fails during the repair, and the
- * opening after a repair must find no damage.
+ * unchanged, or be recovering, or refuse to open. A log that opens must also do so after a power failure during its
+ * repair, and the opening after a repair must find no damage.
  */
 final class SegmentDamageCheck {
     private final SimSegments files;
@@ -44,15 +44,16 @@ final class SegmentDamageCheck {
         SegmentDamageCheck damaged = new SegmentDamageCheck(files, slots, options);
         String damage = damaged.files.damage(draws);
         try {
-            if (draws.percent(50)) {
-                damaged.crashInRepair(draws);
-            }
-            Restored found = damaged.open().restored();
-            if (!found.hardState().recovering() && !contentOf(found).equals(contentOf(intact))) {
-                throw new PlatterException(damage + ", and the log has changed unnoticed", null);
-            }
+            new SegmentDamageCheck(damaged.files, slots, options).open();
         } catch (AmnesiaException refused) {
             return;
+        }
+        if (draws.percent(50)) {
+            damaged.crashInRepair(draws);
+        }
+        Restored found = damaged.open().restored();
+        if (!found.hardState().recovering() && !contentOf(found).equals(contentOf(intact))) {
+            throw new PlatterException(damage + ", and the log has changed unnoticed", null);
         }
         Verdict again = damaged.open().verdict();
         if (!(again instanceof Verdict.Clean)) {

@@ -16,8 +16,7 @@ import java.util.List;
 
 /**
  * One disk as the real {@link SegmentStore} on simulated files. Beside the faults of the {@link SimDisk}, it injects
- * some that must leave the content as it is: power failures during or right after an opening, and during a batch that
- * no replica has heard of. Not thread safe.
+ * some that must leave the content as it is: power failures during or right after an opening, and during a batch that was never acknowledged. Not thread safe.
  */
 final class SegmentPlatter implements Platter {
     private static final int MOMENT = -1;
@@ -138,7 +137,7 @@ final class SegmentPlatter implements Platter {
         usable = null;
     }
 
-    /** Few power failures meet a batch of the workload, and few of those batches have several sectors. */
+    /** Few power failures interrupt a batch of the workload, and few of those batches have several sectors. */
     private WriteBatch extraBatch() {
         byte[] value = new byte[(int) draws.logUniform(64, EXTRA_BATCH_PAGES_MAX * SegmentFiles.PAGE_BYTES)];
         Arrays.fill(value, (byte) draws.below(2));

@@ -60,6 +60,7 @@ final class SimSegments implements SegmentFiles {
             copy.named.put(number, same);
         });
         copy.durablyNamed.putAll(copy.named);
+        copy.damaged = damaged;
         return copy;
     }
 
