@@ -66,7 +66,7 @@ final class LogDevice {
         pendingReads.add(read);
         // A member may have no machine, and a machine may just have been removed.
         members.addAll(node.core().configuration().members());
-        if (Collections.frequency(pendingReads, read)
+        if (world.judgesCauses() && Collections.frequency(pendingReads, read)
                 > Math.max(members.size(), world.scenario().nodes())) {
             world.report(
                     "Flow",

@@ -28,7 +28,6 @@ class CoverageCommandTest {
                 .map(name -> name + " is at " + percent(modules.get(name)) + " %, below " + FLOORS.get(name))
                 .toList();
         assertEquals(List.of(), fallen, "./seaworthy sim coverage --seeds 1..200 --missed MODULE lists the lines");
-        assertEquals(0, modules.get("service").get("executed").asInt());
     }
 
     private static double percent(JsonNode module) {

@@ -39,10 +39,9 @@ final class CatchUp {
     }
 
     /**
-     * Sends {@code header} with its entries once those up to {@code lastRead} (inclusive) have been read. Drops the
-     * message if an earlier one with the same entries still waits: heartbeats overtake that one, the member rejects
-     * them, and the core sends the entries again after each round trip. The reads would pile up before the log's
-     * writes.
+     * Sends {@code header} with its entries once those up to {@code lastRead} (inclusive) have been read. Drops
+     * the message if an earlier one with the same {@code prev} still waits: heartbeats overtake that one, the member
+     * rejects them, and the core sends the entries again after each round trip. The reads would delay the log's writes.
      *
      * @param inMemory the entries after {@code lastRead}, which may not have been handed to the store yet
      */

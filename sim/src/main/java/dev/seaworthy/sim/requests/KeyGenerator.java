@@ -8,7 +8,7 @@ import dev.seaworthy.sim.scenario.RequestFeature;
 import java.util.Collection;
 import java.util.List;
 
-/** Draws keys and ranges from a small set, so that requests meet. Not thread safe. */
+/** Draws keys and ranges from a small set, so that requests conflict. Not thread safe. */
 public final class KeyGenerator {
     private static final List<String> BINARY_KEYS =
             List.of("\0", "\0\0", "k", "k\0", "k1\0", "k1\377", "k\377", "k\377\377", "l", "\200", "\377", "\377\377");
