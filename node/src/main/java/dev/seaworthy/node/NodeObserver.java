@@ -179,6 +179,11 @@ final class NodeObserver implements ReplicaObserver {
     }
 
     @Override
+    public void onProbe(Enum<?> probe) {
+        next.onProbe(probe);
+    }
+
+    @Override
     public void onReceived(Message message) {
         elections.onReceived(message);
         counters.onReceived(message);

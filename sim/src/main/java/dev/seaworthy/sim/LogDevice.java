@@ -66,8 +66,9 @@ final class LogDevice {
         pendingReads.add(read);
         // A member may have no machine, and a machine may just have been removed.
         members.addAll(node.core().configuration().members());
-        if (world.judgesCauses() && Collections.frequency(pendingReads, read)
-                > Math.max(members.size(), world.scenario().nodes())) {
+        if (world.judgesCauses()
+                && Collections.frequency(pendingReads, read)
+                        > Math.max(members.size(), world.scenario().nodes())) {
             world.report(
                     "Flow",
                     "REPEATED_READ",

@@ -7,7 +7,7 @@ import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.core.ReplicaProbe;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.sim.client.HistoryRecorder;

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -45,6 +46,8 @@ import javax.tools.ToolProvider;
  * {@code toString} are left alone, and so is whatever would not compile.
  */
 final class Mutator extends TreePathScanner<Void, Void> {
+    private static final Pattern PROBE = Pattern.compile("[\\w.()]+\\.(hit|onProbe)\\(");
+
     private final String path;
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
@@ -174,7 +177,7 @@ final class Mutator extends TreePathScanner<Void, Void> {
     @Override
     public Void visitExpressionStatement(ExpressionStatementTree tree, Void nothing) {
         String text = text(tree);
-        if (method == null || text.startsWith("LOG.") || text.contains("Probe.")) {
+        if (method == null || text.startsWith("LOG.") || PROBE.matcher(text).lookingAt()) {
             return null;
         }
         boolean initializes = text.startsWith("this(")

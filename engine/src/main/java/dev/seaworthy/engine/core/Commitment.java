@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.core;
 
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import java.util.List;
 
 /** Decides which entries are committed (§5.3, §5.4.2) and which reads are linearizable (thesis §6.4). */

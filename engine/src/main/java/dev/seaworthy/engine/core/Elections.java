@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.core;
 
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import java.util.function.Consumer;
 
 /**

@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.core;
 
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
+
 /**
  * Membership changes (§6, thesis chapter 4). A configuration takes effect as soon as it is appended, and there is only
  * one change at a time. Whichever leader commits a joint configuration also replaces it with the new one.

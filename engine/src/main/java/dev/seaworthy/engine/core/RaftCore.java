@@ -64,7 +64,7 @@ public final class RaftCore {
         return state;
     }
 
-    /** Reports each {@link ReplicaProbe} that this core hits from now on. A fork does not inherit this. */
+    /** Reports each probe that this core hits from now on. A fork does not inherit this. */
     public void reportProbesTo(Probes probes) {
         state.probes = probes;
     }

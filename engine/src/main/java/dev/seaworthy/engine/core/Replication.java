@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.core;
 
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
+
 /**
  * AppendEntries on both sides (§5.3): the leader replicates its log, and followers replace what conflicts with it.
  *

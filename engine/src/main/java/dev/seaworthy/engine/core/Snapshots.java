@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.core;
 
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
+
 /**
  * Snapshots (§7, thesis chapter 5): log compaction, and how a leader brings a member up to date whose next entry has
  * been compacted.
@@ -31,7 +33,7 @@ final class Snapshots {
         } else if (index <= state.log.base().index()
                 || state.snapshot != null && index <= state.snapshot.last().index()) {
             // A newer snapshot has been installed in the meantime.
-            state.probes.hit(ReplicaProbe.OWN_SNAPSHOT_OVERTAKEN);
+            state.probes.hit(ReplicaProbe.OWN_SNAPSHOT_SUPERSEDED);
             drop(saved);
         } else if (state.log.termAt(index) != saved.last().term()) {
             state.halt(
@@ -142,7 +144,7 @@ final class Snapshots {
         IncomingSnapshot incoming = state.incoming;
         if (incoming != null && !incoming.finishing() && isHeld(incoming.snapshot())) {
             // AppendEntries was faster: the remaining chunks will not be sent.
-            state.probes.hit(ReplicaProbe.PARTIAL_SNAPSHOT_OVERTAKEN);
+            state.probes.hit(ReplicaProbe.PARTIAL_SNAPSHOT_SUPERSEDED);
             state.incoming = null;
             drop(incoming.snapshot());
         }

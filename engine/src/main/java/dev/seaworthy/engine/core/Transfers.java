@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.core;
 
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,7 +52,7 @@ final class Transfers {
             }
         }
         if (!others.isEmpty()) {
-            state.probes.hit(ReplicaProbe.LEADER_LEAVES_FULL_DISK);
+            state.probes.hit(ReplicaProbe.TRANSFER_FOR_FULL_DISK);
             begin(
                     leader,
                     others.get(state.drawBelow(others.size())),

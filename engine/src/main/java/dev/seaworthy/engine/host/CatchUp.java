@@ -3,8 +3,8 @@ package dev.seaworthy.engine.host;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RaftCore;
-import dev.seaworthy.engine.core.ReplicaProbe;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.EntryBatch;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.entry.SnapshotChunk;
@@ -39,8 +39,8 @@ final class CatchUp {
     }
 
     /**
-     * Sends {@code header} with its entries once those up to {@code lastRead} (inclusive) have been read. Drops
-     * the message if an earlier one with the same {@code prev} still waits: heartbeats overtake that one, the member
+     * Sends {@code header} with its entries once those up to {@code lastRead} (inclusive) have been read. Drops the
+     * message if an earlier one with the same {@code prev} still waits: heartbeats overtake that one, the member
      * rejects them, and the core sends the entries again after each round trip. The reads would delay the log's writes.
      *
      * @param inMemory the entries after {@code lastRead}, which may not have been handed to the store yet

@@ -37,7 +37,7 @@ public interface ReplicaObserver {
     /** The store reported the condition of its disk. */
     default void onDiskCondition(DiskCondition condition) {}
 
-    /** The replica has hit a {@link dev.seaworthy.engine.core.ReplicaProbe}. */
+    /** The replica has hit a {@link dev.seaworthy.engine.core.probe.ReplicaProbe}. */
     default void onProbe(Enum<?> probe) {}
 
     /** A message arrived and is about to be handled. */

@@ -1,7 +1,7 @@
 package dev.seaworthy.sim.client;
 
 import dev.seaworthy.engine.core.Probes;
-import dev.seaworthy.engine.core.ReplicaProbe;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.sim.kernel.Draws;
 import dev.seaworthy.sim.oracle.ViolationSink;

@@ -16,7 +16,8 @@ import java.util.List;
 
 /**
  * One disk as the real {@link SegmentStore} on simulated files. Beside the faults of the {@link SimDisk}, it injects
- * some that must leave the content as it is: power failures during or right after an opening, and during a batch that was never acknowledged. Not thread safe.
+ * some that must leave the content as it is: power failures during or right after an opening, and during a batch that
+ * was never acknowledged. Not thread safe.
  */
 final class SegmentPlatter implements Platter {
     private static final int MOMENT = -1;

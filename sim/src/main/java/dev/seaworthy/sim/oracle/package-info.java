@@ -69,8 +69,8 @@
  *       ({@code GrantOracle})
  *   <li>Campaign: a replica campaigns too early, or with neither pre-votes nor an order ({@code CampaignOracle})
  *   <li>Reply: a request has no answer, or one that it does not justify ({@code ReplyOracle})
- *   <li>Flow: a leader sends too much or too little, or misjudges whether it has a quorum ({@code FlowOracle}); it reads
- *       the same entries more often than it has peers ({@code LogDevice})
+ *   <li>Flow: a leader sends too much or too little, or misjudges whether it has a quorum ({@code FlowOracle}); it
+ *       reads the same entries more often than it has peers ({@code LogDevice})
  * </ul>
  *
  * <p>Injected faults can wipe a disk, or remove acknowledged entries from it. {@code Losses} keeps track of this, so

@@ -5,7 +5,7 @@ import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Probes;
-import dev.seaworthy.engine.core.ReplicaProbe;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;

@@ -1,9 +1,9 @@
-package dev.seaworthy.engine.core;
+package dev.seaworthy.engine.core.probe;
 
-/** The rare situations of a replica that are marked with {@link Probes}. */
+/** The rare situations of a replica that it reports to its observer. */
 public enum ReplicaProbe {
     /** A snapshot of the leader was installed while the replica saved an older one. */
-    OWN_SNAPSHOT_OVERTAKEN,
+    OWN_SNAPSHOT_SUPERSEDED,
     /** The leader sends a snapshot whose entries the replica has. */
     OFFERED_SNAPSHOT_ALREADY_HELD,
     /** Another snapshot is offered while a complete one is synced. */
@@ -11,7 +11,7 @@ public enum ReplicaProbe {
     /** A complete snapshot is unsound or no longer needed. */
     RECEIVED_SNAPSHOT_DROPPED,
     /** Entries make a partly received snapshot unnecessary. */
-    PARTIAL_SNAPSHOT_OVERTAKEN,
+    PARTIAL_SNAPSHOT_SUPERSEDED,
     /** Another snapshot replaces a partly received one. */
     PARTIAL_SNAPSHOT_REPLACED,
     /** A compaction keeps fewer trailing entries because of their size. */
@@ -29,7 +29,7 @@ public enum ReplicaProbe {
     /** The leader confirms a read that has timed out. */
     READ_CONFIRMED_AFTER_TIMEOUT,
     /** A leader begins a transfer because its disk is full. */
-    LEADER_LEAVES_FULL_DISK,
+    TRANSFER_FOR_FULL_DISK,
     /** The target of a transfer has not taken over in time. */
     TRANSFER_TIMED_OUT,
     /** A leader commits a configuration in which it is no voter. */
