@@ -42,7 +42,7 @@ final class NodeMonitor implements ReplicaObserver {
     /** Null without a server, or if the release takes no snapshots. */
     private SnapshotDemandOracle snapshotDemand;
 
-    /** Null if the release takes no snapshots. */
+    /** Null if the release takes no snapshots, or if causes are not judged. */
     private SnapshotScheduleOracle snapshotSchedule;
 
     private boolean rare;
@@ -70,7 +70,9 @@ final class NodeMonitor implements ReplicaObserver {
         boolean takesSnapshots = Capabilities.have(options.capabilities(), Capabilities.SNAPSHOT);
         boolean serves = world.served() != null;
         snapshotDemand = takesSnapshots && serves ? new SnapshotDemandOracle(world.served(), node.id()) : null;
-        snapshotSchedule = takesSnapshots ? new SnapshotScheduleOracle(replica, node.id(), serves, world) : null;
+        snapshotSchedule = takesSnapshots && world.judgesCauses()
+                ? new SnapshotScheduleOracle(replica, node.id(), serves, world)
+                : null;
         arrived.clear();
         narrator.started();
         leading = false;
@@ -122,7 +124,9 @@ final class NodeMonitor implements ReplicaObserver {
 
     /** A snapshot of the replica's own is durable. */
     void snapshotSaved(SnapshotMeta snapshot) {
-        snapshotSchedule.saved(snapshot.bytes());
+        if (snapshotSchedule != null) {
+            snapshotSchedule.saved(snapshot.bytes());
+        }
         if (snapshotDemand != null) {
             snapshotDemand.saved();
         }

@@ -72,8 +72,9 @@ final class OperatorDesk implements OperatorWorld {
         operator.heal(world.now());
     }
 
-    void transferAtRest() {
-        operator.transferAtRest(world.now());
+    /** See {@link Operator#onRest}. */
+    boolean onRest() {
+        return operator.onRest(world.now());
     }
 
     /** Every change the operator has requested. */

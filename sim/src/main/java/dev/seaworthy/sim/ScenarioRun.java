@@ -52,7 +52,6 @@ public final class ScenarioRun {
     private ProtocolStates states;
 
     private long events;
-    private boolean transferred;
     private boolean settled;
 
     /**
@@ -281,15 +280,12 @@ public final class ScenarioRun {
     private void checkSettled() {
         settled = liveness.isSettled(world.now(), snapshot)
                 && (world.served() == null || world.served().isIdle());
-        if (settled && !transferred) {
-            // Only now, because a new leader begins with fresh state, which would hide a stall under this one.
-            transferred = true;
+        if (settled && world.desk().onRest()) {
             settled = false;
             liveness.restartConvergence(world.now());
             if (world.served() != null) {
                 world.served().restartIdleWait();
             }
-            world.desk().transferAtRest();
         }
         if (!settled) {
             world.queue().schedule(world.now() + LOOK_EVERY_NANOS, EventKind.LOOK, 0, 0, null);

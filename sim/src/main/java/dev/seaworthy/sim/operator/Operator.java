@@ -23,8 +23,9 @@ import java.util.List;
  *                   +----- pauses &lt;--refused---+
  * </pre>
  *
- * <p>At the heal the operator drops all actions. Instead it replaces every member whose disk is lost. When the cluster
- * has come to rest, it transfers leadership, unless the leader is the only voter. Both must succeed in bounded time.
+ * <p>At the heal the operator drops all actions. Instead it replaces every member whose disk is lost. Then, or
+ * {@linkplain Scenario#transferAtRest when the cluster has come to rest}, it transfers leadership, unless the leader is
+ * the only voter. Both must succeed in bounded time.
  *
  * <p>Driven by events, each of which carries the virtual time. Not thread safe.
  */
@@ -56,6 +57,7 @@ public final class Operator {
     private int askedNode;
     private int leader;
     private int transfers;
+    private boolean transfersAtRest;
     private long wakeToken;
     /** The index of the configuration seen before the newest one; 0 if there is none. */
     private long olderIndex;
@@ -69,6 +71,7 @@ public final class Operator {
         this.draws = draws;
         this.world = world;
         nodes = scenario.nodes();
+        transfersAtRest = Boolean.TRUE.equals(scenario.transferAtRest());
         electionNanos = scenario.progressUnitNanos();
     }
 
@@ -101,17 +104,30 @@ public final class Operator {
         due.clear();
         current = null;
         open = null;
-        repair(now, ActionKind.REPLACE);
-    }
-
-    /** The healed cluster has come to rest: begins a transfer of leadership, which must succeed, too. */
-    public void transferAtRest(long now) {
-        repair(now, ActionKind.TRANSFER);
-    }
-
-    private void repair(long now, ActionKind kind) {
-        due.add(new Due(new MembershipAction(REPAIR_ID, kind, Manner.PATIENT, 0, 1, 0, null), 0));
+        addRepair(ActionKind.REPLACE);
+        if (!transfersAtRest) {
+            addRepair(ActionKind.TRANSFER);
+        }
         next(now);
+    }
+
+    /**
+     * The healed cluster has come to rest.
+     *
+     * @return whether a transfer of leadership begins now, which must succeed, too
+     */
+    public boolean onRest(long now) {
+        boolean transfers = transfersAtRest;
+        if (transfers) {
+            transfersAtRest = false;
+            addRepair(ActionKind.TRANSFER);
+            next(now);
+        }
+        return transfers;
+    }
+
+    private void addRepair(ActionKind kind) {
+        due.add(new Due(new MembershipAction(REPAIR_ID, kind, Manner.PATIENT, 0, 1, 0, null), 0));
     }
 
     /** A node's reply arrives; it may be late. */

@@ -17,7 +17,12 @@ import java.util.List;
 public final class Conduct {
     /** The names of the properties that are about causes, and about progress before the heal. */
     public static final List<String> PROPERTIES = List.of(
-            GrantOracle.VOTE_GRANTED, CampaignOracle.CAMPAIGN, ReplyOracle.REPLY, FlowOracle.FLOW, CalmOracle.PROGRESS);
+            GrantOracle.VOTE_GRANTED,
+            CampaignOracle.CAMPAIGN,
+            ReplyOracle.REPLY,
+            FlowOracle.FLOW,
+            CalmOracle.PROGRESS,
+            SnapshotScheduleOracle.SNAPSHOT_SCHEDULE);
 
     private final ProcessGhost process;
     private final GrantOracle grants;

@@ -10,6 +10,8 @@ import dev.seaworthy.engine.host.ReplicaOptions;
  * Not thread safe.
  */
 public final class SnapshotScheduleOracle {
+    static final String SNAPSHOT_SCHEDULE = "SnapshotSchedule";
+
     /** What an entry counts beyond its payload. */
     public static final int ENTRY_BYTES = 64;
 
@@ -105,7 +107,7 @@ public final class SnapshotScheduleOracle {
 
     private void report(String culprit, String what, long snapshotBytes) {
         sink.report(
-                SnapshotOracle.SNAPSHOT,
+                SNAPSHOT_SCHEDULE,
                 culprit,
                 node(node),
                 what,

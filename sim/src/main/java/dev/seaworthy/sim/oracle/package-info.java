@@ -25,8 +25,7 @@
  *   <li>SnapshotIsReplay: a state restored from a snapshot, or shown to a client, is not the one that the entries yield
  *       ({@code ApplyOracle})
  *   <li>Snapshot: a snapshot does not match the entry, time and configuration it claims; a log starts from it before it
- *       is durable or after it was deleted; or it replaces newer state ({@code SnapshotOracle}); it is taken earlier or
- *       later than the options say ({@code SnapshotScheduleOracle})
+ *       is durable or after it was deleted; or it replaces newer state ({@code SnapshotOracle})
  *   <li>PersistBeforeSend: a message promises what the sender's disk does not hold ({@code PromiseOracle})
  *   <li>OneVotePerTerm: a member votes for two candidates in one term ({@code VoteOracle})
  *   <li>TermIsMonotonic: the term or incarnation on a disk decreases ({@code VoteOracle})
@@ -69,6 +68,7 @@
  *       ({@code GrantOracle})
  *   <li>Campaign: a replica campaigns too early, or with neither pre-votes nor an order ({@code CampaignOracle})
  *   <li>Reply: a request has no answer, or one that it does not justify ({@code ReplyOracle})
+ *   <li>SnapshotSchedule: a snapshot is taken earlier or later than the options say ({@code SnapshotScheduleOracle})
  *   <li>Flow: a leader sends too much or too little, or misjudges whether it has a quorum ({@code FlowOracle}); it
  *       reads the same entries more often than it has peers ({@code LogDevice})
  * </ul>

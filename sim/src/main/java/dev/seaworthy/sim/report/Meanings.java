@@ -106,10 +106,12 @@ final class Meanings {
             "SharedArrays",
             "a state machine that shares arrays with its replica does not change the bytes of its commands",
             "Snapshot",
-            "a snapshot is taken when due, has the content it claims, is durable before a log relies on it, and"
+            "a snapshot has the content it claims, is durable before a log relies on it, and"
                     + " never replaces a newer state",
             "SnapshotDemand",
             "a member takes a snapshot after the first lease or user, and when authentication is switched",
+            "SnapshotSchedule",
+            "a replica takes a snapshot when its options say that one is due, and no earlier",
             "SnapshotIsReplay",
             "a restored state is the one that the log entries produce",
             "StateMachineAnswers",

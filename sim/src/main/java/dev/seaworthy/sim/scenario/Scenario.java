@@ -30,6 +30,8 @@ import java.util.TreeSet;
  *     ended by the oracles that judge causes
  * @param server the server that every process runs around its replica, and through which clients reach the store; then
  *     {@code sessions} does not apply. Null if clients drive the replicas directly; see {@link #effectiveServer}
+ * @param transferAtRest true if the operator's last transfer of leadership waits until the healed cluster has come to
+ *     rest; null or false if it follows the heal at once, and may then hide a stall under the old leader
  */
 public record Scenario(
         int format,
@@ -49,7 +51,8 @@ public record Scenario(
         long healNanos,
         List<ClientStep> operations,
         FailureSignature expect,
-        ServerSpec server) {
+        ServerSpec server,
+        Boolean transferAtRest) {
     /** The format that this code writes, and the newest one that it reads. */
     public static final int FORMAT = 3;
 
@@ -136,6 +139,7 @@ public record Scenario(
                 healNanos,
                 operations,
                 expect,
+                null,
                 null);
     }
 
@@ -202,7 +206,8 @@ public record Scenario(
                 healNanos,
                 operations,
                 expect,
-                by);
+                by,
+                transferAtRest);
     }
 
     /** This scenario with another expected failure; null for none. */
@@ -225,14 +230,32 @@ public record Scenario(
                 healNanos,
                 operations,
                 failure,
-                server);
+                server,
+                transferAtRest);
     }
 
     /** This scenario with exactly these client operations before the heal; null for the whole workload. */
     public Scenario doing(List<ClientStep> steps) {
         return new Scenario(
-                format, seed, profile, nodes, voters, limits, replica, network, disk, machines, sessions, workload,
-                actions, faults, healNanos, steps, expect, server);
+                format,
+                seed,
+                profile,
+                nodes,
+                voters,
+                limits,
+                replica,
+                network,
+                disk,
+                machines,
+                sessions,
+                workload,
+                actions,
+                faults,
+                healNanos,
+                steps,
+                expect,
+                server,
+                transferAtRest);
     }
 
     private static void check(List<ClientStep> operations, WorkloadSpec workload) {

@@ -184,7 +184,11 @@ public final class ScenarioGenerator {
                 workload,
                 plan.actions(),
                 plan.faults(),
-                healNanos);
+                healNanos,
+                null,
+                null,
+                null,
+                /* transferAtRest= */ true);
     }
 
     /** A variation of a corpus scenario, with a few additional faults at random times. */
@@ -221,7 +225,8 @@ public final class ScenarioGenerator {
                 mutation.healNanos(),
                 mutation.isBusy() ? null : parent.operations(),
                 null,
-                parent.server());
+                parent.server(),
+                parent.transferAtRest());
     }
 
     private Knobs knobs() {

@@ -28,11 +28,11 @@ import java.nio.file.Path;
  * Reads and writes scenarios as JSON, with the fields named and ordered as in the records, and one fault per line.
  * Reading is strict, so that a mistake in a handwritten scenario is reported rather than run: an unknown, missing or
  * duplicate field, a wrong type and an unknown value are errors. Only the optional fields may be absent:
- * {@code sessions}, {@code operations}, {@code expect} and {@code server} of a scenario, {@code commitDelayNanos} of
- * its limits, {@code slowTurnsPpm}, {@code loadedBytesMax} and {@code snapshotLogBytesMax} of its replicas,
- * {@code leasePpm}, {@code watchers}, {@code userPpm} and {@code lockPpm} of its workload, {@code mergeBytesMax} and
- * {@code queueBatchesMax} of its disk, {@code clusterIdChangeNanos}, {@code attemptNanos}, {@code standbyNanos} and
- * {@code requestFeatures} of its server, {@code shape} and {@code trigger} of a fault.
+ * {@code sessions}, {@code operations}, {@code expect}, {@code server} and {@code transferAtRest} of a scenario,
+ * {@code commitDelayNanos} of its limits, {@code slowTurnsPpm}, {@code loadedBytesMax} and {@code snapshotLogBytesMax}
+ * of its replicas, {@code leasePpm}, {@code watchers}, {@code userPpm} and {@code lockPpm} of its workload,
+ * {@code mergeBytesMax} and {@code queueBatchesMax} of its disk, {@code clusterIdChangeNanos}, {@code attemptNanos},
+ * {@code standbyNanos} and {@code requestFeatures} of its server, {@code shape} and {@code trigger} of a fault.
  *
  * <p>Scenarios of older formats are read just as strictly and keep their meaning.
  */
@@ -104,6 +104,7 @@ public final class ScenarioJson {
                     || type == ServerSpec.class
                     || type == Integer.class
                     || type == Long.class
+                    || type == Boolean.class
                     || isListOf(RequestFeature.class, annotated.getType())
                     || isListOf(ClientStep.class, annotated.getType());
         }

@@ -79,7 +79,8 @@ final class Draft {
                     healNanos,
                     operations,
                     expect,
-                    server);
+                    server,
+                    origin.transferAtRest());
             return scenario.equals(origin) ? Optional.empty() : Optional.of(scenario);
         } catch (IllegalArgumentException impossible) {
             return Optional.empty();

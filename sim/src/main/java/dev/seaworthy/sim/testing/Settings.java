@@ -101,6 +101,7 @@ record Settings(
                 heal,
                 operations,
                 drawn.expect(),
-                store ? drawn.server() : null);
+                store ? drawn.server() : null,
+                drawn.transferAtRest());
     }
 }

@@ -228,6 +228,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("00893bee5236dff044066788a60381ec", digest.hex());
+        assertEquals("c4eed7fcb88b96a9da3a505c16895bb0", digest.hex());
     }
 }

@@ -33,6 +33,7 @@ class ScenarioSchemaTest {
             "operations",
             "expect",
             "server",
+            "transferAtRest",
             "shape",
             "trigger",
             "slowTurnsPpm",
