@@ -78,8 +78,9 @@ record StateWords(String text, byte[] content) {
             if (!isText(bytes[from])) {
                 to = from;
             } else if (from == 0 || !isText(bytes[from - 1])) {
-                if (to - from >= WORD_MIN) {
-                    return " after \"" + new String(bytes, from, to - from, StandardCharsets.UTF_8) + '"';
+                String word = new String(bytes, from, to - from, StandardCharsets.UTF_8);
+                if (to - from >= WORD_MIN && word.indexOf(NO_CHARACTER) < 0) {
+                    return " after \"" + word + '"';
                 }
             }
         }

@@ -148,10 +148,13 @@ final class Calmer {
                 new ReplicaSpec(entries, CACHE_BYTES, ReplicaSpec.NO_LEASES, slow, loaded, cost),
                 new ReplicaSpec(entries, cache, ReplicaSpec.NO_LEASES, slow, loaded, cost),
                 new ReplicaSpec(entries, CACHE_BYTES, drift, slow, loaded, cost),
-                new ReplicaSpec(NO_SNAPSHOTS, cache, drift, slow, loaded, cost)));
+                new ReplicaSpec(NO_SNAPSHOTS, cache, drift, slow, loaded, null)));
         // If snapshots matter, taking them earlier reduces the number of operations needed.
         for (int sooner = 1; entries < NO_SNAPSHOTS && sooner < entries; sooner *= 2) {
-            plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, cost));
+            plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, null));
+            if (cost != null) {
+                plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, cost));
+            }
         }
         plainer.forEach(spec -> forms.add(draft -> draft.replica = spec));
         return forms.all();
