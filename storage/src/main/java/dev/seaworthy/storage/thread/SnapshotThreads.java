@@ -10,7 +10,6 @@ import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -25,11 +24,8 @@ import java.util.function.Supplier;
  * The threads for snapshots: one saves them, however long that takes; the other does everything short, which is to
  * send, receive and delete them. The log's syncs wait for neither.
  *
- * <p>Snapshots leave the space free that the log's last batches need. If space runs low while a snapshot is being
- * saved, what was written of it is deleted, and saving starts over when there is space for more than that. If it runs
- * low while a snapshot is being received, its pieces are dropped, and the snapshot is reported as unsound once the last
- * piece has arrived, so that it is sent again. A lack of file descriptors has the same consequences, and reads wait for
- * it to end.
+ * <p>{@link SnapshotSaver} and {@link SnapshotReceiver} decide what a failure means. Reads wait for a lack of file
+ * descriptors to end.
  */
 final class SnapshotThreads implements SnapshotStore {
     private final SnapshotArchive archive;
@@ -37,7 +33,11 @@ final class SnapshotThreads implements SnapshotStore {
     private final StorageLimits limits;
     private final Teller teller;
     private final LogThread log;
-    private final ExecutorService saver = executor("storage-snapshots");
+    private final SnapshotSaver saver;
+    /** Used by the pieces thread only. */
+    private final SnapshotReceiver receiver;
+
+    private final ExecutorService saves = executor("storage-snapshots");
     private final ExecutorService pieces = executor("storage-pieces");
     private final CountDownLatch closing = new CountDownLatch(1);
     /** Completes when the last requested removal has ended. Used by the calling thread only. */
@@ -46,11 +46,6 @@ final class SnapshotThreads implements SnapshotStore {
     private final AtomicLong saved = new AtomicLong();
     private final AtomicLong postponed = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
-    /** The snapshot being received; null if there is none. Like the next field, used by the pieces thread only. */
-    private SnapshotMeta arriving;
-
-    /** Whether pieces of it were dropped, which makes it useless. */
-    private boolean incomplete;
 
     SnapshotThreads(SnapshotArchive archive, SpaceGauge space, StorageLimits limits, Teller teller, LogThread log) {
         this.archive = archive;
@@ -58,39 +53,32 @@ final class SnapshotThreads implements SnapshotStore {
         this.limits = limits;
         this.teller = teller;
         this.log = log;
+        // Once closed, the log would never refer to the snapshot, and the next start would delete it.
+        saver = new SnapshotSaver(archive, space, limits, () -> closing.getCount() == 0);
+        receiver = new SnapshotReceiver(archive, space, limits);
     }
 
     @Override
     public void save(
             EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view) {
         CompletableFuture<Void> before = removal;
-        on(saver, "a snapshot could not be written", () -> {
+        on(saves, "a snapshot could not be written", () -> {
             // The snapshot to remove may be the same as this one, which has to stay.
             before.join();
-            SnapshotMeta snapshot = null;
-            while (snapshot == null && !teller.isFailed()) {
-                Sparing sparing = new Sparing(view);
-                try {
-                    snapshot = archive.save(last, timeNanos, configurationIndex, configuration, sparing);
-                } catch (ViewException e) {
+            boolean again = true;
+            while (again && !teller.isFailed()) {
+                SnapshotSaver.Attempt attempt = saver.save(last, timeNanos, configurationIndex, configuration, view);
+                again = false;
+                if (attempt instanceof SnapshotSaver.Saved durable) {
+                    saved.incrementAndGet();
+                    teller.tell(to -> to.snapshotSaved(durable.snapshot()));
+                } else if (attempt instanceof SnapshotSaver.ViewFailed failed) {
                     teller.tellStateMachineFailure(
-                            "the state after entry " + last + " could not be written out: " + e.getCause());
-                    return;
-                } catch (StoreException e) {
-                    if (!sparing.refused()) {
-                        refuseUnlessPassing(e);
-                    }
-                    // The draft is deleted, along with any failed write, so the next attempt starts from scratch.
+                            "the state after entry " + last + " could not be written out: " + failed.cause());
+                } else if (attempt instanceof SnapshotSaver.Postponed later) {
                     postponed.incrementAndGet();
-                    if (!awaitSpace(sparing.offeredBytes())) {
-                        return;
-                    }
+                    again = awaitSpace(later.neededBytes());
                 }
-            }
-            if (snapshot != null) {
-                saved.incrementAndGet();
-                SnapshotMeta durable = snapshot;
-                teller.tell(to -> to.snapshotSaved(durable));
             }
         });
     }
@@ -120,7 +108,9 @@ final class SnapshotThreads implements SnapshotStore {
         log.piecesWait(content.length);
         on(pieces, "a piece of a snapshot could not be kept", () -> {
             try {
-                keep(snapshot, offset, content);
+                if (!receiver.receive(snapshot, offset, content)) {
+                    dropped.incrementAndGet();
+                }
             } finally {
                 log.piecesWait(-content.length);
             }
@@ -130,25 +120,14 @@ final class SnapshotThreads implements SnapshotStore {
     @Override
     public void finish(SnapshotMeta snapshot) {
         on(pieces, "a snapshot that has arrived could not be kept", () -> {
-            boolean whole = snapshot.equals(arriving) && !incomplete;
-            boolean sound = whole && publish(snapshot);
-            arriving = null;
+            boolean sound = receiver.finish(snapshot);
             teller.tell(to -> to.snapshotReceived(snapshot, sound));
         });
     }
 
     @Override
     public void drop(SnapshotMeta snapshot) {
-        removal = begun(pieces, "a snapshot could not be removed", () -> {
-            if (snapshot.equals(arriving)) {
-                boolean nothingKept = incomplete;
-                arriving = null;
-                if (nothingKept) {
-                    return;
-                }
-            }
-            archive.drop(snapshot);
-        });
+        removal = begun(pieces, "a snapshot could not be removed", () -> receiver.drop(snapshot));
     }
 
     /** Snapshots made durable. */
@@ -172,49 +151,7 @@ final class SnapshotThreads implements SnapshotStore {
      */
     boolean close() {
         closing.countDown();
-        return end(saver) && end(pieces);
-    }
-
-    private void keep(SnapshotMeta snapshot, long offset, byte[] content) {
-        if (offset == 0) {
-            arriving = snapshot;
-            incomplete = false;
-        }
-        if (!snapshot.equals(arriving) || incomplete) {
-            dropped.incrementAndGet();
-            return;
-        }
-        if (space.usableBytes() - content.length >= limits.snapshotFloorBytes()) {
-            try {
-                archive.receive(snapshot, offset, content);
-                return;
-            } catch (StoreException e) {
-                refuseUnlessPassing(e);
-            }
-        }
-        dropped.incrementAndGet();
-        incomplete = true;
-        // The pieces kept so far, of this snapshot or an earlier one, take up space that the log needs.
-        archive.abandon();
-    }
-
-    private boolean publish(SnapshotMeta snapshot) {
-        try {
-            return archive.finish(snapshot);
-        } catch (StoreException e) {
-            refuseUnlessPassing(e);
-            return false;
-        }
-    }
-
-    /**
-     * Rethrows a failure unless the disk is full or there is no file descriptor. What could not be written for such a
-     * reason is written again, to a new file; any other failure is final.
-     */
-    private void refuseUnlessPassing(StoreException e) {
-        if (space.usableBytes() >= limits.fullBytes() && !ShortageException.isCauseOf(e)) {
-            throw e;
-        }
+        return end(saves) && end(pieces);
     }
 
     /** Reads, as soon as there is a file descriptor for it. Once the storage is closed, a lack of them is final. */
@@ -230,14 +167,8 @@ final class SnapshotThreads implements SnapshotStore {
         }
     }
 
-    /**
-     * Waits for a while, and until there is space. Returns false if the storage is closed first.
-     *
-     * @param bytes what did not fit; an attempt that gets no further would only fill the disk again
-     */
-    private boolean awaitSpace(long bytes) {
-        long margin = limits.spaceAgainBytes() - limits.fullBytes();
-        long needed = Math.max(limits.spaceAgainBytes(), bytes + limits.snapshotFloorBytes() + margin);
+    /** Waits for a while, and until so many bytes are free. Returns false if the storage is closed first. */
+    private boolean awaitSpace(long needed) {
         boolean open = rest();
         while (open && space.usableBytes() < needed) {
             open = rest();
@@ -302,15 +233,6 @@ final class SnapshotThreads implements SnapshotStore {
         return Executors.newSingleThreadExecutor(body -> Daemons.daemon(name, body));
     }
 
-    /** Thrown if the state machine's own view failed, not the output it was written to. */
-    private static final class ViewException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        private ViewException(RuntimeException cause) {
-            super(cause);
-        }
-    }
-
     /** A snapshot's content, whose file is opened for every chunk: waits as {@link #patiently} does. */
     private final class PatientInput extends InputStream {
         private final InputStream content;
@@ -346,46 +268,6 @@ final class SnapshotThreads implements SnapshotStore {
                     }
                 }
             }
-        }
-    }
-
-    /** A view whose output is cut off when space runs low. */
-    private final class Sparing implements SnapshotView {
-        private final SnapshotView view;
-        private SparingOutput sparing;
-
-        private Sparing(SnapshotView view) {
-            this.view = view;
-        }
-
-        @Override
-        public void writeTo(OutputStream out) throws IOException {
-            // No space once closed: the log would never refer to the snapshot, and the next start would delete it.
-            SpaceGauge left = () -> closing.getCount() == 0 ? 0 : space.usableBytes();
-            sparing = new SparingOutput(out, left, limits.snapshotFloorBytes());
-            try {
-                view.writeTo(sparing);
-            } catch (StoreException e) {
-                throw e;
-            } catch (RuntimeException e) {
-                if (sparing.refused()) {
-                    // The view has wrapped the exception that refused its bytes.
-                    throw new IOException(e);
-                }
-                throw new ViewException(e);
-            }
-            if (sparing.refused()) {
-                // As a PrintWriter does, the view has swallowed the exception: the state would have a hole.
-                throw new IOException("a part of the state was refused for lack of space");
-            }
-        }
-
-        private long offeredBytes() {
-            return sparing == null ? 0 : sparing.offeredBytes();
-        }
-
-        private boolean refused() {
-            return sparing != null && sparing.refused();
         }
     }
 }

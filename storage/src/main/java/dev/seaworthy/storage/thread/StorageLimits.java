@@ -1,5 +1,8 @@
 package dev.seaworthy.storage.thread;
 
+import dev.seaworthy.storage.ShortageException;
+import dev.seaworthy.storage.StoreException;
+
 /**
  * The limits of a replica's storage.
  *
@@ -83,5 +86,10 @@ public record StorageLimits(
     /** The free space that snapshots have to leave for batches that were already submitted. */
     long snapshotFloorBytes() {
         return fullBytes / 2;
+    }
+
+    /** Whether a write has failed only because the disk is full or there is no file descriptor. */
+    boolean isTransient(StoreException failure, SpaceGauge space) {
+        return space.usableBytes() < fullBytes || ShortageException.isCauseOf(failure);
     }
 }
