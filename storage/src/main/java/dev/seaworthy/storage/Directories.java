@@ -90,7 +90,8 @@ public final class Directories {
         }
     }
 
-    static boolean isEmpty(Path directory) throws IOException {
+    /** Whether an existing directory has no entries. */
+    public static boolean isEmpty(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.findAny().isEmpty();
         }

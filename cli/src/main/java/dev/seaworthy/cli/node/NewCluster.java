@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Makes the folders of a cluster that has never run: {@code node-N}, each with data and configuration file. */
 public final class NewCluster {
@@ -42,8 +43,9 @@ public final class NewCluster {
         List<Member> members = new ArrayList<>();
         for (long node : peers.byNode().keySet()) {
             members.add(new Member(node, positive(random)));
-            checkAbsent(folder, node);
         }
+        checkNotInterrupted(folder, members);
+        members.forEach(member -> checkAbsent(folder, member.nodeId()));
         Configuration initial = Configuration.ofVoters(members);
         allOrNone("a cluster", folder, members, (home, self) -> {
             formatting.format(home.resolve("data"), clusterId, self, initial);
@@ -100,6 +102,28 @@ public final class NewCluster {
             }
             throw new BadInputException("cannot create " + what + " in " + folder + ": " + e.getMessage(), e);
         }
+    }
+
+    /** The folders get their names one by one, so a kill can leave some with their names and the others as drafts. */
+    private static void checkNotInterrupted(Path folder, List<Member> members) {
+        List<Path> named = members.stream()
+                .map(member -> nodeFolder(folder, member.nodeId()))
+                .filter(home -> clusterIdIn(home).isPresent())
+                .toList();
+        List<Path> drafts = members.stream()
+                .map(member -> draftOf(folder, member))
+                .filter(draft ->
+                        named.stream().anyMatch(home -> clusterIdIn(home).equals(clusterIdIn(draft))))
+                .toList();
+        if (!drafts.isEmpty()) {
+            throw new BadInputException("an earlier command was interrupted after it had created " + named
+                    + ". To complete it, remove '.draft' from the names of " + drafts);
+        }
+    }
+
+    private static Optional<String> clusterIdIn(Path home) {
+        Path config = home.resolve(NodeFile.NAME);
+        return Files.exists(config) ? NodeFile.read(config).text("cluster-id") : Optional.empty();
     }
 
     private static Path draftOf(Path folder, Member member) {

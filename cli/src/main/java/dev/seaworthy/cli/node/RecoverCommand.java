@@ -186,7 +186,9 @@ public final class RecoverCommand implements Callable<Integer> {
         SecureRandom random = new SecureRandom();
         Member self = new Member(before.member().nodeId(), NewCluster.positive(random));
         Path keptConfig = keptConfig();
-        requireNew(replacement.kept(), Files.exists(replacement.kept()));
+        // A recovery that was interrupted before its first move has left the directory empty.
+        Path kept = replacement.kept();
+        requireNew(kept, Files.exists(kept) && !(Files.isDirectory(kept) && Directories.isEmpty(kept)));
         requireNew(keptConfig, Files.exists(keptConfig) && Files.mismatch(config, keptConfig) >= 0);
         if (!acceptDamage) {
             requireWhole(data);
