@@ -8,9 +8,7 @@ import java.util.List;
  * while the store appends to the newest; only that one may be appended to. Thread safe.
  */
 final class Changes {
-    private static final int CHUNK = 512;
-    private static final Changes NONE = new Changes(new Change[0][], 0, 0, 1);
-
+    private final int chunkLength;
     /** All full except the last one; no place beyond the end of this version is ever read. */
     private final Change[][] chunks;
     /** The places of the first change and after the last one, counted from the first chunk on. */
@@ -20,7 +18,8 @@ final class Changes {
     /** All changes from this revision on are in the queue. */
     private final long since;
 
-    private Changes(Change[][] chunks, int start, int end, long since) {
+    private Changes(int chunkLength, Change[][] chunks, int start, int end, long since) {
+        this.chunkLength = chunkLength;
         this.chunks = chunks;
         this.start = start;
         this.end = end;
@@ -28,8 +27,8 @@ final class Changes {
     }
 
     /** Returns a queue of these changes, which are all from revision {@code since} on. */
-    static Changes of(List<Change> changes, long since) {
-        Changes all = new Changes(NONE.chunks, 0, 0, since);
+    static Changes of(List<Change> changes, long since, int chunkLength) {
+        Changes all = new Changes(chunkLength, new Change[0][], 0, 0, since);
         for (Change change : changes) {
             all = all.with(change);
         }
@@ -38,12 +37,12 @@ final class Changes {
 
     Changes with(Change change) {
         Change[][] room = chunks;
-        if (end == chunks.length * CHUNK) {
+        if (end == chunks.length * chunkLength) {
             room = Arrays.copyOf(chunks, chunks.length + 1);
-            room[chunks.length] = new Change[CHUNK];
+            room[chunks.length] = new Change[chunkLength];
         }
-        room[end / CHUNK][end % CHUNK] = change;
-        return new Changes(room, start, end + 1, since);
+        room[end / chunkLength][end % chunkLength] = change;
+        return new Changes(chunkLength, room, start, end + 1, since);
     }
 
     /**
@@ -52,22 +51,22 @@ final class Changes {
      */
     Changes from(long revision) {
         int first = indexOf(revision);
-        int dropped = first / CHUNK;
+        int dropped = first / chunkLength;
         Change[][] left = Arrays.copyOfRange(chunks, dropped, chunks.length);
-        int place = first % CHUNK;
-        int after = indexOf(revision + 1) - dropped * CHUNK;
+        int place = first % chunkLength;
+        int after = indexOf(revision + 1) - dropped * chunkLength;
         for (int i = place; i < after; i++) {
-            if (i == place || i % CHUNK == 0) {
-                left[i / CHUNK] = left[i / CHUNK].clone();
+            if (i == place || i % chunkLength == 0) {
+                left[i / chunkLength] = left[i / chunkLength].clone();
             }
-            left[i / CHUNK][i % CHUNK] = left[i / CHUNK][i % CHUNK].withoutBefore();
+            left[i / chunkLength][i % chunkLength] = left[i / chunkLength][i % chunkLength].withoutBefore();
         }
         if (place > 0) {
             // Earlier versions still need what is dropped here; this one must not keep it in memory.
             left[0] = after > place ? left[0] : left[0].clone();
             Arrays.fill(left[0], 0, place, null);
         }
-        return new Changes(left, place, end - dropped * CHUNK, revision);
+        return new Changes(chunkLength, left, place, end - dropped * chunkLength, revision);
     }
 
     /** All changes from this revision on are known; earlier ones are not. */
@@ -91,7 +90,7 @@ final class Changes {
     }
 
     Change get(int index) {
-        return chunks[index / CHUNK][index % CHUNK];
+        return chunks[index / chunkLength][index % chunkLength];
     }
 
     int start() {

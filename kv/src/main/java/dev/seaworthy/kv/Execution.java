@@ -80,7 +80,7 @@ final class Execution {
 
     /** Whether the reply exceeds its limit, in which case the execution was abandoned. */
     private boolean isTooLarge() {
-        return replyBytes > KvLimits.REPLY_BYTES_MAX || footprintLeft < 0;
+        return replyBytes > store.limits().replyBytesMax() || footprintLeft < 0;
     }
 
     /** The revision that the store would have if the execution ended here. */

@@ -18,7 +18,8 @@ import java.util.List;
  * <p>Not thread safe; a {@link #view} is.
  */
 final class History {
-    private Changes changes = Changes.of(List.of(), 1);
+    private final StoreLimits limits;
+    private Changes changes;
     private SortedTree<byte[], Stored> live = SortedTree.empty(Arrays::compareUnsigned);
     private SortedTree<Past, Past> past = SortedTree.empty(Past.ORDER);
     private final SetDigest liveDigest = new SetDigest();
@@ -31,7 +32,10 @@ final class History {
     private long footprint;
 
     /** Creates an empty history at revision 1, like etcd's. */
-    History() {}
+    History(StoreLimits limits) {
+        this.limits = limits;
+        changes = Changes.of(List.of(), 1, limits.changesPerChunk());
+    }
 
     /**
      * Restores a captured history. The arguments must be consistent with each other.
@@ -43,10 +47,12 @@ final class History {
             long compacted,
             SortedTree<byte[], Stored> live,
             SortedTree<Past, Past> past,
-            List<Change> known) {
+            List<Change> known,
+            StoreLimits limits) {
+        this.limits = limits;
         this.revision = revision;
         this.compacted = compacted;
-        changes = Changes.of(known, compacted + 1);
+        changes = Changes.of(known, compacted + 1, limits.changesPerChunk());
         this.live = live;
         this.past = past;
         live.forEach(entry -> {
@@ -62,7 +68,11 @@ final class History {
 
     /** Returns the current state. */
     StoreView view() {
-        return new StoreView(revision, compacted, live, past, changes, leases, auth, footprint);
+        return new StoreView(revision, compacted, live, past, changes, leases, auth, footprint, limits);
+    }
+
+    StoreLimits limits() {
+        return limits;
     }
 
     long revision() {

@@ -49,14 +49,14 @@ final class HistoryCodec {
     }
 
     /** @param leases whether pairs may have leases */
-    static History read(SnapshotInput in, boolean leases) throws IOException {
+    static History read(SnapshotInput in, boolean leases, StoreLimits limits) throws IOException {
         long revision = in.number("revision", 1, Long.MAX_VALUE);
         long compacted = in.number("compacted revision", 0, revision);
         SortedTree<byte[], Stored> live = readLive(in, revision, leases);
         SortedTree<Past, Past> past = readPast(in, revision, compacted, leases);
         List<Change> changes = changes(live, past, compacted);
         changes.sort(Change.ORDER);
-        return new History(revision, compacted, live, past, changes);
+        return new History(revision, compacted, live, past, changes, limits);
     }
 
     private static SortedTree<byte[], Stored> readLive(SnapshotInput in, long revision, boolean leases)

@@ -20,10 +20,11 @@ import java.util.TreeMap;
  * revision is a complete map, a write copies the latest one, and nothing is ever dropped, so that queries can also be
  * answered as of an earlier moment.
  *
- * <p>For tests and simulators: time and memory grow with the number of keys times the number of revisions. Does not
- * enforce the limit on the size of replies. Not thread safe.
+ * <p>For tests and simulators: time and memory grow with the number of keys times the number of revisions. Not thread
+ * safe.
  */
 public final class KvReference {
+    private final StoreLimits limits;
     private final List<TreeMap<byte[], KeyValue>> maps = new ArrayList<>();
     private final TreeMap<Long, Lease> leases = new TreeMap<>();
     /** Replaced when it changes, so that moments can keep it. */
@@ -34,6 +35,12 @@ public final class KvReference {
 
     /** Creates an empty store at revision 1. */
     public KvReference() {
+        this(StoreLimits.DEFAULT);
+    }
+
+    /** The same for a store with other limits than a node's. */
+    public KvReference(StoreLimits limits) {
+        this.limits = limits;
         maps.add(null); // there is no revision 0
         maps.add(new TreeMap<>(Arrays::compareUnsigned));
     }
@@ -96,6 +103,9 @@ public final class KvReference {
             return new Refusal(revision(), compacted, reason);
         }
         TransactionReply reply = turn.run(transaction);
+        if (bytesOf(reply) > limits.replyBytesMax()) {
+            return new Refusal(revision(), compacted, Reason.REPLY_TOO_LARGE);
+        }
         if (turn.wrote) {
             maps.add(turn.map);
         }
@@ -127,7 +137,7 @@ public final class KvReference {
             leases.values().stream()
                     .filter(lease -> lease.deadlineNanos() <= nowNanos)
                     .sorted(Leases.ORDER)
-                    .limit(KvLimits.EXPIRIES_MAX)
+                    .limit(limits.expiriesMax())
                     .toList()
                     .forEach(lease -> {
                         end(lease.id());
@@ -178,6 +188,11 @@ public final class KvReference {
                 : query(meant, then.revision, then.compacted);
     }
 
+    /** Returns all pairs of a revision, also of a compacted one, in order of keys. */
+    public List<KeyValue> pairsAt(long revision) {
+        return List.copyOf(maps.get((int) revision).values());
+    }
+
     /** Whether a user who exists may read all keys of a range at an earlier moment. */
     public boolean mayRead(String user, KeyRange keys, Moment then) {
         return !then.auth.enabled() || then.auth.mayRead(user, keys);
@@ -204,7 +219,28 @@ public final class KvReference {
             return new Refusal(revisionThen, compactedThen, reason);
         }
         TransactionReply reply = turn.run(transaction);
+        if (bytesOf(reply) > limits.replyBytesMax()) {
+            return new Refusal(revisionThen, compactedThen, Reason.REPLY_TOO_LARGE);
+        }
         return bare ? reply.replies().get(0) : reply;
+    }
+
+    /** The size of all pairs in a reply: each has a key, a value and four numbers. */
+    private static long bytesOf(KvReply reply) {
+        if (reply instanceof TransactionReply transaction) {
+            return transaction.replies().stream()
+                    .mapToLong(KvReference::bytesOf)
+                    .sum();
+        }
+        List<KeyValue> pairs;
+        if (reply instanceof PutReply put) {
+            pairs = put.previous() == null ? List.of() : List.of(put.previous());
+        } else {
+            pairs = reply instanceof DeleteReply delete ? delete.previous() : ((RangeReply) reply).pairs();
+        }
+        return pairs.stream()
+                .mapToLong(pair -> 4L * Long.BYTES + pair.key().length + pair.value().length)
+                .sum();
     }
 
     /** Returns what {@link KvStateMachine#digest} must return, computed from the whole store. */

@@ -37,11 +37,13 @@ import java.util.List;
  * <p>Like every state machine, called only on the replica's thread.
  */
 public final class KvStateMachine implements StateMachine, Digested {
+    /** The byte that precedes the version of a snapshot once large transactions are enabled. */
+    public static final byte LARGE_TRANSACTIONS_PREFIX = 6;
+
     private static final byte VERSION = 2;
     private static final byte VERSION_WITH_LEASES = 3;
     private static final byte VERSION_WITH_USERS = 4;
     private static final byte VERSION_WITH_BOTH = 5;
-    private static final byte LARGE_TRANSACTIONS_PREFIX = 6;
     private static final int BUFFER_BYTES = 8 << 10;
 
     private KvStore store;
@@ -50,7 +52,12 @@ public final class KvStateMachine implements StateMachine, Digested {
 
     /** Creates an empty store at revision 1. */
     public KvStateMachine() {
-        this(new KvStore());
+        this(StoreLimits.DEFAULT);
+    }
+
+    /** Creates an empty store with other limits than a node's, for tests and the simulator. */
+    public KvStateMachine(StoreLimits limits) {
+        this(new KvStore(new History(limits)));
     }
 
     KvStateMachine(KvStore store) {
@@ -139,7 +146,7 @@ public final class KvStateMachine implements StateMachine, Digested {
         boolean leases = version == VERSION_WITH_LEASES || version == VERSION_WITH_BOTH;
         boolean users = version >= VERSION_WITH_USERS;
         long index = in.number("lastApplied", 0, Long.MAX_VALUE);
-        KvStore restored = KvStore.read(in, leases, users);
+        KvStore restored = KvStore.read(in, leases, users, view().limits());
         in.end();
         store = restored;
         hasLargeTransactions = largeTransactions;

@@ -18,10 +18,6 @@ import java.util.List;
 final class KvStore {
     private final History history;
 
-    KvStore() {
-        this(new History());
-    }
-
     KvStore(History history) {
         this.history = history;
     }
@@ -111,7 +107,7 @@ final class KvStore {
     }
 
     private void expire(long nowNanos, List<Long> ttls) {
-        for (int i = 0; i < KvLimits.EXPIRIES_MAX; i++) {
+        for (int i = 0; i < history.limits().expiriesMax(); i++) {
             Lease next = history.leases().next();
             if (next == null || next.deadlineNanos() > nowNanos) {
                 return;
@@ -176,8 +172,8 @@ final class KvStore {
      *
      * @throws IllegalArgumentException if the bytes are not the canonical form of a store
      */
-    static KvStore read(SnapshotInput in, boolean leases, boolean users) throws IOException {
-        History history = HistoryCodec.read(in, leases);
+    static KvStore read(SnapshotInput in, boolean leases, boolean users, StoreLimits limits) throws IOException {
+        History history = HistoryCodec.read(in, leases, limits);
         if (leases) {
             history.become(LeaseCodec.read(in, history.view().live()));
         }

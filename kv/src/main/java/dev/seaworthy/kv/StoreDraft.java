@@ -84,7 +84,8 @@ public final class StoreDraft {
                     + (BUMPED_REVISION_MAX - store.revision()) + ", not by " + amount);
         }
         long bumped = store.revision() + amount;
-        History history = new History(bumped, bumped, store.live(), SortedTree.empty(Past.ORDER), List.of());
+        History history =
+                new History(bumped, bumped, store.live(), SortedTree.empty(Past.ORDER), List.of(), store.limits());
         history.become(store.leaseState());
         history.become(store.auth());
         return new KvStateMachine(new KvStore(history));
@@ -117,7 +118,7 @@ public final class StoreDraft {
      */
     public KvStateMachine finish() {
         changes.sort(Change.ORDER);
-        History history = new History(revision, compacted, live, past, changes);
+        History history = new History(revision, compacted, live, past, changes, StoreLimits.DEFAULT);
         if (mentionsLeases) {
             history.become(attached());
         }

@@ -18,7 +18,6 @@ import java.util.function.Consumer;
  * pairs in it stay in memory.
  */
 public final class StoreView {
-    private static final int CHANGES_PER_BATCH = 10_000;
     /** A lease and its places in two trees. */
     private static final long LEASE_BYTES = 160;
 
@@ -30,6 +29,7 @@ public final class StoreView {
     private final Leases leases;
     private final AuthState auth;
     private final long footprint;
+    private final StoreLimits limits;
 
     StoreView(
             long revision,
@@ -39,7 +39,8 @@ public final class StoreView {
             Changes changes,
             Leases leases,
             AuthState auth,
-            long footprint) {
+            long footprint,
+            StoreLimits limits) {
         this.revision = revision;
         this.compacted = compacted;
         this.live = live;
@@ -48,6 +49,7 @@ public final class StoreView {
         this.leases = leases;
         this.auth = auth;
         this.footprint = footprint;
+        this.limits = limits;
     }
 
     /** The store's revision; 1 if nothing was ever written. */
@@ -183,7 +185,7 @@ public final class StoreView {
         int first = changes.indexOf(from);
         for (int i = first; i < changes.end(); i++) {
             Change change = changes.get(i);
-            boolean enough = bytes >= bytesMax || i - first >= CHANGES_PER_BATCH;
+            boolean enough = bytes >= bytesMax || i - first >= limits.changesPerBatch();
             if (enough && change.revision() != changes.get(i - 1).revision()) {
                 return new EventBatch(events, change.revision());
             }
@@ -194,6 +196,10 @@ public final class StoreView {
             }
         }
         return new EventBatch(events, Math.max(from, revision + 1));
+    }
+
+    StoreLimits limits() {
+        return limits;
     }
 
     Leases leaseState() {

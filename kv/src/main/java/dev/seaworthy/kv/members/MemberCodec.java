@@ -91,7 +91,12 @@ public final class MemberCodec {
         return bytes.length == 2 && isMeant(bytes) && bytes[1] == QUERY;
     }
 
-    static MemberCommand decodeCommand(byte[] bytes) {
+    /**
+     * Decodes a command.
+     *
+     * @throws IllegalArgumentException if the bytes are not a valid command
+     */
+    public static MemberCommand decodeCommand(byte[] bytes) {
         return read(bytes, in -> {
             in.version(FIRST_BYTE);
             int kind = in.octet("kind", ENROLL, INTRODUCE);

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.SnapshotInput;
 import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.StoreLimits;
 import java.io.BufferedInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -40,7 +41,8 @@ public final class ServedStateMachine implements StateMachine {
 
     private final Consumer<MemberDirectory> changed;
     private final Application application;
-    private KvStateMachine store = new KvStateMachine();
+    private final StoreLimits limits;
+    private KvStateMachine store;
     private MemberDirectory directory = MemberDirectory.NONE;
     private long lastApplied;
     private long timeNanos;
@@ -62,7 +64,14 @@ public final class ServedStateMachine implements StateMachine {
      * @param machine called by nobody else from now on; null if there is none
      */
     public ServedStateMachine(Consumer<MemberDirectory> changed, StateMachine machine) {
+        this(changed, machine, StoreLimits.DEFAULT);
+    }
+
+    /** The same with other limits than a node's, for the simulator. */
+    public ServedStateMachine(Consumer<MemberDirectory> changed, StateMachine machine, StoreLimits limits) {
         this.changed = changed;
+        this.limits = limits;
+        store = new KvStateMachine(limits);
         application = new Application(machine);
     }
 
@@ -198,7 +207,7 @@ public final class ServedStateMachine implements StateMachine {
         long index = in.number("lastApplied", 0, Long.MAX_VALUE);
         long time = in.number("time", 0, Long.MAX_VALUE);
         MemberDirectory records = MemberCodec.decodeDirectory(in.bytes("records", Integer.MAX_VALUE));
-        KvStateMachine restored = new KvStateMachine();
+        KvStateMachine restored = new KvStateMachine(limits);
         if (version == VERSION) {
             if (application.hasState()) {
                 throw new IllegalArgumentException("the snapshot lacks the application's state");

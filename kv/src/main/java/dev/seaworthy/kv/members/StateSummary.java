@@ -1,5 +1,6 @@
 package dev.seaworthy.kv.members;
 
+import dev.seaworthy.kv.KvStateMachine;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +34,10 @@ public record StateSummary(long revision, long compactedRevision, int keys, bool
         in.skipNBytes(2 * Long.BYTES); // lastApplied and timeNanos
         in.skipNBytes(in.readInt()); // the member records
         DataInputStream store = version == 'M' ? in : new DataInputStream(new PieceInput(in));
-        store.skipNBytes(1 + Long.BYTES); // the store's version and lastApplied
+        if (store.readByte() == KvStateMachine.LARGE_TRANSACTIONS_PREFIX) {
+            store.skipNBytes(1); // the store's version
+        }
+        store.skipNBytes(Long.BYTES); // the store's lastApplied
         return new StateSummary(store.readLong(), store.readLong(), store.readInt(), version == 'S');
     }
 }

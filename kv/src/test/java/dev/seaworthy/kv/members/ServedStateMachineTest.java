@@ -120,6 +120,18 @@ class ServedStateMachineTest {
     }
 
     @Test
+    void summaryOfASnapshotWithLargeTransactionsIsThatOfTheState() throws Exception {
+        ServedStateMachine state = new ServedStateMachine(records -> {});
+        state.apply(1, 0, KvCodec.encodeEnableLargeTransactions());
+        state.apply(2, 0, KvCodec.encode(new Put(new byte[] {'k'}, new byte[] {'v'}, false)));
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        state.snapshot().writeTo(snapshot);
+
+        assertEquals(
+                new StateSummary(2, 0, 1, false), StateSummary.read(new ByteArrayInputStream(snapshot.toByteArray())));
+    }
+
+    @Test
     void asManyRecordsAsThereCanBeFitIntoASnapshotHoweverLarge() throws Exception {
         List<String> urls = Collections.nCopies(16, "x".repeat(4096));
         TreeMap<Long, MemberRecord> records = new TreeMap<>();

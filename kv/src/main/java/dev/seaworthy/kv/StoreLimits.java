@@ -1,0 +1,24 @@
+package dev.seaworthy.kv;
+
+/**
+ * The bounds of a store. The first two affect the results of commands, so production always uses {@link #DEFAULT}. Only
+ * tests and the simulator change them: they lower them on all replicas alike, so that small stores reach them. Not part
+ * of the supported API.
+ *
+ * @param replyBytesMax see {@link KvLimits#REPLY_BYTES_MAX}
+ * @param expiriesMax see {@link KvLimits#EXPIRIES_MAX}
+ * @param changesPerChunk the length of the arrays in which the changes since the last compaction are kept
+ * @param changesPerBatch how many changes one call of {@link StoreView#events} looks at, and then the rest of a
+ *     revision
+ */
+public record StoreLimits(long replyBytesMax, int expiriesMax, int changesPerChunk, int changesPerBatch) {
+    /** The limits of every node. */
+    public static final StoreLimits DEFAULT =
+            new StoreLimits(KvLimits.REPLY_BYTES_MAX, KvLimits.EXPIRIES_MAX, 512, 10_000);
+
+    public StoreLimits {
+        if (Math.min(Math.min(replyBytesMax, expiriesMax), Math.min(changesPerChunk, changesPerBatch)) < 1) {
+            throw new IllegalArgumentException("every limit of a store must be positive");
+        }
+    }
+}
