@@ -19,9 +19,11 @@ final class Backoff {
 
     private final Limits limits;
 
-    /** How many terms this process has entered since it last saw an entry of its current term committed. */
+    /** How many terms count against the timeout since this process last saw an entry of its current term committed. */
     private int termsWithoutCommit;
 
+    /** When this process entered the current term. */
+    private long termSinceNanos;
     /** Since when the current term has had a leader; {@link Long#MAX_VALUE} if it has none. */
     private long leaderSinceNanos = Long.MAX_VALUE;
 
@@ -32,8 +34,14 @@ final class Backoff {
         this.limits = limits;
     }
 
-    void onNewTerm() {
-        termsWithoutCommit = Math.min(termsWithoutCommit + 1, FREE_TERMS + doublingsMax());
+    void onNewTerm(long nowNanos) {
+        // A shorter term was not ended by a timeout of this length. Counting it would let a peer that wins an election
+        // and crashes, again and again, double the timeouts of the others without bound.
+        boolean outlastedTimeout = nowNanos - termSinceNanos >= limits.electionTimeoutMinNanos() * electionFactor();
+        if (termsWithoutCommit < FREE_TERMS || outlastedTimeout) {
+            termsWithoutCommit = Math.min(termsWithoutCommit + 1, FREE_TERMS + doublingsMax());
+        }
+        termSinceNanos = nowNanos;
         leaderSinceNanos = Long.MAX_VALUE;
     }
 
@@ -83,6 +91,7 @@ final class Backoff {
 
     void encode(StateWriter out) {
         out.number(termsWithoutCommit)
+                .number(termSinceNanos)
                 .number(leaderSinceNanos)
                 .number(readDoublings)
                 .number(readChangedNanos);
@@ -91,6 +100,7 @@ final class Backoff {
     static Backoff decode(Limits limits, StateReader in) {
         Backoff backoff = new Backoff(limits);
         backoff.termsWithoutCommit = (int) in.number();
+        backoff.termSinceNanos = in.number();
         backoff.leaderSinceNanos = in.number();
         backoff.readDoublings = (int) in.number();
         backoff.readChangedNanos = in.number();

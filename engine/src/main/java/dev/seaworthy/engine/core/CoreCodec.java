@@ -4,7 +4,7 @@ import java.util.Map;
 
 /** Encodes a core's state in canonical form, which forks, digests and comparisons rely on, and decodes it. */
 final class CoreCodec {
-    private static final long VERSION = 3;
+    private static final long VERSION = 4;
 
     private CoreCodec() {}
 

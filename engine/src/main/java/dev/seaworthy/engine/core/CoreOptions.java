@@ -12,9 +12,16 @@ package dev.seaworthy.engine.core;
  * @param leaseClock the clock drift bound if leases may answer reads; null to disable leases
  * @param capabilities the {@link Capabilities} that the replica uses; {@link Capabilities#LEASE} is removed if there is
  *     no lease clock
+ * @param internalLimits {@link InternalLimits#DEFAULT}, except in the simulator
  */
 public record CoreOptions(
-        Member self, Limits limits, long seed, int electionPriority, ClockBound leaseClock, int capabilities) {
+        Member self,
+        Limits limits,
+        long seed,
+        int electionPriority,
+        ClockBound leaseClock,
+        int capabilities,
+        InternalLimits internalLimits) {
     /** The priority of the least preferred leaders. */
     public static final int PRIORITY_MAX = 10;
 
@@ -27,6 +34,12 @@ public record CoreOptions(
             // Without a lease clock, the replica forgets its promise on restart, so it must not announce leases.
             capabilities &= ~Capabilities.LEASE;
         }
+    }
+
+    /** Options with the default internal limits. */
+    public CoreOptions(
+            Member self, Limits limits, long seed, int electionPriority, ClockBound leaseClock, int capabilities) {
+        this(self, limits, seed, electionPriority, leaseClock, capabilities, InternalLimits.DEFAULT);
     }
 
     /** Options with priority 0, without leases, and with everything else that this release supports. */

@@ -147,8 +147,10 @@ final class CoreState {
      * leader, the timeout also allows for the sync of the voters.
      */
     long drawElectionTimeoutNanos() {
-        long shortest = limits().electionTimeoutMinNanos() * backoff.electionFactor();
-        long spread = limits().electionTimeoutMaxNanos() * backoff.electionFactor() - shortest;
+        // Latency delays a leader's heartbeats but does not space them out, so its follower needs no backoff.
+        long factor = role.leader() == null ? backoff.electionFactor() : 1;
+        long shortest = limits().electionTimeoutMinNanos() * factor;
+        long spread = limits().electionTimeoutMaxNanos() * factor - shortest;
         long syncNanos = role.leader() == null ? syncAllowanceNanos() : 0;
         int waits = options.electionPriority() + (disk.refusal() == null ? 0 : 1);
         return shortest * (1 + waits) + Long.remainderUnsigned(draw(), spread) + syncNanos;

@@ -9,9 +9,6 @@ import dev.seaworthy.engine.core.probe.ReplicaProbe;
  * <p>A snapshot is kept as long as the durable beginning of the log depends on it, or it is being sent to a member.
  */
 final class Snapshots {
-    /** Bounds the payload of trailing entries, because a replica that starts verifies all of them. */
-    private static final long TRAILING_BYTES_MAX = 32L << 20;
-
     private final CoreState state;
     private final Transitions transitions;
     private final Commitment commitment;
@@ -174,7 +171,8 @@ final class Snapshots {
     private void compactTo(SnapshotMeta saved) {
         long last = saved.last().index();
         long keepFrom = Math.max(state.log.base().index(), last - state.limits().trailingEntries());
-        while (state.log.bytesBetween(keepFrom, last) > TRAILING_BYTES_MAX) {
+        long bytesMax = state.options.internalLimits().trailingBytesMax();
+        while (state.log.bytesBetween(keepFrom, last) > bytesMax) {
             state.probes.hit(ReplicaProbe.TRAILING_ENTRIES_TOO_LARGE);
             keepFrom++;
         }

@@ -127,7 +127,7 @@ final class Transitions {
 
     private long saveHardState(HardState hardState) {
         if (hardState.term() > state.term()) {
-            state.backoff.onNewTerm();
+            state.backoff.onNewTerm(state.nowNanos);
         }
         state.hardState = hardState;
         long ioSeq = state.durability.issueHardState(state.nowNanos);

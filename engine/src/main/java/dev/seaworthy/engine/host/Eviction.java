@@ -9,16 +9,15 @@ import dev.seaworthy.engine.core.RaftCore;
  * thread safe.
  */
 final class Eviction {
-    /** How many of them stay regardless, for the slightly lagging followers of a future leader. */
-    static final int RECENT_ENTRIES = 1024;
-
     private final long bytesMax;
+    private final int recentEntries;
 
     /** The followers are looked at only now and then, because that costs more than an entry does. */
     private long nextLookIndex;
 
-    Eviction(long bytesMax) {
-        this.bytesMax = bytesMax;
+    Eviction(ReplicaOptions options) {
+        bytesMax = options.logCacheBytesMax();
+        recentEntries = options.core().internalLimits().recentEntries();
     }
 
     void evict(LogCache log, RaftCore core, long appliedIndex) {
@@ -26,9 +25,9 @@ final class Eviction {
         // While older entries are replayed from the disk, new ones must not pile up in memory behind them.
         boolean replays = appliedIndex + 1 < log.firstIndex();
         log.evict(replays ? Math.min(core.commitIndex(), core.durableIndex()) : settled, bytesMax);
-        long unneeded = settled - RECENT_ENTRIES;
+        long unneeded = settled - recentEntries;
         if (unneeded > nextLookIndex) {
-            nextLookIndex = unneeded + RECENT_ENTRIES / 4;
+            nextLookIndex = unneeded + recentEntries / 4;
             for (PeerStatus peer : core.status().peers()) {
                 unneeded = Math.min(unneeded, peer.matchIndex());
             }

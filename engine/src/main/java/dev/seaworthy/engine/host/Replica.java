@@ -34,9 +34,6 @@ import java.util.function.Consumer;
  * <p>Not thread safe: all calls must come from one thread. Every port and listener is called on that thread.
  */
 public final class Replica {
-    /** Limits how long one run takes, whatever its {@link Pace}. */
-    private static final int APPLIED_PER_RUN_MAX = 1024;
-
     private final ReplicaOptions options;
     private final Ports ports;
     private final RaftCore core;
@@ -66,7 +63,7 @@ public final class Replica {
     public Replica(ReplicaOptions options, Ports ports, Restored restored) {
         this.options = options;
         this.ports = ports;
-        eviction = new Eviction(options.logCacheBytesMax());
+        eviction = new Eviction(options);
         outbox = new Outbox(ports.transport(), ports.observer(), options.core().capabilities());
         logReads = new LogReads(ports.store());
         SnapshotMeta snapshot =
@@ -351,7 +348,8 @@ public final class Replica {
     }
 
     private void applyCommitted(Pace pace) {
-        long end = Math.min(core.commitIndex(), applier.appliedIndex() + APPLIED_PER_RUN_MAX);
+        int countMax = options.core().internalLimits().appliedPerRunMax();
+        long end = Math.min(core.commitIndex(), applier.appliedIndex() + countMax);
         int done = 0;
         while (applier.appliedIndex() < end && pace.goesOnApplying(done)) {
             done++;

@@ -50,10 +50,33 @@ class SlowClusterTest {
         }
 
         node.receive(append(5, 0));
-        assertTimeout(node, 8 * MIN, 8 * MAX);
+        assertEquals(8, node.core.state.backoff.electionFactor());
         node.receive(append(5, 1));
         node.receive(append(5, 1));
+        assertEquals(1, node.core.state.backoff.electionFactor());
+    }
+
+    @Test
+    void followerNoticesTheLossOfItsLeaderWithoutBackoff() {
+        CoreHarness node = CoreHarness.started(1, 3);
+        for (int term = 1; term <= 5; term++) {
+            becomeCandidate(node);
+            node.persistAll();
+        }
+        node.receive(append(5, 0));
         assertTimeout(node, MIN, MAX);
+
+        node.timeOut();
+        assertTimeout(node, 8 * MIN, 8 * MAX);
+    }
+
+    @Test
+    void peerInACrashLoopLengthensTheTimeoutOnlyUpToItsPeriod() {
+        Backoff backoff = new Backoff(LIMITS);
+        for (int term = 1; term <= 30; term++) {
+            backoff.onNewTerm(5 * MIN * term);
+        }
+        assertEquals(8, backoff.electionFactor());
     }
 
     @Test
@@ -83,7 +106,7 @@ class SlowClusterTest {
     void backoffNeverExceedsTheLongestDuration() {
         Backoff backoff = new Backoff(LIMITS);
         for (int term = 0; term < 100; term++) {
-            backoff.onNewTerm();
+            backoff.onNewTerm(term * Limits.TIME_MAX_NANOS);
         }
 
         long longest = backoff.electionFactor() * MAX;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RoleName;
 import java.util.List;
@@ -34,7 +35,7 @@ class CatchUpTest {
     @Test
     void oldEntriesStayInTheCacheOnlyWhileAFollowerLacksThem() {
         ReplicaHarness node = ReplicaHarness.elected(ReplicaHarness.restarted(new MemoryDisk(), 3, Integer.MAX_VALUE));
-        int recent = Eviction.RECENT_ENTRIES;
+        int recent = InternalLimits.DEFAULT.recentEntries();
         for (int index = 2; index <= 3 * recent; index++) {
             node.propose("");
             node.run();
