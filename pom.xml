@@ -51,6 +51,8 @@
         <picocli.version>4.7.7</picocli.version>
         <diffutils.version>4.16</diffutils.version>
         <jacoco.version>0.8.16</jacoco.version>
+        <bytebuddy.version>1.18.17</bytebuddy.version>
+        <spotbugs.version>4.10.5</spotbugs.version>
         <jetcd.version>0.8.7</jetcd.version>
         <junit.version>6.1.3</junit.version>
         <jazzer.version>0.30.0</jazzer.version>
@@ -207,6 +209,16 @@
                 <groupId>dev.seaworthy</groupId>
                 <artifactId>seaworthy-cli</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>net.bytebuddy</groupId>
+                <artifactId>byte-buddy-agent</artifactId>
+                <version>${bytebuddy.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.spotbugs</groupId>
+                <artifactId>spotbugs-annotations</artifactId>
+                <version>${spotbugs.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.jacoco</groupId>

@@ -50,6 +50,12 @@ public record BrokenBuild(ZooPatch patch, SortedMap<String, byte[]> classes) {
         return new BrokenBuild(patch, compile(patch.file().toString(), patch.apply(home), home));
     }
 
+    /** Whether only the bodies of methods have changed. Otherwise, the whole module has been compiled. */
+    boolean changesOnlyMethods() {
+        return classes.keySet().stream().filter(name -> name.indexOf('$') < 0).count()
+                <= patch.diff().getFiles().size();
+    }
+
     /** Writes classes, given by binary name, to a folder for the class path. */
     public static void write(SortedMap<String, byte[]> classes, Path folder) throws IOException {
         for (Map.Entry<String, byte[]> type : classes.entrySet()) {

@@ -74,7 +74,8 @@ final class BrokenClassLoader extends ClassLoader {
         }
     }
 
-    private byte[] bytesOf(String name) throws ClassNotFoundException {
+    /** The class file from which this loader defines a class. */
+    byte[] bytesOf(String name) throws ClassNotFoundException {
         byte[] bytes = broken.get(name);
         if (bytes != null) {
             return bytes;

@@ -21,7 +21,11 @@ public final class BrokenRuns implements Runs {
 
     /** A simulator in which these class files, by binary name, replace the originals. */
     public BrokenRuns(Map<String, byte[]> classes) {
-        broken = new BrokenClassLoader(classes).runner();
+        this(new BrokenClassLoader(classes));
+    }
+
+    BrokenRuns(BrokenClassLoader loader) {
+        broken = loader.runner();
     }
 
     @Override

@@ -154,8 +154,9 @@ public final class ZooCommand implements Callable<Integer> {
             // All are compiled before the first is hunted, so that nobody waits an hour to be told of a typing error.
             List<BrokenBuild> builds = inParallel(threads, patches, patch -> BrokenBuild.of(patch, home));
             AtomicInteger done = new AtomicInteger();
+            ThreadLocal<PatchableSimulator> simulators = ThreadLocal.withInitial(PatchableSimulator::new);
             return inParallel(threads, builds, build -> {
-                ZooRow row = row(build, hunt, atRandom, steered);
+                ZooRow row = row(build, simulators.get().with(build), hunt, atRandom, steered);
                 progress(row, done.incrementAndGet(), builds.size());
                 return row;
             });
@@ -164,13 +165,13 @@ public final class ZooCommand implements Callable<Integer> {
         }
     }
 
-    private ZooRow row(BrokenBuild build, ZooHunt hunt, ZooHunt randomHunt, ZooHunt steeredHunt)
+    private ZooRow row(BrokenBuild build, Runs reused, ZooHunt hunt, ZooHunt randomHunt, ZooHunt steeredHunt)
             throws ZooPatchException {
-        BrokenRuns broken = new BrokenRuns(build);
-        ZooResult found = hunt.hunt(build.patch(), broken);
-        ZooResult atRandom = random ? randomHunt.hunt(build.patch(), broken) : null;
-        ZooResult steered = steer ? steeredHunt.hunt(build.patch(), broken) : null;
-        ZooShrink small = found.isFound() && (shrink || corpus != null) ? ZooShrink.of(found, broken) : null;
+        Runs fresh = new BrokenRuns(build);
+        ZooResult found = hunt.hunt(build.patch(), reused, fresh);
+        ZooResult atRandom = random ? randomHunt.hunt(build.patch(), reused, fresh) : null;
+        ZooResult steered = steer ? steeredHunt.hunt(build.patch(), reused, fresh) : null;
+        ZooShrink small = found.isFound() && (shrink || corpus != null) ? ZooShrink.of(found, fresh) : null;
         if (small != null && corpus != null) {
             write(build.patch(), small.shrunk().scenario());
         }

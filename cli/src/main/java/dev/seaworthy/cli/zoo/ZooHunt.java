@@ -18,6 +18,8 @@ import java.util.function.LongFunction;
  * <p>For any number of threads, one hunt each.
  */
 public final class ZooHunt {
+    private static final int CONFIRMING_SEEDS = 50;
+
     private final LongFunction<Scenario> ofSeed;
     private final Runs good;
     private final long seedsMax;
@@ -58,6 +60,23 @@ public final class ZooHunt {
             throw new ZooPatchException(
                     patch.file() + " changes what other modules were compiled against: " + misfit, misfit);
         }
+    }
+
+    /**
+     * Hunts one bug in a simulator that has run other bugs before. Its constants may stem from another patch or from
+     * none, so a new simulator must confirm the result.
+     *
+     * @param fresh a simulator that has only ever had this bug
+     */
+    ZooResult hunt(ZooPatch patch, Runs reused, Runs fresh) throws ZooPatchException {
+        ZooResult result = hunt(patch, reused);
+        if (result.isFound()) {
+            boolean confirmed = run(fresh, result.scenario()).violation().isPresent();
+            return confirmed ? result : hunt(patch, fresh);
+        }
+        // A wrong constant shows in the first seeds.
+        ZooResult again = new ZooHunt(ofSeed, good, Math.min(seedsMax, CONFIRMING_SEEDS), limit).hunt(patch, fresh);
+        return again.isFound() ? again : result;
     }
 
     private ZooResult search(ZooPatch patch, Runs broken) {

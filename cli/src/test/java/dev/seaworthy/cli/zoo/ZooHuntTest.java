@@ -17,6 +17,7 @@ import dev.seaworthy.sim.campaign.ScenarioVerdict;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,16 @@ class ZooHuntTest {
                 new ZooHunt(ZooHuntTest::scenario, SPOILS_THREE, 3).hunt(build.patch(), new BrokenRuns(build));
         assertFalse(notFound.isFound());
         assertEquals(3, notFound.seeds());
+    }
+
+    @Test
+    void aNewSimulatorOverrulesAReusedOne() throws Exception {
+        ZooPatch patch = ZooFolder.select(HOME.resolve("zoo"), List.of("1")).get(0);
+        Runs clean = (scenario, trace) -> Optional.empty();
+        ZooHunt hunt = new ZooHunt(ZooHuntTest::scenario, clean, 5);
+
+        assertFalse(hunt.hunt(patch, SPOILS_THREE, clean).isFound());
+        assertTrue(hunt.hunt(patch, clean, SPOILS_THREE).isFound());
     }
 
     @Test

@@ -1,0 +1,65 @@
+package dev.seaworthy.cli.zoo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.sim.campaign.Runs;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ScenarioJson;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class PatchableSimulatorTest {
+    private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
+    private static final String QUORUM_BUG = "quorum-is-half";
+    private static final String MEMBERSHIP_BUG = "second-change-while-pending";
+    private static final String BUG_WITH_NEW_METHOD = "permissions-kept-over-snapshot";
+
+    private final PatchableSimulator simulator = new PatchableSimulator();
+
+    @Test
+    void eachPatchReplacesThePreviousOneInTheSameSimulator() throws ZooPatchException {
+        Runs first = with(QUORUM_BUG);
+        assertShows(QUORUM_BUG, first);
+
+        Runs second = with(MEMBERSHIP_BUG);
+        assertSame(first, second);
+        assertShows(MEMBERSHIP_BUG, second);
+        assertEquals(Optional.empty(), second.run(scenarioOf(QUORUM_BUG), null));
+    }
+
+    @Test
+    void aPatchThatAddsAMethodGetsANewSimulator() throws ZooPatchException {
+        Runs reused = with(QUORUM_BUG);
+
+        Runs fresh = with(BUG_WITH_NEW_METHOD);
+        assertNotSame(reused, fresh);
+        assertEquals(Optional.empty(), fresh.run(scenarioOf(QUORUM_BUG), null));
+    }
+
+    private Runs with(String bug) throws ZooPatchException {
+        return simulator.with(BrokenBuild.of(patchOf(bug), HOME));
+    }
+
+    private static void assertShows(String bug, Runs runs) {
+        Scenario scenario = scenarioOf(bug);
+        assertTrue(
+                runs.run(scenario, null)
+                        .filter(it -> it.isAs(scenario.expect()))
+                        .isPresent(),
+                bug);
+    }
+
+    private static ZooPatch patchOf(String bug) {
+        return ZooFolder.select(HOME.resolve("zoo"), List.of(bug)).get(0);
+    }
+
+    private static Scenario scenarioOf(String bug) {
+        String file = patchOf(bug).file().getFileName().toString().replace(".patch", ".json");
+        return ScenarioJson.read(HOME.resolve("sim/src/test/resources/corpus").resolve(file));
+    }
+}
