@@ -36,6 +36,11 @@ public final class ProgressLine {
         lastShown = start;
     }
 
+    /** Makes the first plain line due after this time, if that is sooner. */
+    public void showFirstAfter(long nanos) {
+        lastShown = start - Math.max(0, everyNanos - nanos);
+    }
+
     public boolean isTerminal() {
         return terminal;
     }

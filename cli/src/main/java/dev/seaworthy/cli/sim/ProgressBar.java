@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 final class ProgressBar implements CampaignProgress {
     private static final int WIDTH = 30;
     private static final long PLAIN_LINE_NANOS = 10_000_000_000L;
+    private static final long FIRST_LINE_NANOS = 1_500_000_000L;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final ProgressLine line;
@@ -24,6 +25,7 @@ final class ProgressBar implements CampaignProgress {
      */
     ProgressBar(PrintWriter out, LongSupplier nanoTime, boolean terminal, long seedsMax, long nanosMax) {
         line = new ProgressLine(out, terminal, nanoTime, PLAIN_LINE_NANOS);
+        line.showFirstAfter(FIRST_LINE_NANOS);
         this.seedsMax = seedsMax;
         this.nanosMax = nanosMax;
     }

@@ -45,9 +45,11 @@ class ProgressBarTest {
             bar.seedDone(second, 100L * second, second < 20 ? 0 : 1);
         }
         bar.erase();
-        assertEquals(
-                "1 %  10 seeds  100 events/s  no violation\n2 %  20 seeds  100 events/s  1 violation\n",
-                text.toString().replace(System.lineSeparator(), "\n"));
+        assertEquals("""
+                0 %  2 seeds  100 events/s  no violation
+                1 %  12 seeds  100 events/s  no violation
+                2 %  22 seeds  100 events/s  1 violation
+                """, text.toString().replace(System.lineSeparator(), "\n"));
     }
 
     @Test
