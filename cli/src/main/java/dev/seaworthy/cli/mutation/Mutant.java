@@ -14,10 +14,11 @@ import java.util.List;
  */
 record Mutant(String path, long line, int start, int end, String replacement, String name) {
     /** The parts that are mutated, as folders of packages. */
-    static final List<String> PARTS = List.of("engine/core", "engine/host", "engine/session", "storage");
+    static final List<String> PARTS =
+            List.of("engine/core", "engine/host", "engine/session", "storage", "kv", "server");
 
     /** Further parts, each of which is mutated only if it is asked for by its name. */
-    static final List<String> PARTS_ON_REQUEST = List.of("server", "retry");
+    static final List<String> PARTS_ON_REQUEST = List.of("retry");
 
     /** The folder of a part's sources, from the project's folder. */
     static String folderOf(String part) {

@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy zoo mutants}: the mutation score of the simulator. */
 @Command(
         name = "mutants",
-        description = "Make small mistakes in the engine and in storage, drawn at random, and count how many of "
-                + "them the simulator finds.",
+        description = "Make small mistakes in engine, storage, store and server, drawn at random, and count "
+                + "how many of them the simulator finds.",
         footerHeading = "%nExit codes: ",
         footer = "0 all killed or equivalent, 1 a mutant survived, 2 bad usage.")
 public final class MutantsCommand implements Callable<Integer> {

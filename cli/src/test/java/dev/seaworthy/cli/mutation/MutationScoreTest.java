@@ -40,7 +40,7 @@ class MutationScoreTest {
                     "seaworthy.mutants.jobs", Runtime.getRuntime().availableProcessors());
             MutantHunt hunt = new MutantHunt(build, jobs, MutantHunt.PATIENCE, out::println);
             // Unit tests first, as they take the least time for a kill.
-            for (String module : List.of("engine", "storage")) {
+            for (String module : List.of("engine", "storage", "kv", "server")) {
                 hunt.run(UnitTests.of(HOME.resolve(module)), mutant -> mutant.isIn(module));
             }
             hunt.run(Suite.seeds(Integer.getInteger("seaworthy.mutants.seeds", 300)), mutant -> true);
