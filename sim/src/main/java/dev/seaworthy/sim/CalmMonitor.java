@@ -38,6 +38,19 @@ final class CalmMonitor {
         }
     }
 
+    /** A read has timed out that arrived at this time, when the log was committed up to this index. */
+    void readTimedOut(SimNode node, long askedNanos, long committedIndex) {
+        int leader = world.oracles().leader();
+        // The last look was before the heal, and a change of members in between may have cut the node off.
+        if (leader != 0
+                && world.now() < world.scenario().healNanos()
+                && world.node(leader).configuration().contains(node.member())
+                && world.node(leader).configurationIndex() < committedIndex
+                && node.appliedIndex() >= committedIndex) {
+            oracle.readTimedOut(node.id(), world.node(leader).core().term(), askedNanos);
+        }
+    }
+
     void faultEnds() {
         busyUntil(world.now());
         activeFaults--;

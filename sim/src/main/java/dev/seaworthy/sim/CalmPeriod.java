@@ -49,7 +49,9 @@ final class CalmPeriod {
 
     private boolean isSteady(SimNode leader) {
         Configuration configuration = leader.configuration();
+        // During a transfer, the leader rejects writes. Other oracles bound how long it may take.
         if (configuration.isJoint()
+                || leader.core().status().transferTarget() != null
                 || leader.configurationIndex() != world.oracles().committedConfigurationIndex()) {
             return false;
         }

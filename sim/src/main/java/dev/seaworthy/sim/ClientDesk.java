@@ -1,5 +1,6 @@
 package dev.seaworthy.sim;
 
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.session.StateDigest;
@@ -100,7 +101,7 @@ final class ClientDesk implements ClientWorld {
                 if (node.isLeader()) {
                     world.happened(TriggerEvent.READ_STARTED, node.id());
                 }
-                node.replica().read(request.body(), outcome -> answer(node, request, pending, outcome));
+                read(node, request, pending);
             }
             case LOCAL_READ ->
                 node.replica()
@@ -111,6 +112,17 @@ final class ClientDesk implements ClientWorld {
             }
         }
         node.run();
+    }
+
+    private void read(SimNode node, ClientRequest request, OutcomeOracle.Request pending) {
+        long askedNanos = world.now();
+        long committedIndex = world.oracles().committedIndex();
+        node.replica().read(request.body(), outcome -> {
+            if (outcome instanceof ReadOutcome.Failed failed && failed.reason() == Reason.READ_TIMED_OUT) {
+                world.calm().readTimedOut(node, askedNanos, committedIndex);
+            }
+            answer(node, request, pending, outcome);
+        });
     }
 
     private OutcomeOracle.Request asked(SimNode node, ClientRequest.Kind kind) {

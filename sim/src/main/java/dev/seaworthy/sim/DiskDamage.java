@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Damages a machine's disk while the machine is down: loses entries, flips bits. The simulated world knows what the
@@ -60,6 +61,8 @@ final class DiskDamage {
     /** What the next start must detect. */
     private final Set<Loss> losses = EnumSet.noneOf(Loss.class);
 
+    /** The keys and bits that have been flipped since the last start. */
+    private final Set<String> flipped = new TreeSet<>();
     /** Whether it may conclude that entries are lost, because the evidence to the contrary is gone. */
     private boolean doubtful;
 
@@ -159,6 +162,7 @@ final class DiskDamage {
     /** The damage so far no longer matters to the next start. */
     void forget() {
         losses.clear();
+        flipped.clear();
         doubtful = false;
     }
 
@@ -287,7 +291,13 @@ final class DiskDamage {
     }
 
     private void flip(byte[] key, int cause) {
-        disk().flip(key, below((long) disk().durableValue(key).length * Byte.SIZE, cause, BIT));
+        long bits = (long) disk().durableValue(key).length * Byte.SIZE;
+        long bit = below(bits, cause, BIT);
+        // Flipping the same bit again would repair the record.
+        while (!flipped.add(Arrays.toString(key) + bit)) {
+            bit = (bit + 1) % bits;
+        }
+        disk().flip(key, bit);
     }
 
     private void flip(Slot slot, int cause, int what) {

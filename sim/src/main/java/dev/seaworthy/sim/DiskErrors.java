@@ -28,9 +28,13 @@ final class DiskErrors {
     void arm(Fault fault) {
         if (fault.kind() == FaultKind.READ_ERROR) {
             failsRead = true;
+            return;
+        }
+        int writes = (int) world.draws().below(WRITES_BEFORE_ERROR, Concern.DAMAGE, node.id(), fault.id(), ERROR);
+        if (fault.kind() == FaultKind.SNAPSHOT_ERROR) {
+            node.storage().blobs().failAfter(writes / 2);
         } else {
-            node.storage().disk().failAfter((int)
-                    world.draws().below(WRITES_BEFORE_ERROR, Concern.DAMAGE, node.id(), fault.id(), ERROR));
+            node.storage().disk().failAfter(writes);
         }
     }
 
@@ -40,6 +44,7 @@ final class DiskErrors {
         node.storage().disk().failNextRead(false);
         node.storage().blobs().failNextRead(false);
         node.storage().disk().failAfter(-1);
+        node.storage().blobs().failAfter(-1);
     }
 
     /** Whether the replica has halted because a snapshot read failed. Returns true once per failure. */

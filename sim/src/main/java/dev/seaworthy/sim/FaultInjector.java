@@ -35,6 +35,7 @@ final class FaultInjector {
     private final int[] stalls;
     private final int[] fills;
     private final int[] errors;
+    private final int[] shortages;
     private final EnumMap<FaultKind, Long> counts = new EnumMap<>(FaultKind.class);
     private boolean healed;
 
@@ -51,6 +52,7 @@ final class FaultInjector {
         stalls = new int[nodes + 1];
         fills = new int[nodes + 1];
         errors = new int[nodes + 1];
+        shortages = new int[nodes + 1];
     }
 
     LossGuard guard() {
@@ -193,6 +195,8 @@ final class FaultInjector {
             victim.storage().work().endStall();
         } else if (fault.kind() == FaultKind.FULL_DISK && --fills[victim.id()] == 0) {
             victim.storage().makeRoom();
+        } else if (fault.kind() == FaultKind.FILE_SHORTAGE && --shortages[victim.id()] == 0) {
+            victim.storage().blobs().setLacksDescriptors(false);
         } else if (fault.kind().liesInWait() && --errors[victim.id()] == 0) {
             victim.storage().errors().disarm();
             if (!victim.isUp() && downs[victim.id()] == 0) {
@@ -228,6 +232,7 @@ final class FaultInjector {
             node.storage().work().endStall();
             node.storage().errors().disarm();
             node.storage().makeRoom();
+            node.storage().blobs().setLacksDescriptors(false);
             node.endDraining();
             if (!node.isNewest()) {
                 // The heal completes the rolling upgrade.
@@ -258,6 +263,10 @@ final class FaultInjector {
             world.diskTimes().begin(fault, node);
             return;
         }
+        if (fault.kind() == FaultKind.MALFORMED_COMMANDS) {
+            world.malformedCommands().propose(fault.id());
+            return;
+        }
         for (SimNode victim : victims(node)) {
             if (fault.kind().endsProcess()) {
                 downs[victim.id()]++;
@@ -284,7 +293,7 @@ final class FaultInjector {
                     stalls[victim.id()]++;
                     victim.beginStall();
                 }
-                case READ_ERROR, WRITE_ERROR -> {
+                case READ_ERROR, WRITE_ERROR, SNAPSHOT_ERROR -> {
                     errors[victim.id()]++;
                     if (victim.isUp()) {
                         victim.storage().errors().arm(fault);
@@ -293,6 +302,10 @@ final class FaultInjector {
                 case FULL_DISK -> {
                     fills[victim.id()]++;
                     victim.storage().fill(fault.id());
+                }
+                case FILE_SHORTAGE -> {
+                    shortages[victim.id()]++;
+                    victim.storage().blobs().setLacksDescriptors(true);
                 }
                 default -> throw new IllegalStateException(fault.kind() + " strikes no machine");
             }

@@ -2,18 +2,14 @@ package dev.seaworthy.sim;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.DiskCondition;
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.sim.event.DiskEvent;
-import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.LogReadOracle;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.storage.DiskFullException;
 import dev.seaworthy.storage.DurableLogStore;
 import dev.seaworthy.storage.StoreException;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.TreeSet;
 
 /**
  * Performs the reads and writes of one process's log in virtual time, and reports their results to its replica and to
@@ -31,10 +27,7 @@ final class LogDevice {
         FAILED
     }
 
-    private record PendingRead(long term, long firstIndex) {}
-
-    private final ArrayDeque<PendingRead> pendingReads = new ArrayDeque<>();
-    private final TreeSet<Member> members = new TreeSet<>();
+    private final LogReadOracle reads;
     private final SimNode node;
     private final World world;
     private final NodeStorage storage;
@@ -48,6 +41,7 @@ final class LogDevice {
         this.store = store;
         storage = node.storage();
         acknowledgedIndex = foundIndex;
+        reads = new LogReadOracle(node.id(), world.scenario().nodes(), world.judgesCauses() ? world : ignored -> {});
     }
 
     long acknowledgedIndex() {
@@ -60,29 +54,16 @@ final class LogDevice {
         }
     }
 
-    /** The replica asks for entries. It needs them at most once for each peer, and once for itself. */
+    /** The replica asks for entries. */
     void readRequested(long firstIndex) {
-        PendingRead read = new PendingRead(node.core().term(), firstIndex);
-        pendingReads.add(read);
-        // A member may have no machine, and a machine may just have been removed.
-        members.addAll(node.core().configuration().members());
-        if (world.judgesCauses()
-                && Collections.frequency(pendingReads, read)
-                        > Math.max(members.size(), world.scenario().nodes())) {
-            world.report(
-                    "Flow",
-                    "REPEATED_READ",
-                    node.place(),
-                    " has more reads from ",
-                    Sentence.index(firstIndex),
-                    " waiting for its disk than it has peers");
-        }
+        reads.requested(
+                node.core().term(), firstIndex, node.core().configuration().members());
     }
 
     /** @param onRead runs when the read has succeeded, before the replica's next turn */
     void read(long firstIndex, long lastIndex, Runnable onRead) {
         storage.work().read(Digest.mix(firstIndex) + lastIndex, () -> {
-            pendingReads.remove();
+            reads.ended();
             if (storage.errors().failsRead()) {
                 storage.disk().failNextRead(true);
             }

@@ -5,11 +5,13 @@ import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.Founders;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
@@ -21,6 +23,7 @@ import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.oracle.Conduct;
+import dev.seaworthy.sim.oracle.ForkOracle;
 import dev.seaworthy.sim.oracle.SnapshotScheduleOracle;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.oracle.ServerOracles;
@@ -29,6 +32,8 @@ import java.util.ArrayDeque;
 
 /** Observes one node's replica: informs the oracles, fires the triggers of faults, and tells the listener. */
 final class NodeMonitor implements ReplicaObserver {
+    private static final int TURNS_PER_FORK = 127;
+
     private final SimNode node;
     private final World world;
     private final MessageIdentity identity = new MessageIdentity();
@@ -47,6 +52,7 @@ final class NodeMonitor implements ReplicaObserver {
 
     private boolean rare;
     private boolean aboutRead;
+    private long turns;
     private long chunks;
     private boolean leading;
     private long electedNanos;
@@ -73,6 +79,11 @@ final class NodeMonitor implements ReplicaObserver {
         snapshotSchedule = takesSnapshots && world.judgesCauses()
                 ? new SnapshotScheduleOracle(replica, node.id(), serves, world)
                 : null;
+        if (Founders.differ(Founders.digest(restored), Founders.digest(world.initialConfiguration()))) {
+            // The transport would refuse all connections of this member.
+            world.report(
+                    "Identity", "OTHER_FOUNDERS", node.place(), " concludes that the cluster began with other members");
+        }
         arrived.clear();
         narrator.started();
         leading = false;
@@ -115,6 +126,14 @@ final class NodeMonitor implements ReplicaObserver {
         }
     }
 
+    /** The operator or the server asks the replica to change the members. */
+    void changeRequested(MembershipChange change) {
+        world.oracles().membershipAsked(node.id(), change);
+        if (conduct != null) {
+            conduct.onChangeRequested(change.target());
+        }
+    }
+
     /** The server has sent a frame to another member's server. */
     void serviceFrameSent() {
         if (!leading) {
@@ -134,6 +153,9 @@ final class NodeMonitor implements ReplicaObserver {
     }
 
     void turnEnded() {
+        if (++turns % TURNS_PER_FORK == 0) {
+            ForkOracle.check(node.id(), node.core(), world);
+        }
         if (snapshotSchedule != null && !node.core().isHalted()) {
             snapshotSchedule.ran();
         }
@@ -249,6 +271,10 @@ final class NodeMonitor implements ReplicaObserver {
         }
         if (snapshotDemand != null) {
             snapshotDemand.applied(entry.index(), node.process().server().store());
+        }
+        if (first && result != null && world.malformedCommands().onCommitted(entry.payload())) {
+            // For the specification it does not exist, so any effect on the state shows in later answers.
+            return;
         }
         if (first && world.served() != null) {
             firstServed(entry, result);

@@ -7,14 +7,21 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.sim.disk.SimBlobs;
+import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.thread.SnapshotReceiver;
+import dev.seaworthy.storage.thread.SnapshotSaver;
+import dev.seaworthy.storage.thread.SpaceGauge;
+import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 
 /**
- * The snapshots of one process: the state is written out while the replica keeps running, then synced. Not thread safe.
+ * The snapshots of one process: runs production's {@link SnapshotSaver} and {@link SnapshotReceiver} in virtual time.
+ * The state is written out while the replica keeps running, then synced. Not thread safe.
  */
 final class NodeSnapshots implements SnapshotStore {
     private final SimNode node;
@@ -23,6 +30,13 @@ final class NodeSnapshots implements SnapshotStore {
     private final SimBlobs blobs;
     private final DiskQueue work;
     private final DiskErrors errors;
+    private final SpaceGauge space;
+    private final SnapshotSaver saver;
+    private final SnapshotReceiver receiver;
+    /** Whether a write has failed. The replica is about to learn that, and nothing more is written. */
+    private boolean failed;
+    /** Whether a fault has affected the snapshot that is being received. */
+    private boolean excused;
 
     NodeSnapshots(SimNode node, World world, SnapshotArchive archive) {
         this.node = node;
@@ -31,24 +45,54 @@ final class NodeSnapshots implements SnapshotStore {
         blobs = node.storage().blobs();
         work = node.storage().work();
         errors = node.storage().errors();
+        space = world.scenario().disk().limitsSnapshots() ? node.storage()::usableBytes : SpaceGauge.UNLIMITED;
+        saver = new SnapshotSaver(archive, space, StorageLimits.DEFAULT, () -> false);
+        receiver = new SnapshotReceiver(archive, space, StorageLimits.DEFAULT);
     }
 
     @Override
     public void save(
             EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view) {
-        work.writeSnapshot(last.index(), () -> {
-            ByteArrayOutputStream copy = new ByteArrayOutputStream();
-            SnapshotView written = world.states().copied(view, copy);
-            SnapshotMeta snapshot = archive.save(last, timeNanos, configurationIndex, configuration, written);
-            long operations = blobs.operations();
-            work.sync(identityOf(snapshot), () -> {
-                blobs.syncThrough(operations);
-                world.states().snapshot(last.index(), copy);
-                world.oracles().onSnapshotSaved(node.id(), snapshot);
-                node.monitor().snapshotSaved(snapshot);
-                node.replica().snapshotSaved(snapshot);
-                node.run();
-            });
+        work.writeSnapshot(
+                last.index(),
+                () -> write(() -> {
+                    ByteArrayOutputStream copy = new ByteArrayOutputStream();
+                    SnapshotView written = world.states().copied(view, copy);
+                    SnapshotSaver.Attempt attempt =
+                            saver.save(last, timeNanos, configurationIndex, configuration, written);
+                    if (attempt instanceof SnapshotSaver.Saved saved) {
+                        sync(saved.snapshot(), copy);
+                    } else if (attempt instanceof SnapshotSaver.Postponed postponed) {
+                        world.tell(() -> new DiskEvent.SnapshotPostponed(node.id(), last.index()));
+                        awaitSpace(
+                                postponed.neededBytes(),
+                                () -> save(last, timeNanos, configurationIndex, configuration, view));
+                    } else if (((SnapshotSaver.ViewFailed) attempt).cause() instanceof RuntimeException thrown) {
+                        throw thrown;
+                    }
+                }));
+    }
+
+    private void sync(SnapshotMeta snapshot, ByteArrayOutputStream content) {
+        long operations = blobs.operations();
+        world.happened(TriggerEvent.SNAPSHOT_WRITTEN, node.id());
+        work.sync(identityOf(snapshot), () -> {
+            blobs.syncThrough(operations);
+            world.states().snapshot(snapshot.last().index(), content);
+            world.oracles().onSnapshotSaved(node.id(), snapshot);
+            node.monitor().snapshotSaved(snapshot);
+            node.replica().snapshotSaved(snapshot);
+            node.run();
+        });
+    }
+
+    private void awaitSpace(long bytes, Runnable then) {
+        work.after(LogDevice.POLL_NANOS, () -> {
+            if (space.usableBytes() < bytes) {
+                awaitSpace(bytes, then);
+            } else {
+                then.run();
+            }
         });
     }
 
@@ -86,24 +130,71 @@ final class NodeSnapshots implements SnapshotStore {
 
     @Override
     public void receive(SnapshotMeta snapshot, long offset, byte[] content) {
-        archive.receive(snapshot, offset, content);
-    }
-
-    @Override
-    public void finish(SnapshotMeta snapshot) {
-        boolean sound = archive.finish(snapshot);
-        long written = blobs.operations();
-        work.sync(identityOf(snapshot), () -> {
-            blobs.syncThrough(written);
-            world.oracles().onSnapshotReceived(node.id(), snapshot, sound);
-            node.replica().snapshotReceived(snapshot, sound);
-            node.run();
+        write(() -> {
+            excused = offset > 0 && excused || lacksResources();
+            if (receiver.receive(snapshot, offset, content)) {
+                world.happened(TriggerEvent.CHUNK_STORED, node.id());
+            } else {
+                world.tell(() ->
+                        new DiskEvent.ChunkDropped(node.id(), snapshot.last().index()));
+                requireExcuse(snapshot);
+            }
         });
     }
 
     @Override
+    public void finish(SnapshotMeta snapshot) {
+        write(() -> {
+            boolean sound = receiver.finish(snapshot);
+            excused |= lacksResources();
+            if (!sound) {
+                requireExcuse(snapshot);
+            }
+            long written = blobs.operations();
+            world.happened(TriggerEvent.SNAPSHOT_WRITTEN, node.id());
+            work.sync(identityOf(snapshot), () -> {
+                blobs.syncThrough(written);
+                world.oracles().onSnapshotReceived(node.id(), snapshot, sound);
+                node.replica().snapshotReceived(snapshot, sound);
+                node.run();
+            });
+        });
+    }
+
+    private boolean lacksResources() {
+        return space.usableBytes() < Long.MAX_VALUE || blobs.lacksDescriptors();
+    }
+
+    /** The leader sends the snapshot again, which would hide chunks that are wrong or out of order. */
+    private void requireExcuse(SnapshotMeta snapshot) {
+        if (!excused && world.judgesCauses()) {
+            world.report(
+                    "Snapshot",
+                    "UNSOUND_WITHOUT_FAULT",
+                    node.place(),
+                    " cannot use the snapshot of index " + snapshot.last().index() + ", although no fault affected it");
+        }
+    }
+
+    @Override
     public void drop(SnapshotMeta snapshot) {
-        archive.drop(snapshot);
+        write(() -> {
+            receiver.drop(snapshot);
+            world.happened(TriggerEvent.SNAPSHOT_DELETED, node.id());
+        });
+    }
+
+    /** Changes the files. A failure reaches the replica later, as it does from another thread. */
+    private void write(Runnable change) {
+        if (failed) {
+            return;
+        }
+        try {
+            change.run();
+        } catch (StoreException e) {
+            failed = true;
+            work.sync(0, () -> errors.failed(FaultKind.SNAPSHOT_ERROR, e));
+        }
     }
 
     private static long identityOf(SnapshotMeta snapshot) {

@@ -205,6 +205,7 @@ final class NodeStorage {
         boolean atAll = world.draws().below(2, Concern.DAMAGE, node.id(), cause, FULL) == 0;
         usableBytes = atAll ? 0 : StorageLimits.DEFAULT.fullBytes() - 1;
         disk.setFull(atAll);
+        blobs.setFull(atAll && world.scenario().disk().limitsSnapshots());
         world.tell(() -> new DiskEvent.SpaceLeft(node.id(), usableBytes));
         look();
     }
@@ -214,6 +215,7 @@ final class NodeStorage {
         if (usableBytes < Long.MAX_VALUE) {
             usableBytes = Long.MAX_VALUE;
             disk.setFull(false);
+            blobs.setFull(false);
             look();
         }
     }

@@ -114,7 +114,7 @@ final class OperatorDesk implements OperatorWorld {
             }
             case CHANGE -> {
                 MembershipChange change = request.change();
-                world.oracles().membershipAsked(node.id(), change);
+                node.monitor().changeRequested(change);
                 OutcomeOracle.Request pending = world.outcomes().asked(node.id(), "a membership change", world.now());
                 node.replica().changeMembership(change, outcome -> {
                     pending.answered();

@@ -301,6 +301,10 @@ public final class ScenarioRun {
                         .add(node.process().stateDigest().low());
             }
         }
+        int leader = world.oracles().leader();
+        if (settled && world.served() != null && leader != 0) {
+            world.served().oracles().settled(world.served().server(leader).machine());
+        }
         Judgement judgement = world.history().judge();
         if (judgement.verdict() == Verdict.UNKNOWN) {
             world.report(

@@ -229,7 +229,7 @@ final class ServedCluster implements Environment {
     @Override
     public void membershipAsked(int node, MembershipChange change) {
         asked.add(change);
-        world.oracles().membershipAsked(node, change);
+        world.node(node).monitor().changeRequested(change);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.LogStart;
@@ -53,6 +54,7 @@ final class World implements ViolationSink {
     private final HistoryRecorder history;
 
     private final Proposals proposals;
+    private final MalformedCommands malformedCommands = new MalformedCommands(this);
     private final FaultInjector faults;
     private final CalmMonitor calm;
     private final OperatorDesk desk;
@@ -112,7 +114,8 @@ final class World implements ViolationSink {
                 draws.bits(Concern.CORE, id, incarnation, 0),
                 scenario.machines().get(id - 1).electionPriority(),
                 spec.hasLeases() ? new ClockBound(spec.leaseDriftPpm()) : null,
-                capabilities);
+                capabilities,
+                Objects.requireNonNullElse(spec.internalLimits(), InternalLimits.DEFAULT));
         return new ReplicaOptions(
                 core,
                 spec.snapshotEntries(),
@@ -169,6 +172,10 @@ final class World implements ViolationSink {
 
     Proposals proposals() {
         return proposals;
+    }
+
+    MalformedCommands malformedCommands() {
+        return malformedCommands;
     }
 
     FaultInjector faults() {

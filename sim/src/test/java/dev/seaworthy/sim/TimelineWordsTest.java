@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that timelines are readable, in runs in which everything happens. */
 class TimelineWordsTest {
-    private static final long SEEDS = 12;
+    private static final long SEEDS = 24;
 
     private static List<String> lines() {
         List<String> lines = new ArrayList<>();

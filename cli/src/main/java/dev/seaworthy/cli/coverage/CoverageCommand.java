@@ -10,8 +10,11 @@ import dev.seaworthy.cli.common.PoolWorkers;
 import dev.seaworthy.cli.common.ProgressLine;
 import dev.seaworthy.cli.common.Surroundings;
 import dev.seaworthy.cli.sim.SeedRange;
+import dev.seaworthy.sim.campaign.EndlessRunException;
+import dev.seaworthy.sim.campaign.RunLimit;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.scenario.Portfolio;
+import dev.seaworthy.sim.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -108,8 +111,7 @@ public final class CoverageCommand implements Callable<Integer> {
                 TimeUnit.SECONDS.toNanos(10));
         Runnable job = () -> {
             for (long seed = next.getAndIncrement(); seed <= seeds.to(); seed = next.getAndIncrement()) {
-                if (runs.run(surroundings.simulator().scenario(seed, Portfolio.DEFAULT), null)
-                        .isPresent()) {
+                if (fails(runs, seed)) {
                     failed.add(seed);
                 }
                 synchronized (progress) {
@@ -126,6 +128,18 @@ public final class CoverageCommand implements Callable<Integer> {
         }
         progress.erase();
         return failed;
+    }
+
+    private boolean fails(Runs runs, long seed) {
+        Scenario scenario = surroundings.simulator().scenario(seed, Portfolio.DEFAULT);
+        try {
+            return RunLimit.DEFAULT.run(() -> runs.run(scenario, null)).isPresent();
+        } catch (EndlessRunException endless) {
+            return true;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     private void print(PrintWriter out, List<ModuleCoverage> modules, SortedSet<Long> failed) {

@@ -15,19 +15,17 @@ import org.junit.jupiter.api.Test;
 class CoverageCommandTest {
     /** In per cent, what the seeds reach, rounded down. Raise them when the simulator reaches more. */
     private static final Map<String, Integer> FLOORS =
-            Map.of("engine", 77, "kv", 85, "server", 93, "retry", 91, "storage", 39);
+            Map.of("engine", 82, "kv", 90, "server", 94, "retry", 92, "storage", 43);
 
     @Test
-    void coverageOfTheFirstSeedsDoesNotFall() {
-        JsonNode modules = Shell.run("sim", "coverage", "--seeds", "1..200", "--json")
-                .expect(0)
-                .json()
-                .get("modules");
+    void coverageOfTheDefaultSeedsDoesNotFall() {
+        JsonNode modules =
+                Shell.run("sim", "coverage", "--json").expect(0).json().get("modules");
         List<String> fallen = FLOORS.keySet().stream()
                 .filter(name -> percent(modules.get(name)) < FLOORS.get(name))
                 .map(name -> name + " is at " + percent(modules.get(name)) + " %, below " + FLOORS.get(name))
                 .toList();
-        assertEquals(List.of(), fallen, "./seaworthy sim coverage --seeds 1..200 --missed MODULE lists the lines");
+        assertEquals(List.of(), fallen, "./seaworthy sim coverage --missed MODULE lists the lines");
     }
 
     private static double percent(JsonNode module) {

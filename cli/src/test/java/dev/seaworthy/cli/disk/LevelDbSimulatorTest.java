@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LevelDbSimulatorTest {
     /** Seeds whose power failures tear batches. */
-    private static final long[] SEEDS = {14, 161};
+    private static final long[] SEEDS = {1, 35};
 
     private final RaftSimulator simulated = new RaftSimulator();
 

@@ -48,7 +48,7 @@ final class Rehearsal implements AutoCloseable {
             Map.entry("torture --time 60s --nodes 5 --seed 4", "TortureCommandTest"),
             Map.entry("torture --zoo read-without-quorum --faults pause,partition", "TortureCommandTest"),
             // A minute where others work, too; the replay below it shows that this seed fails.
-            Map.entry("shrink 403 --zoo due-snapshot-forgotten", "ShrinkCommandTest"),
+            Map.entry("shrink 10 --zoo due-snapshot-forgotten", "ShrinkCommandTest"),
             Map.entry(
                     "campaign --master spark://spark.example:7077 --seeds 1..1000000 --out night", "SparkClusterTest"),
             // They need an etcd.
@@ -68,8 +68,7 @@ final class Rehearsal implements AutoCloseable {
             Map.entry("check --checker knossos --classpath /opt/knossos/* history.edn", "CheckCommandTest"),
             // They write into the sources, or take hours.
             Map.entry("zoo --only stale-vote-reply-counted --corpus sim/src/test/resources/corpus", "ZooCommandTest"),
-            Map.entry("zoo mutants --sample 240", "MutantHuntTest"),
-            Map.entry("zoo --steer --json", "ZooCommandTest"));
+            Map.entry("zoo mutants --sample 240", "MutantHuntTest"));
 
     private static final Set<String> LONG = Set.of("cluster", "torture", "doctor");
 
@@ -77,7 +76,7 @@ final class Rehearsal implements AutoCloseable {
     static final Map<String, Integer> ENDS = Map.of(
             "explore --zoo 013 --elections 1 --late-syncs 1 -o found.json",
             1,
-            "replay 403 --zoo due-snapshot-forgotten --html report.html",
+            "replay 10 --zoo due-snapshot-forgotten --html report.html",
             1,
             "recover --force-new-cluster --config node-1/node.properties",
             2);

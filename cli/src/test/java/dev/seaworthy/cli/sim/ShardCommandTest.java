@@ -59,7 +59,8 @@ class ShardCommandTest {
         JsonNode merged =
                 Shell.run("sim", "merge", folder.toString(), "--json").expect(0).json();
         assertEquals(alone, counts(merged));
-        assertTrue(merged.get("probes").get("ReplicaProbe.LOG_TRUNCATED").asInt() > 1, merged::toString);
+        assertTrue(
+                merged.get("probes").get("ReplicaProbe.LOST_ENTRIES_RECOVERED").asInt() > 1, merged::toString);
     }
 
     @Test

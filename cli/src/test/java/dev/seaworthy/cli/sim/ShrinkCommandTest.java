@@ -18,6 +18,7 @@ import dev.seaworthy.sim.shrink.Shrinker;
 import dev.seaworthy.sim.shrink.Shrunk;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +38,14 @@ class ShrinkCommandTest {
         Violation violation = broken.run(scenario, null).orElseThrow();
         assertTrue(violation.isAs(scenario.expect()), violation::toString);
 
-        Scenario noisy = ScenarioGenerator.generate(scenario.seed(), 0).expecting(scenario.expect());
+        Scenario noisy = LongStream.rangeClosed(1, 200)
+                .mapToObj(seed -> ScenarioGenerator.generate(seed, 0).expecting(scenario.expect()))
+                .filter(it -> it.server() == null)
+                .filter(it -> broken.run(it, null)
+                        .filter(found -> found.isAs(scenario.expect()))
+                        .isPresent())
+                .findFirst()
+                .orElseThrow();
         Shrunk alone = shrink(broken, Probe.IN_TURN, noisy);
         try (ThreadProbe four = new ThreadProbe(4)) {
             assertEquals(alone, shrink(broken, four, noisy));

@@ -31,6 +31,9 @@ public final class SimBlobs {
 
     private Handle handle;
     private boolean failsRead;
+    private int failsAfter = -1;
+    private boolean full;
+    private boolean lacksDescriptors;
 
     private record Step(long operation, String name, Blob blob) {}
 
@@ -88,6 +91,32 @@ public final class SimBlobs {
     /** Sets whether the next read fails. */
     public void failNextRead(boolean fails) {
         failsRead = fails;
+    }
+
+    /** Makes one append, sync, rename or deletion fail after so many successful ones; negative for never. */
+    public void failAfter(int changes) {
+        failsAfter = changes;
+    }
+
+    /** Sets whether appends fail for lack of space. */
+    public void setFull(boolean isFull) {
+        full = isFull;
+    }
+
+    /** Whether the process has no file descriptors. */
+    public boolean lacksDescriptors() {
+        return lacksDescriptors;
+    }
+
+    /** Sets whether new drafts, and syncs of their names, fail for lack of file descriptors. */
+    public void setLacksDescriptors(boolean lacks) {
+        lacksDescriptors = lacks;
+    }
+
+    private void mayFail(String change) {
+        if (failsAfter >= 0 && --failsAfter < 0) {
+            throw new InjectedErrorException("the disk cannot " + change + " a snapshot: input/output error");
+        }
     }
 
     /** How many blobs there are. */
@@ -180,10 +209,15 @@ public final class SimBlobs {
     private final class Handle implements BlobStore {
         /** Why the handle refuses every call; null while it is usable. */
         private String refusal;
+        /** False while the process starts, which always has file descriptors. */
+        private boolean hasPublished;
 
         @Override
         public Draft draft() {
             refuseUnlessUsable();
+            if (lacksDescriptors) {
+                throw new StoreException("a snapshot cannot be created: Too many open files");
+            }
             return new SimDraft(this);
         }
 
@@ -217,6 +251,7 @@ public final class SimBlobs {
             checkName(name);
             refuseUnlessUsable();
             if (named.containsKey(name)) {
+                mayFail("delete");
                 step(name, null);
             }
         }
@@ -224,6 +259,10 @@ public final class SimBlobs {
         @Override
         public void syncNames() {
             refuseUnlessUsable();
+            if (lacksDescriptors && hasPublished) {
+                throw new StoreException("the directory cannot be opened: Too many open files");
+            }
+            mayFail("sync the name of");
             namesAsked = ++operations;
         }
 
@@ -270,6 +309,10 @@ public final class SimBlobs {
         @Override
         public void append(byte[] bytes, int from, int count) {
             refuseUnlessUsable();
+            if (full) {
+                throw new StoreException("a snapshot cannot be written: No space left on device");
+            }
+            mayFail("write");
             int before = blob.bytes.length;
             blob.bytes = Arrays.copyOf(blob.bytes, before + count);
             System.arraycopy(bytes, from, blob.bytes, before, count);
@@ -279,6 +322,7 @@ public final class SimBlobs {
         @Override
         public void sync() {
             refuseUnlessUsable();
+            mayFail("sync");
             blob.askedBytes = blob.bytes.length;
             blob.askedAt = ++operations;
         }
@@ -287,6 +331,8 @@ public final class SimBlobs {
         public void publish(String name) {
             checkName(name);
             refuseUnlessUsable();
+            mayFail("rename");
+            owner.hasPublished = true;
             ended = true;
             step(name, blob);
         }

@@ -66,6 +66,22 @@ public sealed interface DiskEvent extends NodeEvent {
         }
     }
 
+    /** A snapshot cannot be saved for lack of space or file descriptors, and will be tried again. */
+    record SnapshotPostponed(int node, long index) implements DiskEvent {
+        @Override
+        public String line() {
+            return "postpones its snapshot of index " + index;
+        }
+    }
+
+    /** A chunk of the leader's snapshot cannot be stored, for the same reasons. */
+    record ChunkDropped(int node, long index) implements DiskEvent {
+        @Override
+        public String line() {
+            return "drops a chunk of the snapshot of index " + index;
+        }
+    }
+
     /** The node judges its disk anew. */
     record ConditionChanged(int node, String condition) implements DiskEvent {
         @Override

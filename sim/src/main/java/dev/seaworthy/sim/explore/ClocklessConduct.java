@@ -20,7 +20,7 @@ final class ClocklessConduct {
     private boolean leads;
 
     ClocklessConduct(Oracles oracles, CoreOptions options) {
-        conduct = new Conduct(oracles, options, nowNanos);
+        conduct = new Conduct(oracles, options, nowNanos, /* judgesEvidence= */ false);
         timeoutNanos = options.limits().electionTimeoutMaxNanos();
     }
 

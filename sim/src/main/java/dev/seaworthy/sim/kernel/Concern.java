@@ -55,9 +55,11 @@ public enum Concern {
     /** What an operation of a served run does. */
     CALL(26),
     /** The options of a segment store, and the faults of its files. */
-    SEGMENTS(27);
+    SEGMENTS(27),
+    /** Which commands are corrupted, and how. */
+    MALFORMED(28);
 
-    static final int CODE_MAX = 27;
+    static final int CODE_MAX = 28;
 
     private final int code;
 

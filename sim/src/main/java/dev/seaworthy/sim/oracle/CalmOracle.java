@@ -27,6 +27,8 @@ public final class CalmOracle {
 
     /** How many delays and syncs in a row are allowed for on top of that: a probe for each of several terms. */
     private static final int PATIENCE_DELAYS = 16;
+    /** In a fast cluster, so many messages and syncs in a row fit into the shortest election timeout. */
+    private static final int FAST_STEPS = 30;
 
     /**
      * How far a member has come.
@@ -46,6 +48,8 @@ public final class CalmOracle {
 
     private final ViolationSink sink;
     private final long patienceNanos;
+    /** Whether no message is lost, and confirming a read takes a small part of its timeout. */
+    private final boolean isFast;
 
     /** By node: its standing at the last look if it was behind then, and since when it has not moved. */
     private Standing[] behind;
@@ -68,6 +72,10 @@ public final class CalmOracle {
         // Two more timeouts for each per cent of the messages that is lost.
         long timeouts = PATIENCE_TIMEOUTS + (network.lossPpm() + 4_999L) / 5_000;
         patienceNanos = timeouts * scenario.limits().electionTimeoutMaxNanos() + PATIENCE_DELAYS * delayNanos;
+        long stepNanos =
+                network.delayMinNanos() + network.delayMeanNanos() + disk.syncMinNanos() + disk.syncMeanNanos();
+        isFast = network.hasNoNoise()
+                && FAST_STEPS * stepNanos < scenario.limits().electionTimeoutMinNanos();
         behind = new Standing[scenario.nodes() + 1];
         movedNanos = new long[scenario.nodes() + 1];
     }
@@ -108,6 +116,17 @@ public final class CalmOracle {
             expectMove(nowNanos, leader, was != null && was.appliedIndex() == leader.appliedIndex(), "LEADER_STUCK");
         }
         expectNoDebt(nowNanos, leader);
+    }
+
+    /** A member that had all entries which a read needs has let the read time out. */
+    public void readTimedOut(int node, long leaderTerm, long askedNanos) {
+        if (term == leaderTerm && calmSinceNanos <= askedNanos && isFast) {
+            sink.report(
+                    PROGRESS,
+                    "NEEDLESS_TIMEOUT",
+                    Sentence.node(node),
+                    " lets a read time out, although it is up to date, no message is lost and no fault is active");
+        }
     }
 
     /** A leader has stepped down because of its disk, although no fault has affected any disk since its election. */

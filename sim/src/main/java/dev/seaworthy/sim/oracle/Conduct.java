@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.oracle;
 
+import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Message;
@@ -21,6 +22,8 @@ public final class Conduct {
             CampaignOracle.CAMPAIGN,
             ReplyOracle.REPLY,
             FlowOracle.FLOW,
+            ReadConfirmationOracle.READ_CONFIRMED,
+            RollCallOracle.ROLL_CALL,
             CalmOracle.PROGRESS,
             SnapshotScheduleOracle.SNAPSHOT_SCHEDULE);
 
@@ -31,6 +34,10 @@ public final class Conduct {
 
     /** Null unless the process leads. */
     private FlowOracle flow;
+    /** Null unless the process leads and {@link #judgesEvidence}. */
+    private LeaderOracles leader;
+
+    private final boolean judgesEvidence;
 
     private boolean halted;
 
@@ -39,8 +46,46 @@ public final class Conduct {
      */
     private long syncedSinceNanos = Long.MAX_VALUE;
 
+    /** The oracles of one term as leader that check the evidence for its reads, commits and changes of voters. */
+    private record LeaderOracles(
+            ProcessGhost process, AnsweredRounds rounds, ReadConfirmationOracle reads, RollCallOracle rollCalls) {
+        static LeaderOracles of(ProcessGhost process) {
+            AnsweredRounds rounds = new AnsweredRounds(process);
+            return new LeaderOracles(
+                    process, rounds, new ReadConfirmationOracle(process, rounds), new RollCallOracle(process, rounds));
+        }
+
+        void received(Message message) {
+            rounds.received(message);
+            reads.received(message);
+        }
+
+        void decided(Effect effect) {
+            rounds.decided(effect);
+            reads.decided(effect);
+            rollCalls.decided(effect);
+            if (effect instanceof Effect.AdvanceCommit commit
+                    && process.termAt(commit.commitIndex()) != process.hardState.term()) {
+                // §5.4.2: such an entry can still be replaced, however many replicas have it.
+                process.report(
+                        FlowOracle.FLOW, "EARLIER_TERM_COUNTED", " commits an entry of an earlier term by counting");
+            }
+        }
+    }
+
     /** Begins to watch a process that starts now. */
     public Conduct(Oracles oracles, CoreOptions options, long nowNanos) {
+        this(oracles, options, nowNanos, true);
+    }
+
+    /**
+     * The same, for the explorer, too.
+     *
+     * @param judgesEvidence whether to check a leader's reads, commits and changes of voters against what it has sent
+     *     and received. The explorer does not report all sends, and reaches the harm of these mistakes anyway
+     */
+    public Conduct(Oracles oracles, CoreOptions options, long nowNanos, boolean judgesEvidence) {
+        this.judgesEvidence = judgesEvidence;
         process = new ProcessGhost(oracles.ghost(), options);
         process.nowNanos = nowNanos;
         grants = new GrantOracle(process);
@@ -63,6 +108,13 @@ public final class Conduct {
         syncedSinceNanos = Math.min(syncedSinceNanos, submittedNanos);
     }
 
+    /** The replica is asked to change the members. */
+    public void onChangeRequested(Configuration target) {
+        if (leader != null) {
+            leader.rollCalls().requested(target);
+        }
+    }
+
     /** The replica is about to handle a message. */
     public void onReceived(Message message) {
         if (isOver()) {
@@ -76,6 +128,9 @@ public final class Conduct {
             replies.received(message);
             if (flow != null && message.term() == process.hardState.term()) {
                 flow.received(message);
+                if (leader != null) {
+                    leader.received(message);
+                }
             }
         }
     }
@@ -88,6 +143,9 @@ public final class Conduct {
         }
         if (flow != null) {
             flow.decided(effect);
+        }
+        if (leader != null) {
+            leader.decided(effect);
         }
         if (effect instanceof Effect.Send send) {
             grants.sends(send.message());
@@ -110,6 +168,7 @@ public final class Conduct {
         } else if (effect instanceof Effect.ChangeRole change) {
             campaigns.becomes(change.role());
             flow = change.role() == RoleName.LEADER ? new FlowOracle(process) : null;
+            leader = flow != null && judgesEvidence ? LeaderOracles.of(process) : null;
             process.role = change.role();
             process.leaderId = change.leaderId();
         }

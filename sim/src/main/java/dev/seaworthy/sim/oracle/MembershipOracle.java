@@ -65,7 +65,10 @@ final class MembershipOracle {
     }
 
     void answered(int node, MembershipChange change, ProposalOutcome outcome) {
-        boolean wasBegun = !asked.get(node).remove(change) && begun.get(node).remove(change);
+        // Of two equal requests, the one that has begun is the one that commits.
+        boolean wasBegun =
+                outcome instanceof ProposalOutcome.Committed && begun.get(node).remove(change)
+                        || !asked.get(node).remove(change) && begun.get(node).remove(change);
         if (outcome instanceof ProposalOutcome.Refused refused && wasBegun) {
             ghost.report(
                     MEMBERSHIP,

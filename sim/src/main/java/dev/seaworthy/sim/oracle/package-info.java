@@ -30,7 +30,8 @@
  *   <li>OneVotePerTerm: a member votes for two candidates in one term ({@code VoteOracle})
  *   <li>TermIsMonotonic: the term or incarnation on a disk decreases ({@code VoteOracle})
  *   <li>VoteDenied: a vote is denied without a valid reason ({@code DenialOracle})
- *   <li>Identity: a node sends messages as another member ({@code IdentityOracle})
+ *   <li>Identity: a node sends messages as another member, or misjudges which members the cluster began with
+ *       ({@code IdentityOracle})
  *   <li>DurableOnQuorum: a committed or acknowledged entry is not on the disks of a quorum ({@code QuorumOracle})
  *   <li>Recovery: a replica votes or campaigns before it has recovered what its disk lost, or ends its recovery too
  *       early ({@code RecoveryOracle})
@@ -51,13 +52,15 @@
  *   <li>Watches: a watcher misses an event, gets it twice or in part, or is told too early that it has got everything
  *       (in {@code server.oracle}, with the other properties of served runs)
  *   <li>PeerContract: a replica sends a message that no correct replica sends ({@code EffectMonitor})
+ *   <li>Fork: a copy of a core differs from the core ({@code ForkOracle})
  *   <li>Halt: a replica finds one of its own invariants broken ({@code EffectMonitor})
  *   <li>Outcome: a request to a running replica has two outcomes, or a linearizable read has none in time
  *       ({@code OutcomeOracle})
  *   <li>Disk: a replica's disk has an error that no fault caused, such as a file that the replica itself deleted
  *       ({@code DiskErrors}, outside this package)
  *   <li>Liveness: a healed cluster does not come to rest in time ({@code LivenessOracle})
- *   <li>Progress: a member stands still, or owes an outcome, while no fault is active ({@code CalmOracle})
+ *   <li>Progress: a member stands still, owes an outcome, or lets a read time out while no fault is active
+ *       ({@code CalmOracle})
  * </ul>
  *
  * <p>Those properties are about harm. {@link dev.seaworthy.sim.oracle.Conduct} is the entry point to the ones about its
@@ -68,9 +71,12 @@
  *       ({@code GrantOracle})
  *   <li>Campaign: a replica campaigns too early, or with neither pre-votes nor an order ({@code CampaignOracle})
  *   <li>Reply: a request has no answer, or one that it does not justify ({@code ReplyOracle})
+ *   <li>ReadConfirmed: a leader confirms a read with neither a quorum nor a lease ({@code ReadConfirmationOracle})
+ *   <li>RollCall: a leader changes the voters before a majority of the new ones has answered ({@code RollCallOracle})
  *   <li>SnapshotSchedule: a snapshot is taken earlier or later than the options say ({@code SnapshotScheduleOracle})
  *   <li>Flow: a leader sends too much or too little, or misjudges whether it has a quorum ({@code FlowOracle}); it
- *       reads the same entries more often than it has peers ({@code LogDevice})
+ *       reads the same entries more often than it has peers ({@code LogReadOracle}); it commits an entry of an earlier
+ *       term by counting ({@code Conduct})
  * </ul>
  *
  * <p>Injected faults can wipe a disk, or remove acknowledged entries from it. {@code Losses} keeps track of this, so

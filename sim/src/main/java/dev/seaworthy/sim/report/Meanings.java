@@ -14,6 +14,8 @@ final class Meanings {
             "a call runs as the user who sent it, needs that user's permissions, and is not rejected with them",
             "Availability",
             "in a calm cluster, no call times out or fails for a transient cause",
+            "Backup",
+            "a backup is summarized, restored and converted without a change to its data",
             "CallOutcome",
             "every call ends exactly once and by its deadline",
             "Campaign",
@@ -46,6 +48,8 @@ final class Meanings {
             "holders of a lock write one after the other, each with a greater fencing revision",
             "Flow",
             "a leader sends what a member lacks, once and within the limits, and leads only while a quorum answers",
+            "Fork",
+            "a copy of a core equals the core",
             "Halt",
             "no replica finds one of its own invariants violated",
             "HeldLease",
@@ -92,6 +96,8 @@ final class Meanings {
             "while no fault is active, members catch up, entries are committed and requests end",
             "Quota",
             "a full store takes no more data, and one with space does not reject it",
+            "ReadConfirmed",
+            "a leader confirms a read only by a quorum that has answered since it arrived, or by a lease",
             "ReadIndex",
             "a linearizable read sees everything that was committed before the client asked",
             "ReadYourWrites",
@@ -101,6 +107,8 @@ final class Meanings {
                     + " a replica that lost nothing starts normally",
             "Reply",
             "every request is answered, and a follower acknowledges and commits only what the message proves",
+            "RollCall",
+            "a leader changes the voters only after a majority of the new ones has answered since the request",
             "SessionsBounded",
             "sessions and stored answers stay within their limits",
             "SharedArrays",
@@ -162,6 +170,9 @@ final class Meanings {
             case READ_ERROR -> "a read from the disk fails";
             case WRITE_ERROR -> "a write or sync fails";
             case FULL_DISK -> "the disk has no space for entries";
+            case SNAPSHOT_ERROR -> "a write, sync, rename or deletion of a snapshot file fails";
+            case FILE_SHORTAGE -> "the process has no file descriptor for a new snapshot";
+            case MALFORMED_COMMANDS -> "corrupted commands are proposed";
             case CLOG -> "links hold messages back and deliver them all at the end";
             case BANDWIDTH -> "links carry few bytes per second";
             case BIT_FLIP -> "bits of messages change on the way";

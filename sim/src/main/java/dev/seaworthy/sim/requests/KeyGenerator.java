@@ -58,7 +58,7 @@ public final class KeyGenerator {
     }
 
     /** Draws only if the feature is enabled, so that a scenario without it keeps its meaning. */
-    boolean uses(RequestFeature feature, int percent) {
+    public boolean uses(RequestFeature feature, int percent) {
         return features.contains(feature) && draws.percent(percent);
     }
 

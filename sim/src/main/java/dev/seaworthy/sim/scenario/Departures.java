@@ -90,6 +90,9 @@ public final class Departures {
             words.add(String.format(
                     Locale.ROOT, "snapshots spaced by their cost, up to %,d bytes", replica.snapshotLogBytesMax()));
         }
+        if (replica.internalLimits() != null) {
+            words.add("replicas have other internal limits");
+        }
         number("bytes of the log cached in memory", replica.logCacheBytesMax(), ReplicaSpec.PLAIN.logCacheBytesMax());
     }
 
@@ -148,6 +151,9 @@ public final class Departures {
         }
         if (!server.watchLimits().equals(plain.watchLimits())) {
             words.add("watches have other limits");
+        }
+        if (server.storeLimits() != null) {
+            words.add("the store has other limits");
         }
         server.relayNodes().forEach(node -> words.add("n" + node + " does not announce forwarding"));
         share(server.etcdClientPpm(), "of clients follow the rules of etcd's Go client");

@@ -41,7 +41,8 @@ final class Dice {
         LATENCY(26),
         SERVER(27),
         SERVED_WORKLOAD(28),
-        SERVER_FAULTS(29);
+        SERVER_FAULTS(29),
+        INTERNAL_LIMITS(30);
 
         private final int code;
 

@@ -10,6 +10,7 @@ package dev.seaworthy.sim.scenario;
  * @param mergeBytesMax the size up to which waiting batches are merged, by the log queue of production. Null for a log
  *     without a queue, which writes each batch at once
  * @param queueBatchesMax how many batches may wait in that queue before the disk is busy; null for the default
+ * @param snapshotsNeedSpace true if a full disk also affects snapshots; null or false if it affects only the log
  */
 public record DiskSpec(
         long syncMinNanos,
@@ -17,13 +18,25 @@ public record DiskSpec(
         long readMeanNanos,
         long snapshotMeanNanos,
         Long mergeBytesMax,
-        Integer queueBatchesMax) {
+        Integer queueBatchesMax,
+        Boolean snapshotsNeedSpace) {
     /** Every operation takes no time. */
     public static final DiskSpec PLAIN = new DiskSpec(0, 0, 0, 0);
 
     /** A disk whose log has no queue. */
     public DiskSpec(long syncMinNanos, long syncMeanNanos, long readMeanNanos, long snapshotMeanNanos) {
         this(syncMinNanos, syncMeanNanos, readMeanNanos, snapshotMeanNanos, null, null);
+    }
+
+    /** A disk that always has space for snapshots. */
+    public DiskSpec(
+            long syncMinNanos,
+            long syncMeanNanos,
+            long readMeanNanos,
+            long snapshotMeanNanos,
+            Long mergeBytesMax,
+            Integer queueBatchesMax) {
+        this(syncMinNanos, syncMeanNanos, readMeanNanos, snapshotMeanNanos, mergeBytesMax, queueBatchesMax, null);
     }
 
     public DiskSpec {
@@ -40,6 +53,12 @@ public record DiskSpec(
 
     /** This disk with other latencies and the same queue. */
     public DiskSpec withTimes(long syncMin, long syncMean, long readMean, long snapshotMean) {
-        return new DiskSpec(syncMin, syncMean, readMean, snapshotMean, mergeBytesMax, queueBatchesMax);
+        return new DiskSpec(
+                syncMin, syncMean, readMean, snapshotMean, mergeBytesMax, queueBatchesMax, snapshotsNeedSpace);
+    }
+
+    /** Whether a full disk also affects snapshots. */
+    public boolean limitsSnapshots() {
+        return Boolean.TRUE.equals(snapshotsNeedSpace);
     }
 }

@@ -89,7 +89,16 @@ public enum FaultKind {
     /** Clients leave out the writes that are due, so that the logs of members that are cut off do not fall behind. */
     READ_ONLY,
     /** A calm period: the faults of machines and networks end, and none begins. */
-    LULL;
+    LULL,
+    /**
+     * One of the next writes, syncs, renames or deletions of a snapshot file fails. The replica halts and restarts when
+     * the fault ends.
+     */
+    SNAPSHOT_ERROR,
+    /** The process has no file descriptor for a new snapshot until the fault ends. */
+    FILE_SHORTAGE,
+    /** A program proposes corrupted copies of earlier commands. */
+    MALFORMED_COMMANDS;
 
     /** Whether this is a phase of the whole run, which is long and is drawn apart from the other faults. */
     public boolean isPhase() {
@@ -121,6 +130,6 @@ public enum FaultKind {
 
     /** Whether the fault is armed first and strikes only when the process next uses its disk. */
     public boolean liesInWait() {
-        return this == READ_ERROR || this == WRITE_ERROR;
+        return this == READ_ERROR || this == WRITE_ERROR || this == SNAPSHOT_ERROR;
     }
 }

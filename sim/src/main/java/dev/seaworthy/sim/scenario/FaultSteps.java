@@ -137,6 +137,11 @@ final class FaultSteps {
         plan.on(after.apply(stallNanos - 1), FULL_DISK, null, AN_ELECTION.drawNanos(dice, plan));
     }
 
+    /** For a while, no member can create a snapshot file, neither for its own state nor for its leader's. */
+    static void lackDescriptors(Dice dice, FaultPlan plan, int nth) {
+        plan.at(someTime(dice, plan), FaultKind.FILE_SHORTAGE, null, 0, AN_ELECTION.drawNanos(dice, plan));
+    }
+
     static void crashVoter(Dice dice, FaultPlan plan, int nth) {
         long atNanos = someTime(dice, plan);
         long node = dice.between(1, plan.voters());

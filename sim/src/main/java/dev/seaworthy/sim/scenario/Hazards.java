@@ -97,9 +97,19 @@ public final class Hazards {
         return switch (kind) {
             case CRASH, KILL, PAUSE, UPGRADE, REBOOT, SUSPEND -> "process";
             case PARTITION, LOSS, DUPLICATION, DELAY, CLOG, BANDWIDTH, BIT_FLIP, RESET, STALE, ECHO -> "network";
-            case SLOW_DISK, STALL_DISK, WIPE, LOSE_SUFFIX, BIT_ROT, HOLE, READ_ERROR, WRITE_ERROR, FULL_DISK -> "disk";
+            case SLOW_DISK,
+                    STALL_DISK,
+                    WIPE,
+                    LOSE_SUFFIX,
+                    BIT_ROT,
+                    HOLE,
+                    READ_ERROR,
+                    WRITE_ERROR,
+                    FULL_DISK,
+                    SNAPSHOT_ERROR,
+                    FILE_SHORTAGE -> "disk";
             case CLOCK_JUMP -> "clock";
-            case IDLE, READ_ONLY -> "clients";
+            case IDLE, READ_ONLY, MALFORMED_COMMANDS -> "clients";
             case LULL -> "lull";
         };
     }

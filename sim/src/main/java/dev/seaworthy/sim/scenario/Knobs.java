@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.Draws;
@@ -123,7 +124,8 @@ final class Knobs {
         boolean frequent = wishes.contains(Wish.FREQUENT_SNAPSHOTS);
         int snapshotEntries = snapshots.logUniform(4, frequent ? 12 : 60);
         Dice cache = dice(Dice.Part.CACHE);
-        long logCacheBytesMax = cache.chance(50) ? cache.logUniform(1L, 2_000L) - 1 : 64L << 20;
+        long logCacheBytesMax =
+                cache.chance(wishes.contains(Wish.SLOW_READS) ? 95 : 50) ? cache.logUniform(1L, 2_000L) - 1 : 64L << 20;
         Dice leases = dice(Dice.Part.LEASES);
         boolean leased = wishes.contains(Wish.LEASES) ? leases.chance(90) : leases.chance(25);
         return new ReplicaSpec(
@@ -132,7 +134,15 @@ final class Knobs {
                 leased ? driftBoundPpm(machines) : ReplicaSpec.NO_LEASES,
                 SLOW_TURNS_PPM,
                 cache.chance(30) ? cache.logUniform(1L, 2_000L) - 1 : null,
-                snapshots.chance(40) ? snapshots.logUniform(300L, frequent ? 1_500L : 12_000L) : null);
+                snapshots.chance(40) ? snapshots.logUniform(300L, frequent ? 1_500L : 12_000L) : null,
+                internalLimits());
+    }
+
+    private InternalLimits internalLimits() {
+        Dice dice = dice(Dice.Part.INTERNAL_LIMITS);
+        return dice.chance(35)
+                ? new InternalLimits(dice.logUniform(50L, 3_000L), dice.logUniform(1, 40), dice.logUniform(1, 40))
+                : null;
     }
 
     /** The tightest drift bound that holds for all clocks: how much faster the fastest runs than the slowest. */
@@ -187,14 +197,15 @@ final class Knobs {
         Dice dice = dice(Dice.Part.DISK);
         long slowestNanos = limits.electionTimeoutMinNanos() / (movesSlowly(limits) ? 80 : 12);
         Dice queue = dice(Dice.Part.LOG_QUEUE);
-        boolean queued = queue.chance(75);
+        boolean queued = queue.chance(wishes.contains(Wish.UNQUEUED_LOG) ? 25 : 80);
         return new DiskSpec(
                 dice.logUniform(10_000L, slowestNanos / 2),
                 dice.logUniform(20_000L, slowestNanos),
-                dice.logUniform(10_000L, slowestNanos),
+                dice.logUniform(wishes.contains(Wish.SLOW_READS) ? slowestNanos / 2 : 10_000L, slowestNanos),
                 dice.logUniform(100_000L, limits.electionTimeoutMaxNanos()),
                 queued ? queue.logUniform(200L, 200_000L) : null,
-                queued && queue.chance(30) ? queue.logUniform(2, 50) : null);
+                queued && queue.chance(30) ? queue.logUniform(2, 50) : null,
+                /* snapshotsNeedSpace= */ true);
     }
 
     List<MachineSpec> machines(int nodes) {

@@ -37,7 +37,8 @@ record Latencies(NetworkSpec network, DiskSpec disk) {
                 disk.readMeanNanos(),
                 disk.snapshotMeanNanos(),
                 disk.mergeBytesMax() == null ? null : Math.max(SLOW_MERGE_BYTES_MIN, disk.mergeBytesMax()),
-                disk.queueBatchesMax());
+                disk.queueBatchesMax(),
+                disk.snapshotsNeedSpace());
     }
 
     /** These limits with timeouts that are longer by a sync and a round trip. */

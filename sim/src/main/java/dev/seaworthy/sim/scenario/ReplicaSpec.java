@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
+import dev.seaworthy.engine.core.InternalLimits;
+
 /**
  * The setup of every replica, apart from its limits.
  *
@@ -13,6 +15,7 @@ package dev.seaworthy.sim.scenario;
  *     no limit
  * @param snapshotLogBytesMax spaces snapshots by their cost, as in {@link dev.seaworthy.engine.host.ReplicaOptions};
  *     null if {@code snapshotEntries} alone decides
+ * @param internalLimits null for the defaults
  */
 public record ReplicaSpec(
         int snapshotEntries,
@@ -20,7 +23,8 @@ public record ReplicaSpec(
         int leaseDriftPpm,
         Integer slowTurnsPpm,
         Long loadedBytesMax,
-        Long snapshotLogBytesMax) {
+        Long snapshotLogBytesMax,
+        InternalLimits internalLimits) {
     /** The value of {@code leaseDriftPpm} for no leases. */
     public static final int NO_LEASES = -1;
 
@@ -43,7 +47,7 @@ public record ReplicaSpec(
     /** A setup with a snapshot every {@code snapshotEntries}, whatever it costs. */
     public ReplicaSpec(
             int snapshotEntries, long logCacheBytesMax, int leaseDriftPpm, Integer slowTurnsPpm, Long loadedBytesMax) {
-        this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, slowTurnsPpm, loadedBytesMax, null);
+        this(snapshotEntries, logCacheBytesMax, leaseDriftPpm, slowTurnsPpm, loadedBytesMax, null, null);
     }
 
     public ReplicaSpec {

@@ -13,5 +13,11 @@ public enum RequestFeature {
     /** Empty values, equal values, and comparisons with values and leases that exist. */
     SHARED_VALUES,
     /** Transactions with more operations or comparisons in one list than the first releases allow. */
-    LONG_LISTS
+    LONG_LISTS,
+    /** Many compactions, at the newest revision, which overtake watchers and members that lag. */
+    FREQUENT_COMPACTIONS,
+    /**
+     * Watchers neither break their connections nor replace their watches, and so stay at a member that falls behind.
+     */
+    LONG_WATCHES
 }

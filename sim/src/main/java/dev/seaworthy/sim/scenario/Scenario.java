@@ -187,14 +187,14 @@ public record Scenario(
     }
 
     /** This scenario with another workload and server, and the faults that are aimed at it. */
-    Scenario served(WorkloadSpec calls, ServerSpec by, String name, List<Fault> allFaults) {
+    Scenario served(WorkloadSpec calls, ServerSpec by, int entryBytesMax, String name, List<Fault> allFaults) {
         return new Scenario(
                 format,
                 seed,
                 name,
                 nodes,
                 voters,
-                limits,
+                limits.withEntryBytesMax(entryBytesMax),
                 replica,
                 network,
                 disk,

@@ -22,6 +22,9 @@ import java.util.Locale;
  *       {@link Template} and {@link ServerTemplate}.
  * </ul>
  *
+ * <p>More than half of the seeds take their profile from a random {@link Recipe} instead, which adds four to twelve
+ * templates. Rare bugs need several faults at once, and such a run has many.
+ *
  * <p>A {@link Portfolio} may select a single profile, among them <b>calm</b> and <b>corpus</b>, which are not in the
  * mixture, and may exclude hazards. Excluding a hazard leaves the other settings of a scenario unchanged.
  *
@@ -33,14 +36,18 @@ public final class ScenarioGenerator {
     private static final int SWARM_PERCENT = 33;
     private static final int SLOW_PERCENT = 2;
 
+    private static final int RECIPE_PERCENT = 55;
     private static final int NODES_MAX = 9;
 
-    private static final int LEASED_PERCENT = 35;
-    private static final int WATCHED_PERCENT = 30;
+    private static final int LEASED_PERCENT = 27;
+    private static final int WATCHED_PERCENT = 22;
     private static final int LOCKED_PERCENT = 30;
     private static final int USERS_PERCENT = 20;
     private static final int SERVER_TEMPLATE_PERCENT = 50;
-    private static final int LONG_WORKLOAD_PERCENT = 40;
+    private static final int LAGGING_MEMBER_PERCENT = 60;
+    private static final int SMALL_ENTRIES_PERCENT = 20;
+    private static final int LONG_WORKLOAD_PERCENT = 25;
+    private static final int SERVED_OPERATIONS_PERCENT = 70;
     private static final int CALM_WORKLOAD_UNITS = 20;
     private static final long LEASED_STORM_NANOS_MIN = 3_000_000_000L;
 
@@ -57,7 +64,9 @@ public final class ScenarioGenerator {
         this.draws = new Draws(seed);
         Dice dice = dice(Dice.Part.PROFILE);
         int percent = dice.between(0, 99);
-        recipe = portfolio.recipe();
+        boolean mixed = portfolio.recipe() == null && portfolio.profile() == null;
+        boolean slow = percent >= 100 - SLOW_PERCENT;
+        recipe = mixed && !slow && dice.chance(RECIPE_PERCENT) ? Recipe.draw(seed) : portfolio.recipe();
         if (recipe != null) {
             profile = recipe.profile();
         } else if (portfolio.profile() != null) {
@@ -66,10 +75,8 @@ public final class ScenarioGenerator {
             profile = Profile.EVERYTHING;
         } else if (percent < EVERYTHING_PERCENT + SWARM_PERCENT) {
             profile = Profile.SWARM;
-        } else if (percent < EVERYTHING_PERCENT + SWARM_PERCENT + SLOW_PERCENT) {
-            profile = Profile.SLOW;
         } else {
-            profile = Profile.TRIGGERED;
+            profile = slow ? Profile.SLOW : Profile.TRIGGERED;
         }
         hazards = profile == Profile.CALM ? Hazards.NONE : portfolio.hazards();
         if (recipe != null) {
@@ -111,13 +118,13 @@ public final class ScenarioGenerator {
         Dice dice = dice(Dice.Part.SERVED_WORKLOAD);
         WorkloadSpec drawn = scenario.workload();
         Integer leasePpm = drawn.hasLeases() || dice.chance(40) ? dice.logUniform(60_000, 300_000) : null;
-        // An operation of a server's client takes several calls, so half as many cost about as much.
-        int part = scenario.operations() == null ? 2 : 1;
-        int operations = Math.max(1, drawn.operationsPerClient() / part);
+        // An operation of a server's client takes several calls, and so costs more.
+        int percent = scenario.operations() == null ? SERVED_OPERATIONS_PERCENT : 100;
+        int operations = Math.max(1, drawn.operationsPerClient() * percent / 100);
         // Some oracles need a long calm period, so some workloads go on after the heal.
         long thinkMeanNanos = dice.chance(LONG_WORKLOAD_PERCENT)
                 ? (scenario.healNanos() + CALM_WORKLOAD_UNITS * scenario.progressUnitNanos()) / operations
-                : drawn.thinkMeanNanos() * part;
+                : drawn.thinkMeanNanos() * 100 / percent;
         WorkloadSpec workload = new WorkloadSpec(
                 drawn.clients(),
                 operations,
@@ -139,21 +146,28 @@ public final class ScenarioGenerator {
 
     private Scenario withServerFaults(Scenario scenario, WorkloadSpec workload, ServerSpec server) {
         Dice dice = dice(Dice.Part.SERVER_FAULTS);
-        if (profile != Profile.TRIGGERED || !dice.chance(SERVER_TEMPLATE_PERCENT)) {
-            return scenario.served(workload, server, scenario.profile(), scenario.faults());
-        }
-        ServerTemplate template = dice.oneOf(ServerTemplate.values());
+        // Room for one put and for the server's own commands, but not for every transaction.
+        int entryBytesMax = dice.chance(SMALL_ENTRIES_PERCENT)
+                ? server.valueBytesMax() + dice.logUniform(250, 1_000)
+                : scenario.limits().entryBytesMax();
         FaultPlan plan =
                 new FaultPlan(scenario.nodes(), scenario.voters(), scenario.limits(), scenario.healNanos(), hazards);
         plan.faults().addAll(scenario.faults());
-        template.add(dice, plan);
-        String name = scenario.profile() + ", " + Hazards.word(template).replace('-', ' ');
-        return scenario.served(workload, server, name, plan.faults());
+        String name = scenario.profile();
+        if (profile == Profile.TRIGGERED && dice.chance(SERVER_TEMPLATE_PERCENT)) {
+            ServerTemplate template = dice.oneOf(ServerTemplate.values());
+            template.add(dice, plan);
+            name += ", " + Hazards.word(template).replace('-', ' ');
+        }
+        if (profile != Profile.SLOW && scenario.voters() > 2 && dice.chance(LAGGING_MEMBER_PERCENT)) {
+            ServerTemplate.leaveRunningMemberBehind(dice, plan);
+        }
+        return scenario.served(workload, server, entryBytesMax, name, plan.faults());
     }
 
     private Scenario scenario(int wantedNodes) {
         Knobs knobs = knobs();
-        int voters = recipe == null ? knobs.voters(wantedNodes) : recipe.voters();
+        int voters = recipe == null || wantedNodes != 0 ? knobs.voters(wantedNodes) : recipe.voters();
         int nodes = wantedNodes == 0 ? Math.min(NODES_MAX, voters + knobs.spares(voters)) : wantedNodes;
         Limits limits = knobs.limits();
         List<MachineSpec> machines = knobs.machines(nodes);
@@ -163,7 +177,7 @@ public final class ScenarioGenerator {
             latencies = latencies.slowerThan(limits, dice(Dice.Part.LATENCY));
             pace = latencies.stretch(limits);
         }
-        long healNanos = dice(Dice.Part.DURATION).between(20, 44) * pace.electionTimeoutMaxNanos();
+        long healNanos = dice(Dice.Part.DURATION).between(14, 30) * pace.electionTimeoutMaxNanos();
         FaultPlan plan = new FaultPlan(nodes, voters, pace, healNanos, hazards);
         addFaults(plan);
         addUpgrades(plan, machines);
@@ -243,7 +257,7 @@ public final class ScenarioGenerator {
 
     private WorkloadSpec workload(Limits limits, long healNanos) {
         Dice dice = dice(Dice.Part.WORKLOAD);
-        int operations = profile == Profile.SLOW ? dice.between(10, 30) : dice.between(110, 240);
+        int operations = profile == Profile.SLOW ? dice.between(10, 30) : dice.logUniform(40, 160);
         long electionNanos = limits.electionTimeoutMaxNanos();
         int clients = dice.between(2, 4);
         int keys = dice.between(1, 4);

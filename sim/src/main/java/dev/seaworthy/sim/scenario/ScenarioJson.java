@@ -17,8 +17,10 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.kv.StoreLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,12 +29,8 @@ import java.nio.file.Path;
 /**
  * Reads and writes scenarios as JSON, with the fields named and ordered as in the records, and one fault per line.
  * Reading is strict, so that a mistake in a handwritten scenario is reported rather than run: an unknown, missing or
- * duplicate field, a wrong type and an unknown value are errors. Only the optional fields may be absent:
- * {@code sessions}, {@code operations}, {@code expect}, {@code server} and {@code transferAtRest} of a scenario,
- * {@code commitDelayNanos} of its limits, {@code slowTurnsPpm}, {@code loadedBytesMax} and {@code snapshotLogBytesMax}
- * of its replicas, {@code leasePpm}, {@code watchers}, {@code userPpm} and {@code lockPpm} of its workload,
- * {@code mergeBytesMax} and {@code queueBatchesMax} of its disk, {@code clusterIdChangeNanos}, {@code attemptNanos},
- * {@code standbyNanos} and {@code requestFeatures} of its server, {@code shape} and {@code trigger} of a fault.
+ * duplicate field, a wrong type and an unknown value are errors. Only the fields that {@code docs/scenario.schema.json}
+ * does not require may be absent.
  *
  * <p>Scenarios of older formats are read just as strictly and keep their meaning.
  */
@@ -102,6 +100,8 @@ public final class ScenarioJson {
                     || type == FailureSignature.class
                     || type == SessionLimits.class
                     || type == ServerSpec.class
+                    || type == InternalLimits.class
+                    || type == StoreLimits.class
                     || type == Integer.class
                     || type == Long.class
                     || type == Boolean.class

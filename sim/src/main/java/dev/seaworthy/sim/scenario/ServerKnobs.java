@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.kv.KvLimits;
+import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.kv.watch.Watchers;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.server.watch.WatchLimits;
@@ -36,6 +37,7 @@ final class ServerKnobs {
                 leases(),
                 users(scarce && dice.chance(60)),
                 dice.chance(15) ? dice.logUniform(2_000, 40_000) : ServerSpec.AMPLE);
+        int valueBytesMax = dice.chance(40) ? dice.logUniform(16, 600) : 0;
         return new ServerSpec(
                 limits,
                 dice.chance(70) ? watches() : plain.watchLimits(),
@@ -48,12 +50,24 @@ final class ServerKnobs {
                 share(70, 100_000, 900_000),
                 share(60, 10_000, 200_000),
                 share(50, 20_000, 600_000),
-                dice.chance(40) ? dice.logUniform(16, 600) : 0,
+                valueBytesMax,
                 dice.chance(20) ? dice.between(unitNanos, 20 * unitNanos) : null,
                 // As in production, an attempt may last longer than a short lease.
                 dice.chance(10) ? unitNanos + dice.between(SECOND_NANOS / 4, 2 * SECOND_NANOS) : null,
                 dice.chance(10) ? dice.between(unitNanos, 10 * unitNanos) : null,
-                requestFeatures());
+                requestFeatures(),
+                dice.chance(70) ? storeLimits(valueBytesMax) : null);
+    }
+
+    /** A reply always has room for one pair, which is all that a lock reads. */
+    private StoreLimits storeLimits(int valueBytesMax) {
+        // With one commit per lease, a slow cluster could not end its leases in the time that the oracle allows.
+        boolean commitsQuickly = unitNanos < SECOND_NANOS;
+        return new StoreLimits(
+                dice.chance(40) ? valueBytesMax + dice.logUniform(100L, 1_000L) : KvLimits.REPLY_BYTES_MAX,
+                dice.chance(50) && commitsQuickly ? dice.between(1, 2) : KvLimits.EXPIRIES_MAX,
+                dice.logUniform(1, 16),
+                dice.logUniform(1, 30));
     }
 
     private List<RequestFeature> requestFeatures() {

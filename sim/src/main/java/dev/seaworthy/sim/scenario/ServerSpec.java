@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.kv.KvLimits;
+import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.server.watch.WatchLimits;
 import java.lang.reflect.RecordComponent;
@@ -28,6 +29,7 @@ import java.util.List;
  * @param attemptNanos how long the client core waits for one member; null for {@link WorkloadSpec#retryNanos}
  * @param standbyNanos when the first client puts the cluster on standby for a while; null for never
  * @param requestFeatures what requests use beyond the common ones; null for nothing
+ * @param storeLimits the bounds of the store; null for those of a node
  */
 public record ServerSpec(
         ServerLimits limits,
@@ -45,7 +47,8 @@ public record ServerSpec(
         Long clusterIdChangeNanos,
         Long attemptNanos,
         Long standbyNanos,
-        List<RequestFeature> requestFeatures) {
+        List<RequestFeature> requestFeatures,
+        StoreLimits storeLimits) {
     /** A count or size from which on a limit is never reached in a simulation. */
     static final int AMPLE = 1 << 28;
 
@@ -120,6 +123,7 @@ public record ServerSpec(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -131,6 +135,11 @@ public record ServerSpec(
                 && limits.responses().connectionBytesMax() >= AMPLE
                 && limits.responses().backupsMax() >= AMPLE
                 && limits.users().hashingWaitingMax() >= AMPLE;
+    }
+
+    /** The bounds of the store; never null. */
+    public StoreLimits effectiveStoreLimits() {
+        return storeLimits == null ? StoreLimits.DEFAULT : storeLimits;
     }
 
     /** Whether the cluster id has changed by this virtual time. */
@@ -156,6 +165,7 @@ public record ServerSpec(
                 clusterIdChangeNanos,
                 attemptNanos,
                 standbyNanos,
-                requestFeatures);
+                requestFeatures,
+                storeLimits);
     }
 }

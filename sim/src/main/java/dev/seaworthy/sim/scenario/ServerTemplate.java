@@ -56,6 +56,17 @@ enum ServerTemplate {
         steps.forEach(step -> step.add(dice, plan, 1));
     }
 
+    /**
+     * A member keeps running, and keeps its clients, while it is cut off until it needs a snapshot. Do its watches,
+     * users and leases follow the state that it installs?
+     */
+    static void leaveRunningMemberBehind(Dice dice, FaultPlan plan) {
+        for (int left = dice.between(1, 3); left > 0; left--) {
+            long forNanos = elections(3, 8).drawNanos(dice, plan);
+            plan.at(someTime(dice, plan), PARTITION, ISOLATE_FROM_PEERS, dice.between(1, plan.voters()), forNanos);
+        }
+    }
+
     private static void loseAnswer(Dice dice, FaultPlan plan, int nth) {
         long follower = dice.between(1, plan.voters());
         int occurrence = dice.logUniform(1, 30);

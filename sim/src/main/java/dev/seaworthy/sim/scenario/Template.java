@@ -2,6 +2,8 @@ package dev.seaworthy.sim.scenario;
 
 import static dev.seaworthy.sim.scenario.ActionKind.*;
 import static dev.seaworthy.sim.scenario.FaultKind.*;
+import static dev.seaworthy.sim.scenario.FaultKind.FILE_SHORTAGE;
+import static dev.seaworthy.sim.scenario.FaultKind.SNAPSHOT_ERROR;
 import static dev.seaworthy.sim.scenario.Manner.PATIENT;
 import static dev.seaworthy.sim.scenario.Moment.*;
 import static dev.seaworthy.sim.scenario.PartitionShape.*;
@@ -9,7 +11,12 @@ import static dev.seaworthy.sim.scenario.Span.*;
 import static dev.seaworthy.sim.scenario.Step.*;
 import static dev.seaworthy.sim.scenario.Strike.*;
 import static dev.seaworthy.sim.scenario.TriggerEvent.*;
+import static dev.seaworthy.sim.scenario.TriggerEvent.CHUNK_STORED;
+import static dev.seaworthy.sim.scenario.TriggerEvent.SNAPSHOT_DELETED;
+import static dev.seaworthy.sim.scenario.TriggerEvent.SNAPSHOT_WRITTEN;
 import static dev.seaworthy.sim.scenario.Wish.*;
+import static dev.seaworthy.sim.scenario.Wish.SLOW_READS;
+import static dev.seaworthy.sim.scenario.Wish.UNQUEUED_LOG;
 
 import java.util.List;
 
@@ -183,6 +190,10 @@ enum Template {
             List.of(FREQUENT_SNAPSHOTS, SHORT_LOGS, SMALL_CHUNKS),
             repeat(times(2, 4), FaultSteps::leaveBehind),
             on(times(1, 3), soonAfter(30, CHUNK_SENT), FaultSteps::repeatLate)),
+    /** Followers lag a little, again and again, and the leader compacts its log while it reads entries for them. */
+    COMPACTED_WHILE_READ(
+            List.of(FREQUENT_SNAPSHOTS, SLOW_READS, UNQUEUED_LOG),
+            on(times(4, 8), anyOf(200, NONE, FOLLOWER_APPENDED), cut(timeouts(2), ISOLATE))),
     /** The sender or the receiver of a snapshot fails between chunks, during installation, or right after it. */
     BROKEN_SNAPSHOT(
             List.of(FREQUENT_SNAPSHOTS, SHORT_LOGS, SMALL_CHUNKS),
@@ -238,7 +249,7 @@ enum Template {
      * others.
      */
     HOLED_TRUNCATION(
-            List.of(SMALL_MESSAGES),
+            List.of(SMALL_MESSAGES, UNQUEUED_LOG),
             repeat(times(2, 4), FaultSteps.TAIL),
             repeat(
                     times(1, 3),
@@ -265,6 +276,17 @@ enum Template {
             on(soonAfter(100, FOLLOWER_APPENDED), fault(AN_ELECTION, FULL_DISK)),
             on(soonAfter(80, LEADER_COMMITTED), fault(A_WHILE, CRASH, KILL)),
             FaultSteps::fillBehindStall),
+
+    /** Snapshot files cannot be written, or the power fails, while they are saved, received and deleted. */
+    FAILING_SNAPSHOT_FILES(
+            List.of(FREQUENT_SNAPSHOTS, SHORT_LOGS, SMALL_CHUNKS),
+            repeat(times(2, 4), FaultSteps::leaveBehind),
+            on(
+                    times(2, 5),
+                    soonAfter(12, CHUNK_SENT, CHUNK_STORED)
+                            .or(30, SNAPSHOT_CAPTURED, SNAPSHOT_WRITTEN, SNAPSHOT_DELETED),
+                    fault(A_WHILE, FULL_DISK, FILE_SHORTAGE, SNAPSHOT_ERROR, CRASH)),
+            FaultSteps::lackDescriptors),
 
     // Networks, clocks and syncs that fail a replica when it relies on them.
 

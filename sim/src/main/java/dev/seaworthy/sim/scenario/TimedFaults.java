@@ -29,13 +29,14 @@ final class TimedFaults {
                             null,
                             nodeOrAll(),
                             dice.logUniform(plan.electionNanos() / 10, plan.stallNanos() * 4));
-                case READ_ERROR, WRITE_ERROR ->
+                case READ_ERROR, WRITE_ERROR, SNAPSHOT_ERROR, FILE_SHORTAGE ->
                     plan.at(
                             atNanos(),
                             kind,
                             null,
                             node(),
                             dice.logUniform(plan.electionNanos(), plan.electionNanos() * 6));
+                case MALFORMED_COMMANDS -> plan.at(atNanos(), kind, null, 0, 1);
                 case FULL_DISK -> plan.at(atNanos(), kind, null, dice.chance(15) ? 0 : node(), forNanos());
                 case ECHO, IDLE, READ_ONLY, LULL -> throw new IllegalArgumentException(kind + " is a phase");
                 case PARTITION -> addPartition();

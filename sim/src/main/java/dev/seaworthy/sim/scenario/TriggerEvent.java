@@ -61,5 +61,11 @@ public enum TriggerEvent {
     /** A leader obtains a lease after a time without one. */
     LEASE_RENEWED,
     /** A follower's server sends its leader a frame with writes, or with questions about their outcomes. */
-    WRITE_FORWARDED
+    WRITE_FORWARDED,
+    /** A replica has written a chunk of its leader's snapshot to a file. */
+    CHUNK_STORED,
+    /** A snapshot file, its own or a received one, is complete, but neither its bytes nor its name are durable yet. */
+    SNAPSHOT_WRITTEN,
+    /** A replica has deleted a snapshot file, which is not durable yet. */
+    SNAPSHOT_DELETED
 }

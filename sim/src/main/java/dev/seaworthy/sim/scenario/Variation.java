@@ -85,7 +85,15 @@ final class Variation {
             case SLOW_DISK, STALL_DISK -> dice.oneOf(FaultKind.SLOW_DISK, FaultKind.STALL_DISK);
             case WIPE, LOSE_SUFFIX, HOLE, BIT_ROT ->
                 dice.oneOf(FaultKind.WIPE, FaultKind.LOSE_SUFFIX, FaultKind.HOLE, FaultKind.BIT_ROT);
-            case PARTITION, UPGRADE, READ_ERROR, WRITE_ERROR, FULL_DISK, CLOCK_JUMP -> kind;
+            case PARTITION,
+                    UPGRADE,
+                    READ_ERROR,
+                    WRITE_ERROR,
+                    FULL_DISK,
+                    CLOCK_JUMP,
+                    SNAPSHOT_ERROR,
+                    FILE_SHORTAGE,
+                    MALFORMED_COMMANDS -> kind;
         };
     }
 

@@ -25,5 +25,9 @@ enum Wish {
     /** Most operations are reads. */
     MANY_READS,
     /** Machines start with an older release. */
-    OLD_RELEASE
+    OLD_RELEASE,
+    /** The log has no queue, so that several batches can be unsynced at once. */
+    UNQUEUED_LOG,
+    /** Entries for lagging followers come from the disk, and take long. */
+    SLOW_READS
 }

@@ -52,7 +52,8 @@ public final class SimServer {
         draws = new DrawSequence(world.draws(), Concern.SERVER, node, incarnation);
         oracle = world.oracles().processStarted(node);
         application = world.spec().applicationPpm() > 0 ? new CounterMachine() : null;
-        machine = new ServedStateMachine(this::onMembersChanged, application);
+        machine = new ServedStateMachine(
+                this::onMembersChanged, application, world.spec().effectiveStoreLimits());
         watches = new WatchThread(world, this, machine.store().view(), draws);
         ServerPorts ports = new ServerPorts(
                 this::submitJob,
@@ -97,6 +98,11 @@ public final class SimServer {
     /** The current state of the store. */
     public StoreView store() {
         return machine.store().view();
+    }
+
+    /** The state machine of the process. */
+    public ServedStateMachine machine() {
+        return machine;
     }
 
     /** A digest of the store, the member records and the application, in constant time. */

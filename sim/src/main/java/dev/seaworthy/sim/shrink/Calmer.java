@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.shrink;
 
+import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.scenario.ClientStep;
@@ -140,20 +141,22 @@ final class Calmer {
         Integer slow = replica.slowTurnsPpm();
         Long loaded = replica.loadedBytesMax();
         Long cost = replica.snapshotLogBytesMax();
+        InternalLimits internal = replica.internalLimits();
         List<ReplicaSpec> plainer = new ArrayList<>(List.of(
                 ReplicaSpec.PLAIN,
-                new ReplicaSpec(entries, cache, drift, slow, loaded, null),
-                new ReplicaSpec(entries, cache, drift, slow, null, cost),
-                new ReplicaSpec(entries, cache, drift, null, loaded, cost),
-                new ReplicaSpec(entries, CACHE_BYTES, ReplicaSpec.NO_LEASES, slow, loaded, cost),
-                new ReplicaSpec(entries, cache, ReplicaSpec.NO_LEASES, slow, loaded, cost),
-                new ReplicaSpec(entries, CACHE_BYTES, drift, slow, loaded, cost),
-                new ReplicaSpec(NO_SNAPSHOTS, cache, drift, slow, loaded, null)));
+                new ReplicaSpec(entries, cache, drift, slow, loaded, cost, null),
+                new ReplicaSpec(entries, cache, drift, slow, loaded, null, internal),
+                new ReplicaSpec(entries, cache, drift, slow, null, cost, internal),
+                new ReplicaSpec(entries, cache, drift, null, loaded, cost, internal),
+                new ReplicaSpec(entries, CACHE_BYTES, ReplicaSpec.NO_LEASES, slow, loaded, cost, internal),
+                new ReplicaSpec(entries, cache, ReplicaSpec.NO_LEASES, slow, loaded, cost, internal),
+                new ReplicaSpec(entries, CACHE_BYTES, drift, slow, loaded, cost, internal),
+                new ReplicaSpec(NO_SNAPSHOTS, cache, drift, slow, loaded, null, internal)));
         // If snapshots matter, taking them earlier reduces the number of operations needed.
         for (int sooner = 1; entries < NO_SNAPSHOTS && sooner < entries; sooner *= 2) {
-            plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, null));
+            plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, null, internal));
             if (cost != null) {
-                plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, cost));
+                plainer.add(new ReplicaSpec(sooner, cache, drift, slow, loaded, cost, internal));
             }
         }
         plainer.forEach(spec -> forms.add(draft -> draft.replica = spec));

@@ -9,7 +9,7 @@ import java.util.List;
 /** Simplifies the server of a scenario, one group of settings at a time, towards the plain one. */
 final class PlainerServer {
     /** The number of shares that {@link #withoutShare} knows. */
-    private static final int SHARES = 14;
+    private static final int SHARES = 15;
 
     private PlainerServer() {}
 
@@ -65,6 +65,7 @@ final class PlainerServer {
                 share == 10 ? null : spec.clusterIdChangeNanos(),
                 share == 11 ? null : spec.attemptNanos(),
                 share == 12 ? null : spec.standbyNanos(),
-                share == 13 ? null : spec.requestFeatures());
+                share == 13 ? null : spec.requestFeatures(),
+                share == 14 ? null : spec.storeLimits());
     }
 }

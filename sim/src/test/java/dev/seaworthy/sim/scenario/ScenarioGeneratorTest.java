@@ -65,7 +65,7 @@ class ScenarioGeneratorTest {
         assertTrue(limits.diskStallNanos() <= limits.electionTimeoutMaxNanos() * 35 / 10, () -> "patience of " + seed);
         assertLeaseBoundIsKept(scenario);
         assertTrue(
-                isWithin(scenario.actions().size(), 0, 40),
+                isWithin(scenario.actions().size(), 0, 160),
                 () -> scenario.actions().size() + " actions of " + seed);
         for (MembershipAction action : scenario.actions()) {
             assertTrue(action.trigger() != null || isWithin(action.atNanos(), 1, scenario.healNanos() - 1));
@@ -74,8 +74,10 @@ class ScenarioGeneratorTest {
         WorkloadSpec workload = scenario.workload();
         boolean served = scenario.server() != null;
         assertEquals(served, scenario.effectiveServer() != null);
-        assertTrue(isWithin(workload.clients(), 2, 4)
-                && isWithin(workload.operationsPerClient() * (served ? 2L : 1L), slow ? 10 : 110, slow ? 30 : 240));
+        int percent = served ? 70 : 100;
+        assertTrue(isWithin(workload.clients(), 2, 4));
+        assertTrue(isWithin(
+                workload.operationsPerClient(), (slow ? 10 : 40) * percent / 100, (slow ? 30 : 160) * percent / 100));
         long lastNanos = scenario.healNanos() + (served ? 20 * scenario.progressUnitNanos() : 0);
         assertTrue(isWithin(workload.keys(), 1, 4) && isWithin(workload.getPpm(), 200_000, 750_000));
         assertTrue(
@@ -87,7 +89,7 @@ class ScenarioGeneratorTest {
                 isWithin(scenario.healNanos(), 500_000_000, slow ? 200_000_000_000L : 27_000_000_000L),
                 () -> "length of " + seed);
         assertTrue(
-                isWithin(scenario.faults().size(), 0, 120),
+                isWithin(scenario.faults().size(), 0, 600),
                 () -> scenario.faults().size() + " faults of " + seed);
         TreeSet<Integer> ids = new TreeSet<>();
         for (Fault fault : scenario.faults()) {
@@ -114,7 +116,8 @@ class ScenarioGeneratorTest {
     private static void assertSound(Scenario scenario, Fault fault) {
         Supplier<String> what = () -> "seed " + scenario.seed() + ", " + fault;
         assertTrue(fault.node() <= scenario.nodes(), what);
-        assertTrue(isWithin(fault.forNanos(), 100_000, scenario.healNanos()), what);
+        long shortestNanos = fault.kind() == FaultKind.MALFORMED_COMMANDS ? 1 : 100_000;
+        assertTrue(isWithin(fault.forNanos(), shortestNanos, scenario.healNanos()), what);
         if (fault.trigger() == null) {
             assertTrue(isWithin(fault.atNanos(), 1, scenario.healNanos() - 1), what);
             boolean needsANode = fault.kind().endsProcess()
@@ -184,10 +187,10 @@ class ScenarioGeneratorTest {
         assertEquals(EnumSet.allOf(Manner.class), manners);
         assertEquals(24, features.size(), features::toString);
         assertEquals(seeds * 0.25, profiles.get("everything"), seeds * 0.03);
-        assertEquals(seeds * 0.35, profiles.get("swarm"), seeds * 0.03);
-        assertEquals(seeds * 0.40, profiles.get("triggered"), seeds * 0.03);
+        assertEquals(seeds * 0.28, profiles.get("swarm"), seeds * 0.03);
+        assertEquals(seeds * 0.45, profiles.get("triggered"), seeds * 0.03);
         assertEquals("[1, 2, 3, 4, 5]", voters.keySet().toString());
-        assertTrue(voters.get(3) + voters.get(5) > seeds * 0.75, voters::toString);
+        assertTrue(voters.get(3) + voters.get(5) > seeds * 0.70, voters::toString);
     }
 
     private static boolean isBlackout(Scenario scenario) {
@@ -228,6 +231,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("c4eed7fcb88b96a9da3a505c16895bb0", digest.hex());
+        assertEquals("98513a64a5ac5cf77350feb773a9bc18", digest.hex());
     }
 }

@@ -10,8 +10,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
+import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.kv.watch.Watchers;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.server.watch.WatchLimits;
@@ -49,13 +51,18 @@ class ScenarioSchemaTest {
             "attemptNanos",
             "standbyNanos",
             "requestFeatures",
-            "snapshotLogBytesMax");
+            "snapshotLogBytesMax",
+            "internalLimits",
+            "snapshotsNeedSpace",
+            "storeLimits");
 
     /** The definitions of the schema and the records that they describe; "" is the scenario itself. */
     private static final Map<String, Class<?>> RECORDS = Map.ofEntries(
             Map.entry("", Scenario.class),
             Map.entry("limits", Limits.class),
             Map.entry("replica", ReplicaSpec.class),
+            Map.entry("internalLimits", InternalLimits.class),
+            Map.entry("storeLimits", StoreLimits.class),
             Map.entry("network", NetworkSpec.class),
             Map.entry("disk", DiskSpec.class),
             Map.entry("machine", MachineSpec.class),

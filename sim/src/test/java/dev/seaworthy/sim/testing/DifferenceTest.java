@@ -65,7 +65,7 @@ class DifferenceTest {
                 })
                 .workload(CountingMachine::call)
                 .model(Models.counter())
-                .seeds(1, 1)
+                .seeds(2, 2)
                 .run()
                 .failures()
                 .get(0);
@@ -93,7 +93,7 @@ class DifferenceTest {
         Failure failure = Simulation.of(machines)
                 .workload(CountingMachine::call)
                 .nodes(3)
-                .seeds(1, 1)
+                .seeds(2, 2)
                 .run()
                 .failures()
                 .get(0);

@@ -137,13 +137,18 @@ class SimulationTest {
     @Test
     void aSeedThatFailsOnlyOnceIsSaidToDoSo() {
         long[] machines = new long[1];
+        long[] seed = new long[1];
         Simulation simulation = counter(() -> machines[0]++ < 3 ? new ForgetfulMachine() : new CountingMachine())
                 .nodes(3)
                 .jobs(1);
-        UnrepeatableException thrown = assertThrows(
-                UnrepeatableException.class,
-                () -> simulation.seeds(SEEDS, SEEDS).run());
-        assertTrue(thrown.getMessage().startsWith("seed " + SEEDS + " failed and, run again, did not"));
+        UnrepeatableException thrown = assertThrows(UnrepeatableException.class, () -> {
+            // A seed fails only if one of its first three processes restores a snapshot.
+            for (seed[0] = 1; seed[0] <= SEEDS; seed[0]++) {
+                machines[0] = 0;
+                simulation.seeds(seed[0], seed[0]).run();
+            }
+        });
+        assertTrue(thrown.getMessage().startsWith("seed " + seed[0] + " failed and, run again, did not"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.seaworthy.sim.client.CommandWords;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.requests.KeyGenerator;
 import dev.seaworthy.sim.requests.RequestGenerator;
+import dev.seaworthy.sim.scenario.RequestFeature;
 import dev.seaworthy.sim.server.Environment;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,10 @@ final class KeyWorkload {
 
     static void write(Operation operation, ClientLibrary library) {
         RequestGenerator requests = requests(operation);
+        if (keys(operation).uses(RequestFeature.FREQUENT_COMPACTIONS, 12)) {
+            operation.perform(library, new KvRequest.CompactAt(operation.store().revision()));
+            return;
+        }
         int kind = operation.draws.below(100);
         if (kind < 4) {
             operation.perform(library, new KvRequest.CompactAt(kind == 0 ? 0 : requests.revision()));

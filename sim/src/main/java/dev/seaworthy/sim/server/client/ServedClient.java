@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server.client;
 import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.Range;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.kernel.Concern;
@@ -162,7 +163,7 @@ final class ServedClient {
                 return;
             }
             library.call(closing, KvRequest.Read.of(Range.of(KeyRange.all()), false), read -> {
-                done = read.cause() == null;
+                done = read.cause() == null || read.cause() == Cause.REPLY_TOO_LARGE;
                 if (done) {
                     closing.end(read);
                 } else {

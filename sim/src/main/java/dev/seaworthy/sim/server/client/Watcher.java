@@ -7,6 +7,7 @@ import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.watch.WatchReply;
 import dev.seaworthy.sim.event.WatchEvent;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.scenario.RequestFeature;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.oracle.WatchOracle;
 import java.util.ArrayList;
@@ -50,7 +51,9 @@ final class Watcher {
             slots.add(slot);
             operation.after(operation.draws.between(0, world.scenario().healNanos() / 2), () -> slot.open(0));
         }
-        scheduleDisturbance();
+        if (!KeyWorkload.keys(operation).uses(RequestFeature.LONG_WATCHES, 100)) {
+            scheduleDisturbance();
+        }
     }
 
     private void scheduleDisturbance() {

@@ -8,6 +8,7 @@ import dev.seaworthy.kv.KvQuery;
 import dev.seaworthy.kv.KvReference;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.KvStateMachine;
+import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.UserCommand;
 import dev.seaworthy.kv.UserQuery;
@@ -56,14 +57,15 @@ public final class CommittedLog {
         }
     }
 
-    private final KvReference reference = new KvReference();
+    private final KvReference reference;
     /** Executes only the commands about the members' records. */
     private final ServedStateMachine records = new ServedStateMachine(changed -> {});
 
     private final List<State> states = new ArrayList<>();
     private final ViolationSink sink;
 
-    CommittedLog(ViolationSink sink) {
+    CommittedLog(StoreLimits limits, ViolationSink sink) {
+        reference = new KvReference(limits);
         this.sink = sink;
         states.add(new State(0, null, null, null, reference.now(), new KvStateMachine().view(), records.directory()));
     }

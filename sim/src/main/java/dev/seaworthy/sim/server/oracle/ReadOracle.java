@@ -5,6 +5,7 @@ import static dev.seaworthy.sim.event.Sentence.index;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.KeyValue;
+import dev.seaworthy.kv.KvQuery;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.Range;
@@ -87,8 +88,27 @@ final class ReadOracle {
                     "was answered with " + done.value() + " from ",
                     index(done.index()),
                     ", but the specification requires one of " + expected);
-        } else if (read.query() instanceof Range range && done.value() instanceof KvReply.RangeReply reply) {
-            checkLargeRead(call, state.store(), range, reply);
+            return;
+        }
+        KvReply reply = (KvReply) done.value();
+        checkBound(call, state.store(), logins.identities(call).get(expected.indexOf(reply)), read.query(), reply);
+        if (read.query() instanceof Range range && reply instanceof KvReply.RangeReply pairs) {
+            checkLargeRead(call, state.store(), range, pairs);
+        }
+    }
+
+    /** The gRPC adapter lets the store refuse a reply exactly if it would exceed a size. */
+    private void checkBound(CallRecord<?> call, StoreView store, Identity by, KvQuery query, KvReply reply) {
+        long bytes = reply.footprint();
+        boolean fits = bytes == 0 || call.arrivedNanos % 2 == 0;
+        KvReply bounded = store.answer(by, query, fits ? bytes : bytes - 1);
+        if (fits ? !bounded.equals(reply) : CommittedLog.causeOf(bounded) != Cause.REPLY_TOO_LARGE) {
+            call.report(
+                    sink,
+                    Specification.AS_SPECIFIED,
+                    "WRONG_BOUND",
+                    "has a reply of " + bytes + " bytes, but a bound " + (fits ? "of" : "below") + " that gives ",
+                    bounded);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.members.ServedStateMachine;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.oracle.FencingOracle;
@@ -39,7 +40,7 @@ public final class ServerOracles {
     /** Creates the oracles of a run whose machines have not started yet. */
     public ServerOracles(ClusterFacts cluster) {
         this.cluster = cluster;
-        log = new CommittedLog(cluster);
+        log = new CommittedLog(cluster.spec().effectiveStoreLimits(), cluster);
         Logins logins = new Logins(cluster, log);
         authorization = new AuthorizationOracle(cluster, log, logins);
         writes = new WriteOracle(cluster, log, logins);
@@ -100,6 +101,11 @@ public final class ServerOracles {
                 locks.checkQueues();
             }
         }
+    }
+
+    /** The run is over, and this member has applied the whole log. */
+    public void settled(ServedStateMachine state) {
+        new BackupOracle(cluster, log).check(state);
     }
 
     /** A configuration is committed; the initial one has index 0. */

@@ -164,7 +164,8 @@ public final class StreamOracle {
     }
 
     private boolean mayRead(State state, KeyRange keys) {
-        return !state.store().auth().enabled() || CommittedLog.causeOf(log.query(state, user, Range.of(keys))) == null;
+        Range count = new Range(keys, 0, 0, Range.Form.COUNT, Range.Filter.NONE, Range.Order.BY_KEY);
+        return !state.store().auth().enabled() || CommittedLog.causeOf(log.query(state, user, count)) == null;
     }
 
     private void report(String code, String what) {

@@ -1,11 +1,8 @@
 package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.kv.Event;
-import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.KvReference;
-import dev.seaworthy.kv.KvReply.RangeReply;
-import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.sim.oracle.ViolationSink;
 import java.util.ArrayList;
@@ -180,9 +177,8 @@ public final class WatchOracle {
 
     private List<Change> changesTo(long revision) {
         TreeMap<byte[], KeyValue> after = new TreeMap<>(Arrays::compareUnsigned);
-        RangeReply all = (RangeReply) store.query(Range.at(KeyRange.all(), revision), store.revision(), 0);
         TreeMap<byte[], Change> changes = new TreeMap<>(Arrays::compareUnsigned);
-        for (KeyValue pair : all.pairs()) {
+        for (KeyValue pair : store.pairsAt(revision)) {
             after.put(pair.key(), pair);
             if (pair.modRevision() == revision) {
                 changes.put(pair.key(), new Change(pairs.get(pair.key()), pair));

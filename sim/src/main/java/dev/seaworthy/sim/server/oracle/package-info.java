@@ -28,6 +28,7 @@
  *       switched.
  *   <li>{@code ClientConduct}: the client core takes a renewal from a silent member to another in time, and ends its
  *       leases and watches when another cluster answers.
+ *   <li>{@code Backup}: a backup of the final state is summarized, restored and converted without a change.
  *   <li>{@code Idle}: at rest, all counters and budgets of all members are zero.
  * </ul>
  *
