@@ -2,6 +2,8 @@ package dev.seaworthy.kv;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * An immutable queue of changes in order of revisions. Versions share their memory, so that a reader can go through one
@@ -9,7 +11,7 @@ import java.util.List;
  * made from it by appending. Thread-safe.
  */
 final class ChangeQueue {
-    /** @param endedBefore the running {@link Totals#endedBy} before this chunk's first change */
+    /** @param endedBefore the running totals of ended pairs before this chunk's first change */
     private record Chunk(Change[] changes, Totals endedBefore) {
         Chunk copy() {
             return new Chunk(changes.clone(), endedBefore);
@@ -18,13 +20,13 @@ final class ChangeQueue {
 
     private final int chunkLength;
 
-    /** All are full except the last one. No slot beyond the end of this version is ever read. */
+    /** Has spare capacity. No slot beyond the end of this version is ever read. */
     private final Chunk[] chunks;
 
     private final int start;
     private final int end;
 
-    /** The running {@link Totals#endedBy} after the last change. */
+    /** The running totals of ended pairs after the last change. */
     private final Totals ended;
 
     private ChangeQueue(int chunkLength, Chunk[] chunks, int start, int end, Totals ended) {
@@ -40,22 +42,30 @@ final class ChangeQueue {
     }
 
     ChangeQueue withAll(List<Change> appended) {
+        return withAll(appended, (change, sum) -> sum.addEndedBy(change));
+    }
+
+    /** @param addEnded must have the effect of {@link RunningTotals#addEndedBy} on its second argument */
+    ChangeQueue withAll(List<Change> appended, BiConsumer<Change, RunningTotals> addEnded) {
         int chunkCount = (Math.addExact(end, appended.size()) + chunkLength - 1) / chunkLength;
-        Chunk[] grown = chunkCount > chunks.length ? Arrays.copyOf(chunks, chunkCount) : chunks;
+        Chunk[] grown = chunkCount > chunks.length ? Arrays.copyOf(chunks, chunkCount + chunkCount / 8) : chunks;
         int index = end;
-        Totals sum = ended;
+        RunningTotals sum = new RunningTotals(ended);
         for (Change change : appended) {
             if (index % chunkLength == 0) {
-                grown[index / chunkLength] = new Chunk(new Change[chunkLength], sum);
+                grown[index / chunkLength] = new Chunk(new Change[chunkLength], sum.value());
             }
             grown[index / chunkLength].changes[index++ % chunkLength] = change;
-            sum = sum.plus(Totals.endedBy(change));
+            addEnded.accept(change, sum);
         }
-        return new ChangeQueue(chunkLength, grown, start, index, sum);
+        return new ChangeQueue(chunkLength, grown, start, index, sum.value());
     }
 
     /** Returns the queue from an index on. This lowers all indexes by the same amount. */
     ChangeQueue from(int index) {
+        if (index == start) {
+            return this;
+        }
         int dropped = index / chunkLength;
         int slot = index % chunkLength;
         Chunk[] kept = Arrays.copyOfRange(chunks, dropped, chunks.length);
@@ -69,6 +79,9 @@ final class ChangeQueue {
 
     /** Returns the queue in which the changes at indexes {@code from} to {@code to} have no previous values. */
     ChangeQueue withoutPreviousValues(int from, int to) {
+        if (from >= to) {
+            return this;
+        }
         Chunk[] copied = chunks.clone();
         for (int i = from; i < to; i++) {
             if (i == from || i % chunkLength == 0) {
@@ -87,20 +100,32 @@ final class ChangeQueue {
     /** The totals of the pairs ended by the changes from an index on. Reads at most one chunk. */
     Totals endedFrom(int index) {
         int nextChunk = index / chunkLength + 1;
-        Totals sum = nextChunk < chunks.length ? ended.minus(chunks[nextChunk].endedBefore) : Totals.ZERO;
+        RunningTotals sum = new RunningTotals(
+                nextChunk * chunkLength < end ? ended.minus(chunks[nextChunk].endedBefore) : Totals.ZERO);
         for (int i = index; i < Math.min(end, nextChunk * chunkLength); i++) {
-            sum = sum.plus(Totals.endedBy(get(i)));
+            sum.addEndedBy(get(i));
         }
-        return sum;
+        return sum.value();
     }
 
     /** The index of the first change at this revision or a later one; {@link #end} if there is none. */
     int indexOf(long revision) {
-        int low = start;
-        int high = end;
+        return search(start, end, change -> change.revision() < revision);
+    }
+
+    /** Returns a view of the changes of some keys among those at these indexes, which must be of one revision. */
+    List<Change> slice(int from, int to, KeyRange keys) {
+        int first = search(from, to, change -> change.keyHolder().compareKey(keys.first()) < 0);
+        int last = search(first, to, change -> keys.contains(change.keyHolder()));
+        return new ComputedList<>(last - first, i -> get(first + i));
+    }
+
+    private int search(int from, int to, Predicate<Change> isBefore) {
+        int low = from;
+        int high = to;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (get(middle).revision() < revision) {
+            if (isBefore.test(get(middle))) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -1,7 +1,6 @@
 package dev.seaworthy.kv;
 
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * Events in order of revisions, and of keys within a revision. The events of one revision are never split.
@@ -14,10 +13,10 @@ public record EventBatch(List<Event> events, long next) {
         events = events instanceof EventList ? events : List.copyOf(events);
     }
 
-    /** Returns the events that satisfy a condition, in order. */
-    public List<Event> filter(Predicate<Event> wanted) {
+    /** Returns the events of the chosen kinds, in order. */
+    public List<Event> filter(boolean puts, boolean deletes) {
         return events instanceof EventList lazy
-                ? lazy.filter(wanted)
-                : events.stream().filter(wanted).toList();
+                ? lazy.filter(puts, deletes)
+                : events.stream().filter(it -> it.isDelete() ? deletes : puts).toList();
     }
 }

@@ -3,7 +3,6 @@ package dev.seaworthy.kv;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.RandomAccess;
-import java.util.function.Predicate;
 
 /**
  * An immutable list that builds each event when it is read. One revision can have millions of events, and a copy of
@@ -29,8 +28,11 @@ final class EventList extends AbstractList<Event> implements RandomAccess {
         return changes.size();
     }
 
-    EventList filter(Predicate<Event> wanted) {
+    EventList filter(boolean puts, boolean deletes) {
         return new EventList(
-                changes.stream().filter(it -> wanted.test(it.event(compacted))).toList(), compacted);
+                changes.stream()
+                        .filter(it -> it.after() == null ? deletes : puts)
+                        .toList(),
+                compacted);
     }
 }

@@ -3,6 +3,7 @@ package dev.seaworthy.kv;
 import dev.seaworthy.kv.tree.CountedTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
@@ -58,11 +59,41 @@ record EventReader(Versions versions, int changesMax) {
                 next = change.revision();
                 break;
             }
+            if (i >= changesMax) {
+                return withRestOfRevision(taken, keys, change.revision());
+            }
             if (keys.contains(change.keyHolder())) {
                 bytes += change.eventFootprint(versions.compacted());
                 taken.add(change);
             }
         }
         return new EventBatch(new EventList(taken, versions.compacted()), next);
+    }
+
+    /** Ends a batch with a whole revision, in logarithmic time and without a copy of its changes. */
+    private EventBatch withRestOfRevision(List<Change> taken, KeyRange keys, long revision) {
+        taken.removeIf(change -> change.revision() == revision);
+        ChangeQueue queue = versions.changes();
+        List<Change> last = queue.slice(queue.indexOf(revision), queue.indexOf(revision + 1), keys);
+        List<Change> all = new ComputedList<>(
+                taken.size() + last.size(), i -> i < taken.size() ? taken.get(i) : last.get(i - taken.size()));
+        return new EventBatch(new EventList(all, versions.compacted()), revision + 1);
+    }
+
+    /** See {@link StoreView#visitEvents(long, Consumer, Consumer)}. */
+    void visit(long from, Consumer<Event> visitor, Consumer<LargeRevision> largeVisitor) {
+        ChangeQueue queue = versions.changes();
+        int index = queue.indexOf(Math.max(from, versions.eventsSince()));
+        while (index < queue.end()) {
+            long revision = queue.get(index).revision();
+            if (queue.end() - index > changesMax
+                    && queue.get(index + changesMax).revision() == revision) {
+                int end = queue.indexOf(revision + 1);
+                largeVisitor.accept(new LargeRevision(versions, index, end));
+                index = end;
+            } else {
+                visitor.accept(queue.get(index++).event(versions.compacted()));
+            }
+        }
     }
 }

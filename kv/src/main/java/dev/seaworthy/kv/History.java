@@ -158,16 +158,15 @@ final class History {
 
     private void record(List<Change> batch) {
         List<HistoricalVersion> ended = new ArrayList<>(batch.size());
-        Totals totals = liveTotals;
         for (Change change : batch) {
-            totals = totals.minus(Totals.ofLive(change.before())).plus(Totals.ofLive(change.after()));
             if (change instanceof HistoricalVersion version) {
                 ended.add(version);
             }
         }
-        liveTotals = totals;
         past = past.withAll(ended);
-        ChangeQueue appended = changes.withAll(batch);
+        RunningTotals totals = new RunningTotals(liveTotals);
+        ChangeQueue appended = changes.withAll(batch, totals::apply);
+        liveTotals = totals.value();
         pastTotals = pastTotals.plus(appended.ended().minus(changes.ended()));
         changes = appended;
     }
@@ -189,13 +188,17 @@ final class History {
     /** Releases the next compacted pairs. The changes of the compacted revision stay, because it can be watched. */
     void sweepBatch() {
         int end = sweepStart + Math.min(sweepEnd - sweepStart, limits.changesPerBatch());
-        List<HistoricalVersion> ended = new ArrayList<>();
+        List<HistoricalVersion> ended = new ArrayList<>(end - sweepStart);
         for (int i = sweepStart; i < end; i++) {
             if (changes.get(i) instanceof HistoricalVersion version) {
                 ended.add(version);
             }
         }
-        ended.sort(HistoricalVersion.BY_KEY);
+        // The changes of one revision are in order of keys already.
+        if (!ended.isEmpty()
+                && ended.get(0).revision() != ended.get(ended.size() - 1).revision()) {
+            ended.sort(HistoricalVersion.BY_KEY);
+        }
         past = past.withoutAll(ended);
 
         int firstKept = Math.min(end, changes.indexOf(compacted));

@@ -154,6 +154,11 @@ public final class StoreView {
         }
     }
 
+    /** Like {@link #visitEvents(long, Consumer)}, but passes each large revision as a whole, in logarithmic time. */
+    public void visitEvents(long from, Consumer<Event> visitor, Consumer<LargeRevision> largeVisitor) {
+        new EventReader(versions, limits.changesPerBatch()).visit(from, visitor, largeVisitor);
+    }
+
     /**
      * Reads events of the past. Looks at a limited number of changes, so the batch may be empty although there are
      * more.

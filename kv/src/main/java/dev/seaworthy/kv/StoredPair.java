@@ -104,12 +104,6 @@ sealed interface StoredPair extends Change {
         return (bytes + unit - 1) / unit * unit;
     }
 
-    /** The digest of this pair as a past one that ended at this revision. */
-    default StateDigest digestUntil(long end) {
-        StateDigest current = digest();
-        return StateDigest.of(new Digest(current.high(), current.low()).add(end));
-    }
-
     /** Returns a copy of the key. */
     default byte[] key() {
         return Arrays.copyOfRange(packed(), PairLayout.keyStart(packed()), PairLayout.keyEnd(packed()));

@@ -20,14 +20,6 @@ record Totals(long count, long high, long low, long footprint) {
         return pair == null ? ZERO : of(pair.digest(), pair.footprint());
     }
 
-    /** The totals of the past pair that a change has ended; zero if there is none. */
-    static Totals endedBy(Change change) {
-        StoredPair pair = change.before();
-        return pair == null
-                ? ZERO
-                : of(pair.digestUntil(change.revision()), pair.footprint() + HistoricalVersion.OVERHEAD_BYTES);
-    }
-
     private static Totals of(StateDigest digest, long footprint) {
         return new Totals(1, digest.high(), digest.low(), footprint);
     }

@@ -68,11 +68,18 @@ final class TreeEditor<E> {
         int count = 0;
         int next = 0;
         for (E element : batch) {
-            // Removing consecutive elements then needs no comparison.
-            boolean isNext = next < leaf.width() && leaf.item(next) == element;
-            int position = isNext ? next : leaf.lowerBound(item -> order.compare(item, element), next);
+            if (insert && next == leaf.width()) {
+                merged[count++] = element;
+                continue;
+            }
+            if (!insert && next < leaf.width() && leaf.item(next) == element) {
+                // Removing consecutive elements needs no comparison.
+                next++;
+                continue;
+            }
+            int position = leaf.lowerBound(item -> order.compare(item, element), next);
             count = leaf.copyItems(next, position, merged, count);
-            boolean present = isNext || position < leaf.width() && order.compare(leaf.item(position), element) == 0;
+            boolean present = position < leaf.width() && order.compare(leaf.item(position), element) == 0;
             next = present ? position + 1 : position;
             if (insert) {
                 merged[count++] = element;

@@ -3,6 +3,7 @@ package dev.seaworthy.kv.watch;
 import dev.seaworthy.kv.Event;
 import dev.seaworthy.kv.EventBatch;
 import dev.seaworthy.kv.Identity;
+import dev.seaworthy.kv.LargeRevision;
 import dev.seaworthy.kv.StoreView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -80,6 +81,30 @@ public final class Watcher {
         }
     }
 
+    /** Notes the events of a large revision, without visiting more than fit in the buffer. */
+    void onRevision(LargeRevision large, WatcherRegistry.Buffer buffer) {
+        if (denied || behind || large.revision() < next) {
+            return;
+        }
+        List<Event> events = large.events(watch.keys());
+        if (events.size() > buffer.eventsMax()) {
+            fallBehind(large.revision());
+        } else {
+            events.forEach(event -> onEvent(event, buffer));
+        }
+    }
+
+    /** Whether the next events are read from the store's history instead of the buffer. */
+    public boolean isBehind() {
+        return behind;
+    }
+
+    /** Puts back the events from a revision on, which must just have been taken from the history. */
+    public void rewind(long revision) {
+        behind = true;
+        next = revision;
+    }
+
     /** Reads from the history from now on, from this revision or a later one that it has come to. */
     void fallBehind(long from) {
         if (denied || behind) {
@@ -106,7 +131,7 @@ public final class Watcher {
             EventBatch batch = store.events(watch.keys(), next, bytesMax);
             next = batch.next();
             behind = next <= scanned;
-            return watch.puts() && watch.deletes() ? batch.events() : batch.filter(watch::matches);
+            return watch.puts() && watch.deletes() ? batch.events() : batch.filter(watch.puts(), watch.deletes());
         }
         List<Event> taken = new ArrayList<>(pending.size());
         long bytes = 0;

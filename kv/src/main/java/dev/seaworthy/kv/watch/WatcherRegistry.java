@@ -91,7 +91,10 @@ public final class WatcherRegistry {
             index.forEach(watcher -> watcher.fallBehind(from));
             return;
         }
-        now.visitEvents(from, event -> index.visit(event.key(), watcher -> watcher.onEvent(event, buffer)));
+        now.visitEvents(
+                from,
+                event -> index.visit(event.key(), watcher -> watcher.onEvent(event, buffer)),
+                large -> index.forEach(watcher -> watcher.onRevision(large, buffer)));
     }
 
     /**

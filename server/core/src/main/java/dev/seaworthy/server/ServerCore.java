@@ -79,8 +79,8 @@ public final class ServerCore implements ReplicaService {
     public ServerCore(ServerOptions options, CompositeStateMachine machine, ServerPorts ports) {
         this.options = options;
         this.ports = ports;
-        scopes = new ScopeRegistry(timers, options.limits().calls());
         store = new ServedStore(machine, timers, ports.observer());
+        scopes = new ScopeRegistry(timers, store.applyClock(), options.limits().calls());
     }
 
     /** The state machine for the replica. */

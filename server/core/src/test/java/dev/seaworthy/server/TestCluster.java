@@ -25,6 +25,7 @@ import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Range;
+import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.api.Call;
@@ -92,7 +93,10 @@ final class TestCluster {
     /** The levels that node 2 has reported. */
     final List<QuotaUsage.Level> quotaLevels = new ArrayList<>();
 
+    WorkBudget budget = WorkBudget.UNLIMITED;
+
     long now;
+    private final StoreLimits storeLimits;
 
     private final List<Node> nodes = new ArrayList<>();
     private List<Sent> flying = new ArrayList<>();
@@ -104,6 +108,11 @@ final class TestCluster {
 
     /** The same with automatic compaction, unless it is null. */
     TestCluster(CompactionPolicy compaction, boolean isNew) {
+        this(compaction, isNew, StoreLimits.DEFAULT);
+    }
+
+    TestCluster(CompactionPolicy compaction, boolean isNew, StoreLimits storeLimits) {
+        this.storeLimits = storeLimits;
         Configuration members = Configuration.ofVoters(List.of(member(1), member(2), member(3)));
         for (long id = 1; id <= 3; id++) {
             nodes.add(new Node(id, members, compaction, isNew));
@@ -200,7 +209,7 @@ final class TestCluster {
             List<Sent> arriving = flying;
             flying = new ArrayList<>();
             arriving.stream().filter(delivers).forEach(this::deliver);
-            nodes.forEach(node -> node.core.run(now, WorkBudget.UNLIMITED));
+            nodes.forEach(node -> node.core.run(now, budget));
         }
     }
 
@@ -210,7 +219,7 @@ final class TestCluster {
 
     private final class Node implements Transport, LogStore, ServerObserver {
         private final long id;
-        private final CompositeStateMachine machine = new CompositeStateMachine(records -> {});
+        private final CompositeStateMachine machine = new CompositeStateMachine(records -> {}, null, storeLimits);
         private final ServerCore core;
         private final Replica replica;
 

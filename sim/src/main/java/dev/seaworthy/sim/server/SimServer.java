@@ -226,6 +226,9 @@ public final class SimServer {
         @Override
         public void onProbe(ServerProbe probe) {
             world.probes().hit(probe);
+            if (probe == ServerProbe.COMMAND_NEEDS_ANOTHER_STEP) {
+                oracle.commandLeftIncomplete();
+            }
         }
 
         @Override

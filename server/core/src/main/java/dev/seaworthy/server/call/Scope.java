@@ -12,18 +12,31 @@ import java.util.function.Consumer;
  */
 public final class Scope {
     private final ScopeRegistry owner;
-    private final long deadlineNanos;
-    private final long lastRetryNanos;
-    private final Timers.Timer timer;
+    private final Timers timers;
+    private final long clientDeadlineNanos;
+
+    /** On the clock of {@link ScopeRegistry#timeoutClockNanos}. */
+    private final long ownDeadlineNanos;
+
+    private Timers.Timer timer;
     private Identity user;
     private Consumer<Cause> handler = cause -> {};
     private Cause aborted;
 
-    Scope(ScopeRegistry owner, Timers timers, long deadlineNanos, long lastRetryNanos) {
+    Scope(ScopeRegistry owner, Timers timers, long ownDeadlineNanos, long clientDeadlineNanos) {
         this.owner = owner;
-        this.deadlineNanos = deadlineNanos;
-        this.lastRetryNanos = lastRetryNanos;
-        timer = deadlineNanos == Long.MAX_VALUE ? null : timers.scheduleAt(deadlineNanos, () -> abort(Cause.TIMED_OUT));
+        this.timers = timers;
+        this.ownDeadlineNanos = ownDeadlineNanos;
+        this.clientDeadlineNanos = clientDeadlineNanos;
+        timer = deadlineNanos() == Long.MAX_VALUE ? null : timers.scheduleAt(deadlineNanos(), this::onTimer);
+    }
+
+    private void onTimer() {
+        if (timers.now() < deadlineNanos()) {
+            timer = timers.scheduleAt(deadlineNanos(), this::onTimer);
+        } else {
+            abort(Cause.TIMED_OUT);
+        }
     }
 
     /** The user whose permissions apply; null if anonymous, or if authentication is disabled. */
@@ -36,14 +49,14 @@ public final class Scope {
         user = caller;
     }
 
-    /** When the scope is aborted; {@link Long#MAX_VALUE} for never. */
+    /** When the scope is aborted; {@link Long#MAX_VALUE} for never. Large commands postpone it. */
     public long deadlineNanos() {
-        return deadlineNanos;
+        return Math.min(owner.toCoreNanos(ownDeadlineNanos), clientDeadlineNanos);
     }
 
     /** The latest time for a new attempt: after it, a certain rejection is better than an unknown outcome. */
     public long lastRetryNanos() {
-        return lastRetryNanos;
+        return owner.lastRetryNanos(ownDeadlineNanos, clientDeadlineNanos);
     }
 
     /** Why the scope was last aborted; null if it was not. */

@@ -20,12 +20,14 @@ public final class ScopeRegistry {
     private static final int LAST_PART = 10;
 
     private final Timers timers;
+    private final ApplyClock applying;
     private final ServerLimits.Calls limits;
     private final Set<Scope> open = new LinkedHashSet<>();
 
     /** Creates an instance without scopes. */
-    public ScopeRegistry(Timers timers, ServerLimits.Calls limits) {
+    public ScopeRegistry(Timers timers, ApplyClock applying, ServerLimits.Calls limits) {
         this.timers = timers;
+        this.applying = applying;
         this.limits = limits;
     }
 
@@ -36,17 +38,28 @@ public final class ScopeRegistry {
      * @param clientNanos the client's timeout
      */
     public Scope open(long ownNanos, long clientNanos) {
-        long own = openWithTimeout(ownNanos);
-        long client = openWithTimeout(clientNanos);
-        long lastRetry =
-                Math.min(own - limits.timeoutNanos() / LAST_PART, client - ANSWER_PAUSES * limits.pauseNanos());
-        Scope scope = new Scope(this, timers, Math.min(own, client), lastRetry);
+        Scope scope = new Scope(this, timers, after(timeoutClockNanos(), ownNanos), after(timers.now(), clientNanos));
         open.add(scope);
         return scope;
     }
 
-    private long openWithTimeout(long nanos) {
-        return nanos >= Long.MAX_VALUE - timers.now() ? Long.MAX_VALUE : timers.now() + nanos;
+    /** The clock of this member's own timeouts. It stops during a large command, for which all requests must wait. */
+    public long timeoutClockNanos() {
+        return timers.now() - applying.spentNanos();
+    }
+
+    long toCoreNanos(long timeoutClockNanos) {
+        return after(applying.spentNanos(), timeoutClockNanos);
+    }
+
+    long lastRetryNanos(long ownDeadlineNanos, long clientDeadlineNanos) {
+        return Math.min(
+                toCoreNanos(ownDeadlineNanos) - limits.timeoutNanos() / LAST_PART,
+                clientDeadlineNanos - ANSWER_PAUSES * limits.pauseNanos());
+    }
+
+    private static long after(long startNanos, long nanos) {
+        return nanos >= Long.MAX_VALUE - startNanos ? Long.MAX_VALUE : startNanos + nanos;
     }
 
     /**

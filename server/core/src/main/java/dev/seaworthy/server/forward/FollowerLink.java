@@ -86,7 +86,7 @@ final class FollowerLink {
     }
 
     private void execute(long number, LeaderTask task) {
-        Execution execution = new Execution(server.timers().now()
+        Execution execution = new Execution(server.scopes().timeoutClockNanos()
                 + RETAINED_TIMEOUTS * server.limits().calls().timeoutNanos());
         executions.put(number, execution);
         executor.execute(task, id.term(), outcome -> {
@@ -127,7 +127,11 @@ final class FollowerLink {
     private void scheduleExpiry() {
         if (!expiring && !executions.isEmpty()) {
             expiring = true;
-            server.timers().scheduleAt(executions.firstEntry().getValue().expiresNanos, this::expire);
+            server.timers()
+                    .scheduleAfter(
+                            executions.firstEntry().getValue().expiresNanos
+                                    - server.scopes().timeoutClockNanos(),
+                            this::expire);
         }
     }
 
@@ -135,7 +139,7 @@ final class FollowerLink {
         expiring = false;
         while (!executions.isEmpty()
                 && executions.firstEntry().getValue().expiresNanos
-                        <= server.timers().now()) {
+                        <= server.scopes().timeoutClockNanos()) {
             // The floor, and not mere removal: a late duplicate must not be executed again.
             raiseFloor(executions.firstKey() + 1);
         }

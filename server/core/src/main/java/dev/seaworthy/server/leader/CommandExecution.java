@@ -1,6 +1,7 @@
 package dev.seaworthy.server.leader;
 
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.kv.KeptValues;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.KvReply;
@@ -54,8 +55,34 @@ public final class CommandExecution {
         } else if (has(Trait.APPLICATION) && !server.store().hasApplicationState()) {
             // A member that is down now and comes back without the application halts at this command.
             ifAllSupport(Capabilities.STATE_MACHINE, this::propose);
+        } else if (has(Trait.KEEPS_VALUES) && server.leads(term)) {
+            proposeWithReservation();
         } else {
             propose();
+        }
+    }
+
+    private void proposeWithReservation() {
+        QuotaReservations reservations = proposer.reservations();
+        if (reservations.mayFillStore()) {
+            reservations.await(this::start);
+            return;
+        }
+        long bytes = keptBytes();
+        reservations.reserve(bytes);
+        proposer.propose(command.bytes(), term, outcome -> {
+            listener.accept(outcome);
+            reservations.release(bytes);
+        });
+    }
+
+    private long keptBytes() {
+        try {
+            return KeptValues.footprint(
+                    KvCodec.decodeCommand(command.bytes()), server.view(), proposer.pendingBytesMax());
+        } catch (IllegalArgumentException malformed) {
+            // Another member's bytes must not halt this one. The state machine refuses them.
+            return 0;
         }
     }
 

@@ -4,6 +4,7 @@ import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Compact;
 import dev.seaworthy.kv.Identity;
+import dev.seaworthy.kv.KeptValues;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.kv.KvCommand;
 import dev.seaworthy.kv.LeaseCommand;
@@ -58,7 +59,9 @@ public sealed interface LeaderTask {
         /** Is for the application. */
         APPLICATION,
         /** Is for root only, which the state machine does not check. */
-        ROOT_ONLY
+        ROOT_ONLY,
+        /** Has a put that keeps the value of its key. */
+        KEEPS_VALUES
     }
 
     /** The task for a command of the store, which names its user unless it renews leases. */
@@ -66,6 +69,9 @@ public sealed interface LeaderTask {
         Set<Trait> traits = EnumSet.noneOf(Trait.class);
         if (addsData(command)) {
             traits.add(Trait.ADDS_DATA);
+        }
+        if (KeptValues.occurIn(command)) {
+            traits.add(Trait.KEEPS_VALUES);
         }
         if (LeaseCommand.isMentionedIn(command)) {
             traits.add(Trait.MENTIONS_LEASES);

@@ -10,11 +10,23 @@ import java.util.function.Consumer;
 /** Passes commands to the replica, and converts its outcomes. */
 public final class Proposer {
     private final ServerContext server;
+    private final QuotaReservations reservations;
     private int pending;
+    private int pendingBytesMax;
 
     /** Creates an instance without proposals. */
     public Proposer(ServerContext server) {
         this.server = server;
+        reservations = new QuotaReservations(server);
+    }
+
+    QuotaReservations reservations() {
+        return reservations;
+    }
+
+    /** No proposal without an outcome is larger than this. */
+    int pendingBytesMax() {
+        return pending == 0 ? 0 : pendingBytesMax;
     }
 
     /** How many proposals have no outcome yet. */
@@ -32,6 +44,7 @@ public final class Proposer {
             return;
         }
         long begunNanos = server.timers().now();
+        pendingBytesMax = Math.max(pendingBytesMax(), command.length);
         pending++;
         server.observer().onProposing(command);
         server.replica().propose(command, outcome -> {

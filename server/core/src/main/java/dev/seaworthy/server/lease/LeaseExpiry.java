@@ -4,6 +4,7 @@ import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.call.ApplyClock;
 import dev.seaworthy.server.leader.LeaderTask;
 import dev.seaworthy.server.leader.TaskExecutor;
 import dev.seaworthy.server.port.ServerProbe;
@@ -21,6 +22,12 @@ public final class LeaseExpiry {
     /** The applied index when the last command failed; {@link Long#MAX_VALUE} if no retry is due. */
     private long failedAtIndex = Long.MAX_VALUE;
 
+    /** How many large commands had begun when the expiry became due; -1 if none is due. */
+    private long awaitedCommands = -1;
+
+    /** When the due expiry is proposed; {@link Long#MAX_VALUE} until those commands have ended. */
+    private long proposeAtNanos;
+
     /** Creates an instance that does nothing until {@link #check} is called. */
     public LeaseExpiry(ServerContext server, TaskExecutor executor) {
         this.server = server;
@@ -32,8 +39,14 @@ public final class LeaseExpiry {
         if (proposing
                 || !server.isLeader()
                 || !(isIdle() || server.view().hasDueLease(server.store().clusterNanos()))) {
+            awaitedCommands = -1;
             return;
         }
+        if (awaitsRenewals()) {
+            server.observer().onProbe(ServerProbe.LEASE_EXPIRY_POSTPONED);
+            return;
+        }
+        awaitedCommands = -1;
         proposing = true;
         executor.execute(
                 LeaderTask.of(new LeaseCommand.Expire(), null), server.raft().term(), outcome -> {
@@ -46,6 +59,22 @@ public final class LeaseExpiry {
                         failedAtIndex = server.replica().appliedIndex();
                     }
                 });
+    }
+
+    /**
+     * Renewals are not answered during a large command, and clients send the next one only after an answer. So they get
+     * as much time again as the command took. Later commands are not awaited, or leases might never end.
+     */
+    private boolean awaitsRenewals() {
+        ApplyClock clock = server.store().applyClock();
+        if (awaitedCommands < 0) {
+            awaitedCommands = clock.begun();
+            proposeAtNanos = Long.MAX_VALUE;
+        }
+        if (clock.ended() >= awaitedCommands) {
+            proposeAtNanos = Math.min(proposeAtNanos, clock.graceEndNanos());
+        }
+        return server.timers().now() < proposeAtNanos;
     }
 
     /**

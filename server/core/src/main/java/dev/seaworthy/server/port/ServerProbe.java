@@ -31,5 +31,11 @@ public enum ServerProbe {
     /** The leader compacts history inside the retention, because the store would fill up. */
     COMPACTION_FOR_QUOTA,
     /** An automatic compaction has failed, and is retried. */
-    AUTO_COMPACTION_FAILED
+    AUTO_COMPACTION_FAILED,
+    /** A step has left a large command incomplete. */
+    COMMAND_NEEDS_ANOTHER_STEP,
+    /** Leases are not ended yet, because a large command has delayed their renewals. */
+    LEASE_EXPIRY_POSTPONED,
+    /** A write that keeps values waits, because others under way may fill the store. */
+    WRITE_AWAITS_QUOTA
 }

@@ -8,8 +8,10 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberDirectory;
+import dev.seaworthy.server.call.ApplyClock;
 import dev.seaworthy.server.call.Timers;
 import dev.seaworthy.server.port.ServerObserver;
+import dev.seaworthy.server.port.ServerProbe;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -27,8 +29,12 @@ public final class ServedStore implements StateMachine, IncrementalWork {
         void onRestored();
     }
 
+    /** Between two steps of a cleanup, so that it leaves the processor to requests. */
+    private static final long CLEANUP_PAUSE_NANOS = 2_000_000;
+
     private final CompositeStateMachine machine;
     private final Timers timers;
+    private final ApplyClock applyClock;
     private final ServerObserver observer;
     private Listener listener;
     private StoreView view;
@@ -38,11 +44,13 @@ public final class ServedStore implements StateMachine, IncrementalWork {
 
     private volatile int requiredCapabilities;
     private boolean snapshotWanted;
+    private boolean cleanupPaused;
 
     /** Wraps a state machine, which nothing else may change from now on. */
     public ServedStore(CompositeStateMachine machine, Timers timers, ServerObserver observer) {
         this.machine = machine;
         this.timers = timers;
+        applyClock = new ApplyClock(timers);
         this.observer = observer;
         view = machine.store().view();
     }
@@ -66,6 +74,11 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     /** About the cluster time of now: too early if this member lags, too late if there was no leader for a while. */
     public long clusterNanos() {
         return machine.timeNanos() + idleNanos();
+    }
+
+    /** The time spent on large commands. */
+    public ApplyClock applyClock() {
+        return applyClock;
     }
 
     /** How long ago the last command was applied, or the core started. */
@@ -111,17 +124,26 @@ public final class ServedStore implements StateMachine, IncrementalWork {
 
     @Override
     public boolean prepare(long index, long timeNanos, byte[] command) {
-        return machine.prepare(index, timeNanos, command);
+        boolean complete = machine.prepare(index, timeNanos, command);
+        applyClock.onStep(complete);
+        if (!complete) {
+            observer.onProbe(ServerProbe.COMMAND_NEEDS_ANOTHER_STEP);
+        }
+        return complete;
     }
 
     @Override
     public boolean needsCleanup() {
-        return machine.needsCleanup();
+        return !cleanupPaused && machine.needsCleanup();
     }
 
     @Override
     public void cleanUp() {
         machine.cleanUp();
+        if (machine.needsCleanup()) {
+            cleanupPaused = true;
+            timers.scheduleAfter(CLEANUP_PAUSE_NANOS, () -> cleanupPaused = false);
+        }
     }
 
     @Override
@@ -154,6 +176,7 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     private void afterRestore() {
         // Better now than at the next command, when a majority may have been restarted without the application.
         machine.requireApplicationIfUsed();
+        applyClock.onStep(true);
         publish();
         if (listener != null) {
             listener.onRestored();

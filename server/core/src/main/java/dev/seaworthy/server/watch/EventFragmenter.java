@@ -2,7 +2,6 @@ package dev.seaworthy.server.watch;
 
 import dev.seaworthy.kv.Event;
 import dev.seaworthy.kv.KeyValue;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Splits a batch of events for clients that limit the size of a message. */
@@ -12,22 +11,35 @@ final class EventFragmenter {
 
     private EventFragmenter() {}
 
-    /** Returns the events in parts that are smaller than {@code bytesMax} or have one event. */
-    static List<List<Event>> split(List<Event> events, boolean previous, long bytesMax) {
-        List<List<Event>> parts = new ArrayList<>();
-        int start = 0;
+    /** Returns the end of the part from {@code start} on, which is smaller than {@code bytesMax} or has one event. */
+    static int endOfPart(List<Event> events, int start, boolean previous, long bytesMax) {
         long bytes = 0;
-        for (int i = 0; i < events.size(); i++) {
-            long size = size(events.get(i), previous);
-            if (i > start && bytes + size >= bytesMax) {
-                parts.add(events.subList(start, i));
-                start = i;
-                bytes = 0;
+        for (int i = start; i < events.size(); i++) {
+            bytes += size(events.get(i), previous);
+            if (i > start && bytes >= bytesMax) {
+                return i;
             }
-            bytes += size;
         }
-        parts.add(events.subList(start, events.size()));
-        return parts;
+        return events.size();
+    }
+
+    /** Returns an upper bound on the size of the events in a message. Stops counting beyond {@code bytesMax}. */
+    static long size(List<Event> events, boolean previous, long bytesMax) {
+        long bytes = 0;
+        for (int i = 0; i < events.size() && bytes <= bytesMax; i++) {
+            bytes += size(events.get(i), previous);
+        }
+        return bytes;
+    }
+
+    /** Returns how many events before this index have the same revision as the one at it. */
+    static int offsetInRevision(List<Event> events, int index) {
+        long revision = events.get(index).revision();
+        int first = 0;
+        while (events.get(first).revision() != revision) {
+            first++;
+        }
+        return index - first;
     }
 
     private static long size(Event event, boolean previous) {

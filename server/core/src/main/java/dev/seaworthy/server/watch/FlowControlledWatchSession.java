@@ -12,12 +12,18 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The watches of one stream. Serves them round-robin, one batch each, while the stream has credit. */
+/**
+ * The watches of one stream. Serves them round-robin, one batch each, while the stream has credit.
+ *
+ * <p>A batch from the history can have any size. What cannot be sent of it yet is put back and read again later, so a
+ * slow client keeps neither events nor an old state in memory.
+ */
 final class FlowControlledWatchSession {
     private final WatchStream stream;
     private final Credentials.Verified caller;
     private final StoreFollower store;
     private final WatchLimits limits;
+    private final LargeResponseBudget budget;
     private final Consumer<FlowControlledWatchSession> scheduleTurn;
     private final TreeMap<Long, ActiveWatch> watches = new TreeMap<>();
     /** The watches that may have something to send, in the order of their turns. */
@@ -29,6 +35,17 @@ final class FlowControlledWatchSession {
     private boolean readPending;
 
     private boolean halfClosed;
+
+    /**
+     * Whether the last reply was a fragment, of the first ready watch. etcd's client loses it if another reply follows.
+     */
+    private boolean inFragments;
+
+    /** How many events of that watch's next revision have been sent. */
+    private int sentOfRevision;
+
+    /** The request that waits for the last fragment, or null. */
+    private WatchCommand deferred;
 
     private static final class ActiveWatch {
         private final WatchCommand.Options options;
@@ -48,11 +65,13 @@ final class FlowControlledWatchSession {
             Credentials.Verified caller,
             StoreFollower store,
             WatchLimits limits,
+            LargeResponseBudget budget,
             Consumer<FlowControlledWatchSession> scheduleTurn) {
         this.stream = stream;
         this.caller = caller;
         this.store = store;
         this.limits = limits;
+        this.budget = budget;
         this.scheduleTurn = scheduleTurn;
     }
 
@@ -62,6 +81,10 @@ final class FlowControlledWatchSession {
 
     /** Handles a request. A call of {@link #serve} must follow. */
     void handle(WatchCommand command) {
+        if (inFragments) {
+            deferred = command;
+            return;
+        }
         if (command instanceof WatchCommand.Create create) {
             create(create);
         } else if (command instanceof WatchCommand.Cancel cancel) {
@@ -145,6 +168,7 @@ final class FlowControlledWatchSession {
     /** Takes one turn: sends until nothing is left, the credit is used up, or other streams are due. */
     void serve() {
         for (int batches = 0; stream.hasCredit(); batches++) {
+            budget.release(this);
             // Read even if the events never end: the next request may cancel their watch.
             if (readPending) {
                 readPending = false;
@@ -158,40 +182,105 @@ final class FlowControlledWatchSession {
                 scheduleTurn.accept(this);
                 break;
             }
-            serve(ready.remove());
+            if (!serve(ready.remove())) {
+                break;
+            }
+            if (deferred != null && !inFragments) {
+                WatchCommand command = deferred;
+                deferred = null;
+                handle(command);
+            }
         }
         stream.flush();
     }
 
-    private void serve(ActiveWatch watch) {
+    /** Returns false if the watch has to wait for the budget. */
+    private boolean serve(ActiveWatch watch) {
         WatcherRegistry watchers = store.watchers();
         long compactRevision = watchers.compacted(watch.watcher);
         if (watchers.isDenied(watch.watcher)) {
-            remove(watch);
-            stream.send(new WatchReply.Denied(watch.id, store.revision(), denial()));
+            end(watch, new WatchReply.Denied(watch.id, store.revision(), denial()));
         } else if (compactRevision != 0) {
-            remove(watch);
-            stream.send(new WatchReply.Compacted(watch.id, store.revision(), compactRevision));
+            end(watch, new WatchReply.Compacted(watch.id, store.revision(), compactRevision));
         } else {
-            List<Event> events = watchers.pollEvents(watch.watcher, limits.batchBytes());
-            if (watch.watcher.hasMore()) {
-                ready.add(watch);
+            return sendBatch(watch);
+        }
+        return true;
+    }
+
+    private void end(ActiveWatch watch, WatchReply last) {
+        inFragments = false;
+        sentOfRevision = 0;
+        remove(watch);
+        stream.send(last);
+    }
+
+    private boolean sendBatch(ActiveWatch watch) {
+        boolean fromHistory = watch.watcher.isBehind();
+        // The client holds all fragments until the last one, so no further revision is added to them.
+        List<Event> events = store.watchers().pollEvents(watch.watcher, inFragments ? 1 : limits.batchBytes());
+        long largeBytes = limits.largeResponseBytes();
+        if (watch.options.fragments()) {
+            sendFragments(watch, events, fromHistory);
+        } else if (fromHistory && EventFragmenter.size(events, watch.options.previous(), largeBytes) > largeBytes) {
+            return sendLarge(watch, events);
+        } else if (!events.isEmpty()) {
+            send(watch, reply(watch, events));
+        }
+        requeue(watch);
+        return true;
+    }
+
+    private void sendFragments(ActiveWatch watch, List<Event> events, boolean fromHistory) {
+        int start = sentOfRevision;
+        sentOfRevision = 0;
+        while (start < events.size()) {
+            int end = EventFragmenter.endOfPart(events, start, watch.options.previous(), limits.fragmentBytes());
+            inFragments = end < events.size();
+            send(watch, reply(watch, events.subList(start, end)));
+            if (inFragments && fromHistory && !stream.hasCredit()) {
+                watch.watcher.rewind(events.get(end).revision());
+                sentOfRevision = EventFragmenter.offsetInRevision(events, end);
+                return;
             }
-            if (!events.isEmpty()) {
-                sendBatch(watch, events);
-            }
+            start = end;
         }
     }
 
-    private void sendBatch(ActiveWatch watch, List<Event> events) {
+    private boolean sendLarge(ActiveWatch watch, List<Event> events) {
+        if (!budget.admits(this)) {
+            watch.watcher.rewind(events.get(0).revision());
+            ready.addFirst(watch);
+            return false;
+        }
+        long bytes = EventFragmenter.size(events, watch.options.previous(), Long.MAX_VALUE);
+        WatchReply.Events reply = reply(watch, events);
+        if (stream.canCarry(reply, bytes)) {
+            budget.acquire(this, bytes);
+            send(watch, reply);
+            requeue(watch);
+        } else {
+            // Clients recover from a compaction by reading the keys again.
+            long next = events.get(events.size() - 1).revision() + 1;
+            end(watch, new WatchReply.Compacted(watch.id, store.revision(), next));
+        }
+        return true;
+    }
+
+    private WatchReply.Events reply(ActiveWatch watch, List<Event> events) {
+        return new WatchReply.Events(watch.id, store.revision(), events, watch.options.previous(), inFragments);
+    }
+
+    private void send(ActiveWatch watch, WatchReply.Events reply) {
         watch.sentEvents = true;
-        boolean previous = watch.options.previous();
-        List<List<Event>> parts = watch.options.fragments()
-                ? EventFragmenter.split(events, previous, limits.fragmentBytes())
-                : List.of(events);
-        for (int i = 0; i < parts.size(); i++) {
-            boolean fragment = i < parts.size() - 1;
-            stream.send(new WatchReply.Events(watch.id, store.revision(), parts.get(i), previous, fragment));
+        stream.send(reply);
+    }
+
+    private void requeue(ActiveWatch watch) {
+        if (inFragments) {
+            ready.addFirst(watch);
+        } else if (watch.watcher.hasMore()) {
+            ready.add(watch);
         }
     }
 
@@ -207,7 +296,7 @@ final class FlowControlledWatchSession {
     /** Notifies the watches that ask for it and were idle since the last call. */
     void notifyProgress() {
         for (ActiveWatch watch : watches.values()) {
-            boolean idle = !watch.sentEvents && !watch.watcher.hasMore();
+            boolean idle = !inFragments && !watch.sentEvents && !watch.watcher.hasMore();
             if (watch.options.progress() && idle && !startsInFuture(watch) && stream.hasCredit()) {
                 stream.send(new WatchReply.Progress(watch.id, store.revision()));
             }
@@ -234,5 +323,6 @@ final class FlowControlledWatchSession {
         watches.values().forEach(watch -> store.remove(watch.watcher));
         watches.clear();
         ready.clear();
+        budget.remove(this);
     }
 }

@@ -21,6 +21,7 @@ public final class WatchCore {
 
     private final WatchLimits limits;
     private final StoreFollower store;
+    private final LargeResponseBudget budget;
     private final Map<WatchStream, FlowControlledWatchSession> sessions = new LinkedHashMap<>();
     /** The streams that wait for their turn, in order. */
     private final Set<FlowControlledWatchSession> scheduled = new LinkedHashSet<>();
@@ -33,6 +34,7 @@ public final class WatchCore {
     public WatchCore(StoreFeed feed, WatchLimits limits) {
         this.limits = limits;
         store = new StoreFollower(feed, limits.buffer());
+        budget = new LargeResponseBudget(limits.unreadBytesMax(), scheduled::add);
     }
 
     /**
@@ -41,7 +43,8 @@ public final class WatchCore {
      * @throws IllegalStateException if the stream is open already
      */
     public void open(WatchStream stream, Credentials.Verified caller) {
-        if (sessions.putIfAbsent(stream, new FlowControlledWatchSession(stream, caller, store, limits, scheduled::add))
+        if (sessions.putIfAbsent(
+                        stream, new FlowControlledWatchSession(stream, caller, store, limits, budget, scheduled::add))
                 != null) {
             throw new IllegalStateException("the watch stream is open already");
         }

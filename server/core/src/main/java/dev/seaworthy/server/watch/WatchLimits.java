@@ -35,6 +35,16 @@ public record WatchLimits(
                 1 << 20, fragmentBytes, 128, WatcherRegistry.Buffer.DEFAULT, progressIntervalNanos, 500_000_000);
     }
 
+    /** The size above which an unfragmented response counts as large: 4 MiB on a node. */
+    long largeResponseBytes() {
+        return 4 * batchBytes;
+    }
+
+    /** While clients have not read this much of large responses, further ones wait: 128 MiB on a node. */
+    long unreadBytesMax() {
+        return turnBatchesMax * batchBytes;
+    }
+
     private static void requirePositive(String name, long value) {
         if (value < 1) {
             throw new IllegalArgumentException(name + " must be positive, not " + value);

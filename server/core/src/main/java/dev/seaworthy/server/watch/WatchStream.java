@@ -11,6 +11,15 @@ public interface WatchStream {
     /** Queues a reply, with or without credit. The core overdraws by at most one batch or one answer to a request. */
     void send(WatchReply reply);
 
+    /**
+     * Whether the protocol can carry a large reply in one message.
+     *
+     * @param bytesMax an upper bound on the size of its events
+     */
+    default boolean canCarry(WatchReply.Events reply, long bytesMax) {
+        return true;
+    }
+
     /** Passes the queued replies, if any, to the network. */
     void flush();
 

@@ -93,6 +93,7 @@ final class WatchFixture {
         int credit = Integer.MAX_VALUE;
         boolean readable;
         boolean completed;
+        long messageBytesMax = Long.MAX_VALUE;
 
         private Client(String name) {
             this.name = name;
@@ -128,6 +129,11 @@ final class WatchFixture {
         public void send(WatchReply reply) {
             credit--;
             queued.add(describe(reply));
+        }
+
+        @Override
+        public boolean canCarry(WatchReply.Events reply, long bytesMax) {
+            return bytesMax <= messageBytesMax;
         }
 
         @Override

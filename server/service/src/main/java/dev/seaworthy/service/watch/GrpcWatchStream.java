@@ -1,5 +1,6 @@
 package dev.seaworthy.service.watch;
 
+import com.google.protobuf.Message;
 import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.server.api.Credentials;
@@ -14,6 +15,12 @@ import java.util.concurrent.Executor;
 
 /** Connects one gRPC watch call to the watch core. Thread-safe: every event is handed to the watch thread. */
 final class GrpcWatchStream implements StreamObserver<WatchRequest> {
+    /** A response with more events is a {@link LazyWatchResponse}, which takes longer to encode. */
+    private static final int EAGER_EVENTS_MAX = 25_000;
+
+    /** The limit of protobuf, less some space for the header and gRPC's frame. */
+    private static final long MESSAGE_BYTES_MAX = Integer.MAX_VALUE - 1024;
+
     private final WatchDispatcher dispatcher;
     private final ServerCallStreamObserver<WatchResponse> client;
     private final Headers headers;
@@ -21,7 +28,7 @@ final class GrpcWatchStream implements StreamObserver<WatchRequest> {
 
     // Confined to the watch thread.
     private final Transport transport = new Transport();
-    private final BackpressureBuffer<WatchResponse> outbox;
+    private final BackpressureBuffer<Message> outbox;
     private boolean halfClosed;
     private boolean ended;
 
@@ -48,10 +55,15 @@ final class GrpcWatchStream implements StreamObserver<WatchRequest> {
         this.client = client;
         this.headers = headers;
         this.hooks = hooks;
-        outbox = new BackpressureBuffer<>(client, connection, this::onCredit);
+        outbox = new BackpressureBuffer<>(forAnyMessage(client), connection, this::onCredit);
         client.disableAutoRequest();
         client.setOnReadyHandler(this::onCredit);
         client.setOnCancelHandler(() -> end(Status.CANCELLED));
+    }
+
+    @SuppressWarnings("unchecked") // gRPC and the JSON gateway encode a response through the Message interface
+    private static ServerCallStreamObserver<Message> forAnyMessage(ServerCallStreamObserver<?> client) {
+        return (ServerCallStreamObserver<Message>) client;
     }
 
     /** Starts to serve the stream, unless it has ended. To be called at most once. */
@@ -119,8 +131,18 @@ final class GrpcWatchStream implements StreamObserver<WatchRequest> {
         public void send(WatchReply reply) {
             if (reply instanceof WatchReply.Events batch) {
                 dispatcher.meters().sentEvents(batch.events().size());
+                if (batch.events().size() > EAGER_EVENTS_MAX) {
+                    outbox.add(WatchMessages.lazyResponse(batch, headers));
+                    return;
+                }
             }
             outbox.add(WatchMessages.response(reply, headers, dispatcher.messages()));
+        }
+
+        @Override
+        public boolean canCarry(WatchReply.Events reply, long bytesMax) {
+            return bytesMax <= MESSAGE_BYTES_MAX
+                    || WatchMessages.lazyResponse(reply, headers).encodedBytes() <= MESSAGE_BYTES_MAX;
         }
 
         @Override

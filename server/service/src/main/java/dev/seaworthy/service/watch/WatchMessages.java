@@ -3,11 +3,13 @@ package dev.seaworthy.service.watch;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
+import dev.seaworthy.kv.ComputedList;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.server.watch.WatchCommand;
 import dev.seaworthy.server.watch.WatchReply;
 import dev.seaworthy.service.protocol.EtcdErrors;
 import dev.seaworthy.service.protocol.Headers;
+import dev.seaworthy.service.protocol.ToEtcd;
 import io.grpc.Status;
 
 /** Translates between etcd's watch messages and those of the watch core. */
@@ -58,6 +60,18 @@ final class WatchMessages {
         }
         // A progress notification consists of the header and the id.
         return response.build();
+    }
+
+    static LazyWatchResponse lazyResponse(WatchReply.Events batch, Headers headers) {
+        WatchResponse head = WatchResponse.newBuilder()
+                .setHeader(headers.at(batch.revision()))
+                .setWatchId(batch.watchId())
+                .setFragment(batch.fragment())
+                .build();
+        return new LazyWatchResponse(
+                head,
+                new ComputedList<>(
+                        batch.events().size(), i -> ToEtcd.event(batch.events().get(i), batch.previous())));
     }
 
     /** etcd's clients compare these texts. */

@@ -36,6 +36,14 @@ public final class ProcessOracle {
 
     private long nextDeadlineNanos = Long.MAX_VALUE;
 
+    /** The entry that the process applies in steps; 0 if there is none. */
+    private long incompleteIndex;
+
+    /** The entry that the current run has last left incomplete; 0 if there is none. */
+    private long steppedIndex;
+
+    private long lastStepNanos;
+
     ProcessOracle(ClusterFacts cluster, ServerOracles oracles, int node) {
         this.cluster = cluster;
         this.oracles = oracles;
@@ -101,7 +109,31 @@ public final class ProcessOracle {
         oracles.ran(node);
         arrived.clear();
         changed.clear();
+        postponeDeadlines(localNanos);
         checkDeadlines(localNanos);
+    }
+
+    /** The state machine has done a part of the next command. */
+    public void commandLeftIncomplete() {
+        steppedIndex = cluster.appliedIndex(node) + 1;
+    }
+
+    /** The time between the steps of one command counts for the client's timeout, but not for the member's. */
+    private void postponeDeadlines(long localNanos) {
+        long applied = cluster.appliedIndex(node);
+        if (steppedIndex == 0 && applied < incompleteIndex) {
+            return;
+        }
+        if (incompleteIndex != 0) {
+            for (CallRecord<?> call : open) {
+                long clientNanos = Math.min(call.call.timeoutNanos(), Long.MAX_VALUE - call.startedNanos);
+                call.deadlineNanos +=
+                        Math.min(localNanos - lastStepNanos, call.startedNanos + clientNanos - call.deadlineNanos);
+            }
+        }
+        incompleteIndex = steppedIndex > applied ? steppedIndex : 0;
+        steppedIndex = 0;
+        lastStepNanos = localNanos;
     }
 
     private void checkDeadlines(long localNanos) {

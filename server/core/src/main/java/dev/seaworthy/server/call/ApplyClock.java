@@ -1,0 +1,53 @@
+package dev.seaworthy.server.call;
+
+/** Measures the time that this member spends on commands that it applies in several steps. Not thread-safe. */
+public final class ApplyClock {
+    private final Timers timers;
+    private long begun;
+    private long ended;
+    private long begunNanos;
+    private long lastStepNanos;
+    private long spentNanos;
+    private long graceEndNanos;
+
+    /** Creates a clock that has measured nothing. */
+    public ApplyClock(Timers timers) {
+        this.timers = timers;
+    }
+
+    /** Called after each step of a command, and with true when a snapshot replaces the state. */
+    public void onStep(boolean complete) {
+        long now = timers.now();
+        if (begun > ended) {
+            spentNanos += now - lastStepNanos;
+            if (complete) {
+                ended++;
+                graceEndNanos = Math.max(graceEndNanos, now + (now - begunNanos));
+            }
+        } else if (!complete) {
+            begun++;
+            begunNanos = now;
+        }
+        lastStepNanos = now;
+    }
+
+    /** The total time up to the last step, so it does not grow while a command makes no progress. */
+    public long spentNanos() {
+        return spentNanos;
+    }
+
+    /** How many such commands have begun. */
+    public long begun() {
+        return begun;
+    }
+
+    /** How many of them have ended. */
+    public long ended() {
+        return ended;
+    }
+
+    /** When each ended command will have been over for as long as it took. */
+    public long graceEndNanos() {
+        return graceEndNanos;
+    }
+}
