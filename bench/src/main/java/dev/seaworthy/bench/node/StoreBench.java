@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = "Three nodes with many keys, then three etcd servers if etcd is on the PATH: memory, catching"
                 + " up by snapshot, counts and pages, restart, large deletes, compactions and revocations beside"
-                + " another client's puts, and watches that resume.")
+                + " another client's puts, watches that resume, and a full store.")
 public final class StoreBench implements Callable<Integer> {
     private static final int NODES = 3;
 

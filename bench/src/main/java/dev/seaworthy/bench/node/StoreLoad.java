@@ -31,15 +31,23 @@ final class StoreLoad {
 
     /** Puts the keys with numbers {@code from} to {@code to}, exclusive. Returns the last revision. */
     static long put(Channel channel, IntFunction<ByteString> key, int from, int to, long lease) {
+        return put(
+                channel,
+                i -> PutRequest.newBuilder()
+                        .setKey(key.apply(i))
+                        .setValue(VALUE)
+                        .setLease(lease),
+                from,
+                to);
+    }
+
+    /** Sends the puts with numbers {@code from} to {@code to}, exclusive. Returns the last revision. */
+    static long put(Channel channel, IntFunction<PutRequest.Builder> put, int from, int to) {
         long revision = 0;
         for (int first = from; first < to; first += PUTS_PER_TRANSACTION) {
             TxnRequest.Builder transaction = TxnRequest.newBuilder();
             for (int i = first; i < Math.min(to, first + PUTS_PER_TRANSACTION); i++) {
-                transaction.addSuccess(RequestOp.newBuilder()
-                        .setRequestPut(PutRequest.newBuilder()
-                                .setKey(key.apply(i))
-                                .setValue(VALUE)
-                                .setLease(lease)));
+                transaction.addSuccess(RequestOp.newBuilder().setRequestPut(put.apply(i)));
             }
             revision = KVGrpc.newBlockingStub(channel)
                     .txn(transaction.build())

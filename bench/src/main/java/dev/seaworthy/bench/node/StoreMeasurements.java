@@ -3,6 +3,7 @@ package dev.seaworthy.bench.node;
 import static dev.seaworthy.bench.node.StoreLoad.key;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
 import dev.seaworthy.bench.machine.ResourceUsage;
 import dev.seaworthy.etcd.CompactionRequest;
 import dev.seaworthy.etcd.DeleteRangeRequest;
@@ -14,6 +15,7 @@ import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.StatusRequest;
+import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.etcd.TakeSnapshotRequest;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -34,6 +36,10 @@ final class StoreMeasurements {
     private static final int READS = 21;
     private static final int WATCHES = 5_000;
     private static final int BUSY_KEYS = 100;
+    private static final int FILL_KEYS = 100;
+    private static final PutRequest FILL_PUT = PutRequest.newBuilder()
+            .setValue(ByteString.copyFromUtf8("v".repeat(4096)))
+            .build();
     private static final long LEASE_SECONDS = 3_600;
     private static final long TIMEOUT_SECONDS = 600;
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -58,11 +64,14 @@ final class StoreMeasurements {
             int absent = (leader + 1) % servers.processes().size();
             servers.processes().get(absent).close();
             fill(leader);
-            catchUp(absent);
+            catchUp("a member catches up", absent, key('k', keys - 1));
             read();
             restart();
             removeAll();
             resumeWatches();
+            if (onJvm) {
+                catchUpWhenFull();
+            }
         } finally {
             servers.close();
         }
@@ -79,13 +88,10 @@ final class StoreMeasurements {
 
     private long usedBytes(int server) throws IOException {
         if (!onJvm) {
-            return MaintenanceGrpc.newBlockingStub(servers.channels().get(server))
-                    .status(StatusRequest.getDefaultInstance())
-                    .getDbSizeInUse();
+            return status(server).getDbSizeInUse();
         }
         // Empties the log's cache, and makes the absent member catch up by snapshot.
-        MaintenanceGrpc.newBlockingStub(servers.channels().get(server))
-                .takeSnapshot(TakeSnapshotRequest.getDefaultInstance());
+        takeSnapshot(server);
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         Process histogram =
                 new ProcessBuilder(jcmd, servers.pids().get(server).toString(), "GC.class_histogram").start();
@@ -93,17 +99,62 @@ final class StoreMeasurements {
         return Long.parseLong(words[words.length - 1]);
     }
 
-    private void catchUp(int absent) throws IOException {
+    /** The status is answered on the thread that answers heartbeats. */
+    private void catchUp(String name, int absent, ByteString lastKey) throws IOException {
         restart(List.of(absent));
         ManagedChannel channel = servers.channels().get(absent);
-        RangeRequest last = RangeRequest.newBuilder()
-                .setKey(key('k', keys - 1))
-                .setSerializable(true)
-                .build();
-        await(channel, () -> store(channel).range(last).hasHeader());
-        StallProbe probe = new StallProbe(() -> store(channel).range(last));
+        await(channel, () -> status(absent).hasHeader());
+        long begun = System.nanoTime();
+        StallProbe probe = new StallProbe(() -> status(absent));
+        RangeRequest last =
+                RangeRequest.newBuilder().setKey(lastKey).setSerializable(true).build();
         await(channel, () -> store(channel).range(last).getCount() == 1);
-        print("a member catches up", "silent for at most %d ms", probe.stop().longestMillis());
+        print(
+                name,
+                "%.1f s; silent for at most %d ms",
+                secondsSince(begun),
+                probe.stop().longestMillis());
+    }
+
+    /** Replaces a nearly full store by the snapshot of a full one. The heap cannot hold both. */
+    private void catchUpWhenFull() throws IOException {
+        int leader = servers.awaitLeader();
+        int absent = (leader + 1) % servers.processes().size();
+        int filled = fillUntil("is nearly full", leader, 0);
+        takeSnapshot(absent);
+        servers.processes().get(absent).close();
+        filled = fillUntil("is full", leader, filled);
+        print(
+                "a full store",
+                "%,d MiB, in %,d MiB of live heap",
+                status(leader).getDbSizeQuota() >> 20,
+                usedBytes(leader) >> 20);
+        catchUp("a full member catches up", absent, key('f', filled - 1));
+    }
+
+    /** Adds keys from this number on until the status reports a condition. Returns the next number. */
+    private int fillUntil(String condition, int server, int from) {
+        int next = from;
+        for (;
+                status(server).getErrorsList().stream().noneMatch(error -> error.contains(condition));
+                next += FILL_KEYS) {
+            StoreLoad.put(
+                    servers.channels().get(server),
+                    i -> FILL_PUT.toBuilder().setKey(key('f', i)),
+                    next,
+                    next + FILL_KEYS);
+        }
+        return next;
+    }
+
+    private StatusResponse status(int server) {
+        return MaintenanceGrpc.newBlockingStub(servers.channels().get(server))
+                .status(StatusRequest.getDefaultInstance());
+    }
+
+    private void takeSnapshot(int server) {
+        MaintenanceGrpc.newBlockingStub(servers.channels().get(server))
+                .takeSnapshot(TakeSnapshotRequest.getDefaultInstance());
     }
 
     private void read() throws IOException {
