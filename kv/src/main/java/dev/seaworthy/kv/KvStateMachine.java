@@ -213,6 +213,15 @@ public final class KvStateMachine implements StateMachine, IncrementalWork, Dige
         return StateDigest.of(hasLargeTransactions ? digest.add((long) LARGE_TRANSACTIONS_PREFIX) : digest);
     }
 
+    /**
+     * Frees the memory of all pairs, before a snapshot replaces them. Until {@link #restore}, only {@link #view} and
+     * {@link #digest} may be called, and the view {@linkplain StoreView#hasPairs has no pairs}.
+     */
+    public void unloadPairs() {
+        store = new KvStore(null, view().withoutPairs());
+        preparedReply = null;
+    }
+
     /** The current state, for reads by other threads. Takes constant time. */
     public StoreView view() {
         return store.view();

@@ -22,8 +22,13 @@ final class KvStore {
     private StoreView view;
 
     KvStore(History history) {
+        this(history, history.view());
+    }
+
+    /** @param history null if the store has unloaded its pairs, and only provides its view */
+    KvStore(History history, StoreView view) {
         this.history = history;
-        view = history.view();
+        this.view = view;
     }
 
     /**

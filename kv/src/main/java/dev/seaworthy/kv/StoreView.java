@@ -42,12 +42,34 @@ public final class StoreView {
 
     /** Number of keys present. */
     public int size() {
-        return live().size();
+        return Math.toIntExact(versions.liveTotals().count());
     }
 
-    /** About how many bytes of memory the store takes: all pairs, their versions since the compaction, and leases. */
+    /**
+     * False while a member loads a snapshot for which it has freed the memory of its pairs. Revisions, sizes, leases
+     * and users are then still known, but methods that read keys or events must not be called.
+     */
+    public boolean hasPairs() {
+        return live() != null;
+    }
+
+    StoreView withoutPairs() {
+        Versions totals = new Versions(
+                revision(), compacted(), eventsSince(), null, versions.liveTotals(), null, versions.pastTotals(), null);
+        return new StoreView(
+                totals, new LeaseTable(hasLeases(), leases.byId(), leases.byDeadline(), null), auth, limits);
+    }
+
+    /**
+     * About how many bytes of memory the store takes: all pairs, their versions since the compaction, and leases.
+     * Deleting all keys raises it by at most a quarter, because very small pairs are counted as larger than they are.
+     */
     public long footprint() {
-        return versions.liveTotals().footprint() + versions.pastTotals().footprint() + LEASE_BYTES * leaseCount();
+        Totals live = versions.liveTotals();
+        long ifDeleted = live.footprint() + live.count() * HistoricalVersion.OVERHEAD_BYTES;
+        return Math.max(live.footprint(), ifDeleted * 4 / 5)
+                + versions.pastTotals().footprint()
+                + LEASE_BYTES * leaseCount();
     }
 
     /** Whether {@linkplain LeaseCommand.Enable leases are allowed}. */

@@ -60,7 +60,7 @@ sealed interface StoredPair extends Change {
         /** This record, the headers of both arrays and the references. */
         private static final int OVERHEAD_BYTES = 40 + 2 * 16 + 12;
 
-        /** G1, the collector of nodes, gives whole regions to an array that takes more than half of one. */
+        /** G1, the collector of nodes, fits an array into one region, or else gives whole regions to it. */
         private static final int REGION_BYTES = 1 << 20;
 
         @Override
@@ -76,7 +76,7 @@ sealed interface StoredPair extends Change {
         @Override
         public long footprint() {
             long bytes = OVERHEAD_BYTES + aligned(packed.length, Long.BYTES) + aligned(valueArray.length, Long.BYTES);
-            return valueArray.length < REGION_BYTES / 2 ? bytes : aligned(bytes, REGION_BYTES);
+            return bytes <= REGION_BYTES ? REGION_BYTES / (REGION_BYTES / bytes) : aligned(bytes, REGION_BYTES);
         }
     }
 

@@ -148,14 +148,29 @@ class KvStateMachineTest {
     }
 
     @Test
+    void deletingTinyPairsRaisesTheFootprintByAQuarter() {
+        put("a", "1");
+        assertEquals(70, machine.view().footprint());
+        apply(new DeleteRange(KeyRange.all(), false));
+        assertEquals(
+                16 + 24 + 12 + HistoricalVersion.OVERHEAD_BYTES, machine.view().footprint());
+    }
+
+    @Test
+    void valueOfOverAThirdOfARegionCountsAsHalfOfOne() {
+        put("a", "x".repeat(350_000));
+        assertEquals(1 << 19, machine.view().footprint());
+    }
+
+    @Test
     void footprintIsCorrectAfterAnyOperations() {
         assertEquals(0, machine.view().footprint());
-        put("a", "1");
+        put("a", "1".repeat(120));
         long one = machine.view().footprint();
-        assertEquals(16 + 24 + 12, one, "an object, an array and three references");
+        assertEquals(16 + 144 + 12, one, "an object, an array and three references");
         long past = one + HistoricalVersion.OVERHEAD_BYTES;
-        put("a", "2");
-        put("b", "3");
+        put("a", "2".repeat(120));
+        put("b", "3".repeat(120));
         assertEquals(2 * one + past, machine.view().footprint(), "earlier versions stay until they are compacted");
         apply(new DeleteRange(KeyRange.single(bytes("b")), false));
         assertEquals(one + 2 * past, machine.view().footprint());

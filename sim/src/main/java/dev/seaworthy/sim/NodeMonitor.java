@@ -173,6 +173,9 @@ final class NodeMonitor implements ReplicaObserver {
     @Override
     public void onEffect(Effect effect) {
         world.oracles().onEffect(node.id(), effect);
+        if (effect instanceof Effect.InstallSnapshot install) {
+            installed(install.snapshot());
+        }
         trigger(effect);
         if (world.isTraced()) {
             RunEvent event = emitter.decided(effect, node.core());
@@ -182,6 +185,16 @@ final class NodeMonitor implements ReplicaObserver {
         }
         if (conformance != null) {
             conformance.onEffect(effect);
+        }
+    }
+
+    /** No snapshot of the old state is due any more, although the new one may not be loaded yet. */
+    private void installed(SnapshotMeta snapshot) {
+        if (snapshotSchedule != null) {
+            snapshotSchedule.restored(snapshot.bytes());
+        }
+        if (snapshotDemand != null) {
+            snapshotDemand.installed();
         }
     }
 

@@ -144,11 +144,7 @@ final class NodeSnapshots implements SnapshotStore {
 
     @Override
     public void finish(SnapshotMeta snapshot) {
-        finish(snapshot, () -> {});
-    }
 
-    @Override
-    public void finish(SnapshotMeta snapshot, Runnable preload) {
         write(() -> {
             boolean sound = receiver.finish(snapshot);
             excused |= lacksResources();
@@ -160,13 +156,21 @@ final class NodeSnapshots implements SnapshotStore {
             work.sync(identityOf(snapshot), () -> {
                 blobs.syncThrough(written);
                 world.oracles().onSnapshotReceived(node.id(), snapshot, sound);
-                if (sound) {
-                    preload.run();
-                }
                 node.replica().snapshotReceived(snapshot, sound);
                 node.run();
             });
         });
+    }
+
+    @Override
+    public boolean load(SnapshotMeta snapshot, Runnable task) {
+        // Loading a snapshot takes about as long as writing it.
+        work.writeSnapshot(identityOf(snapshot), () -> {
+            task.run();
+            node.replica().snapshotLoaded();
+            node.run();
+        });
+        return true;
     }
 
     private boolean lacksResources() {

@@ -40,8 +40,16 @@ final class Applier {
 
     private long appliedTimeNanos;
 
-    /** The received snapshot that the core has neither installed nor dropped yet; null if there is none. */
-    private SnapshotPreload preload;
+    /** The snapshot with which the log starts, if the state machine has yet to load it; otherwise null. */
+    private SnapshotMeta installed;
+
+    private long installedNanos;
+
+    /** The load in progress, possibly of an older snapshot than {@link #installed}; null if there is none. */
+    private SnapshotLoad loading;
+
+    /** Whether the core has dropped the snapshot of that load. */
+    private boolean dropAfterLoad;
 
     /**
      * Restores the state machine from the snapshot at the start of the log, unless the state machine has kept a state
@@ -65,7 +73,7 @@ final class Applier {
         }
         appliedIndex = stateMachine.lastApplied();
         if (snapshotIndex > appliedIndex) {
-            String failure = restore(snapshot);
+            String failure = restore(snapshot, () -> restoreFrom(snapshot));
             if (failure != null) {
                 throw new IllegalArgumentException(failure);
             }
@@ -81,30 +89,80 @@ final class Applier {
         return appliedIndex;
     }
 
-    /** Has the store complete a received snapshot, and load it in the background if the state machine can do that. */
-    void finishReceiving(SnapshotMeta snapshot) {
-        SnapshotLoader loader = work.snapshotLoader();
-        if (loader == null) {
-            ports.snapshots().finish(snapshot);
-        } else {
-            preload = new SnapshotPreload(snapshot, ports.snapshots(), loader);
-            ports.snapshots().finish(snapshot, preload);
-        }
-    }
-
     /**
-     * Replaces the state with that of a durable snapshot.
+     * Replaces the state with that of a durable snapshot: at once, or through {@link #startLoad} if the state machine
+     * has a loader.
      *
      * @return the reason for a failure; null on success
      */
-    String restore(SnapshotMeta snapshot) {
+    String install(SnapshotMeta snapshot, long nowNanos) {
+        if (work.snapshotLoader() == null) {
+            return restore(snapshot, () -> restoreFrom(snapshot));
+        }
+        if (installed == null) {
+            installedNanos = nowNanos;
+        } else {
+            ports.observer().onProbe(ReplicaProbe.SNAPSHOT_INSTALLED_DURING_LOAD);
+        }
+        installed = snapshot;
+        return null;
+    }
+
+    /** Whether the state machine must not be used, because it has yet to load a snapshot. */
+    boolean isLoading() {
+        return installed != null;
+    }
+
+    /** Since when that has been so. */
+    long loadingSinceNanos() {
+        return installedNanos;
+    }
+
+    /**
+     * Starts to load the installed snapshot, if there is one and memory for it.
+     *
+     * @return the reason for a failure; null on success
+     */
+    String startLoad() {
+        if (installed == null || loading != null || !work.snapshotLoader().freeMemory(saving != null)) {
+            return null;
+        }
+        loading = new SnapshotLoad(installed, ports.snapshots(), work.snapshotLoader());
+        if (ports.snapshots().load(installed, loading)) {
+            return null;
+        }
+        loading.run();
+        return finishLoad();
+    }
+
+    /**
+     * Puts the loaded state in place.
+     *
+     * @return the reason for a failure; null on success
+     */
+    String finishLoad() {
+        SnapshotMeta snapshot = loading.snapshot();
+        String failure = restore(snapshot, loading::install);
+        loading = null;
+        if (failure == null && snapshot.equals(installed)) {
+            installed = null;
+        }
+        if (dropAfterLoad) {
+            dropAfterLoad = false;
+            drop(snapshot);
+        }
+        return failure;
+    }
+
+    private void restoreFrom(SnapshotMeta snapshot) throws IOException {
+        try (InputStream in = ports.snapshots().open(snapshot)) {
+            ports.stateMachine().restore(in);
+        }
+    }
+
+    private String restore(SnapshotMeta snapshot, SnapshotLoader.Installer installer) {
         try {
-            SnapshotPreload loaded = takePreload(snapshot);
-            if (loaded == null || !loaded.install()) {
-                try (InputStream in = ports.snapshots().open(snapshot)) {
-                    ports.stateMachine().restore(in);
-                }
-            }
+            installer.install();
             if (ports.stateMachine().lastApplied() > snapshot.last().index()) {
                 return "after the snapshot of entry " + snapshot.last()
                         + " was restored, the state machine says that it " + "has applied entry "
@@ -121,15 +179,6 @@ final class Applier {
         schedule.onSnapshotSize(snapshot.bytes());
         ports.observer().onRestored(snapshot);
         return null;
-    }
-
-    private SnapshotPreload takePreload(SnapshotMeta snapshot) {
-        if (preload == null || !preload.snapshot().equals(snapshot)) {
-            return null;
-        }
-        SnapshotPreload taken = preload;
-        preload = null;
-        return taken;
     }
 
     /**
@@ -244,8 +293,9 @@ final class Applier {
      * waits for the save.
      */
     void drop(SnapshotMeta snapshot) {
-        takePreload(snapshot);
-        if (snapshot.last().equals(saving)) {
+        if (loading != null && loading.snapshot().equals(snapshot)) {
+            dropAfterLoad = true;
+        } else if (snapshot.last().equals(saving)) {
             ports.observer().onProbe(ReplicaProbe.SNAPSHOT_DROPPED_WHILE_SAVED);
             unneeded.add(snapshot);
         } else {

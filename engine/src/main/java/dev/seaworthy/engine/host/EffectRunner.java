@@ -135,7 +135,7 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
         batch.start(new LogStart(snapshot, snapshot.last()), effect.ioSeq());
         log.reset(snapshot.last(), snapshot.timeNanos());
         // Before anything else is applied: later entries build on the snapshot's state, not on the current one.
-        String failure = applier.restore(snapshot);
+        String failure = applier.install(snapshot, nowNanos);
         if (failure != null) {
             core.onFailure(nowNanos, HaltCode.STORAGE_FAILED, failure);
         }
@@ -150,7 +150,7 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
 
     @Override
     public void finishSnapshot(Effect.FinishSnapshot effect) {
-        applier.finishReceiving(effect.snapshot());
+        ports.snapshots().finish(effect.snapshot());
     }
 
     @Override

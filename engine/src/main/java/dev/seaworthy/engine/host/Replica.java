@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The loop around the core, the same in production and simulation. It drains the inbox into the core and then flushes
@@ -38,11 +39,10 @@ public final class Replica {
     private final Ports ports;
     private final RaftCore core;
     private final LogCache log;
-    private final EvictionPolicy eviction;
     private final Outbox outbox;
     private final LogReads logReads;
     private final CatchUpReads catchUp;
-    private final CommittedEntries committed;
+    private final ApplyLoop applyLoop;
     private final Applier applier;
     private final BatchBuilder batch = new BatchBuilder();
     private final PendingOperations waiting = new PendingOperations();
@@ -63,7 +63,6 @@ public final class Replica {
     public Replica(ReplicaOptions options, Ports ports, Restored restored) {
         this.options = options;
         this.ports = ports;
-        eviction = new EvictionPolicy(options);
         outbox = new Outbox(ports.transport(), ports.observer(), options.core().capabilities());
         logReads = new LogReads(ports.store());
         SnapshotMeta snapshot =
@@ -82,9 +81,10 @@ public final class Replica {
                         applier.appliedIndex()));
         core.reportProbesTo(ports.observer()::onProbe);
         catchUp = new CatchUpReads(ports, outbox, core, logReads);
-        committed = new CommittedEntries(core, log, logReads, options);
         changes = new RequestedChanges(core, ports.observer(), waiting.changes());
-        effects = new EffectRunner(ports, core, new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting));
+        EffectRunner.Parts parts = new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting);
+        effects = new EffectRunner(ports, core, parts);
+        applyLoop = new ApplyLoop(options, ports, core, parts, logReads);
         waiting.snapshots().onDurable(snapshot == null ? 0 : snapshot.last().index());
     }
 
@@ -202,6 +202,11 @@ public final class Replica {
         inbox.add(new Input.SnapshotReceived(snapshot, sound));
     }
 
+    /** Answers {@link SnapshotStore#load}: the task has ended. */
+    public void snapshotLoaded() {
+        inbox.add(new Input.Task(() -> haltOnFailure(HaltCode.STORAGE_FAILED, applier::finishLoad)));
+    }
+
     /**
      * Handles all inputs that have arrived and everything that is due, however long the state machine takes.
      *
@@ -236,13 +241,7 @@ public final class Replica {
             carryOut();
         }
         acceptReads();
-        if (now >= readsDeadlineNanos()) {
-            // The leader has confirmed them, but does not get the entries through: the disk is full, for example.
-            waiting.reads().failBeyond(core.commitIndex(), Reason.READ_TIMED_OUT, core.leaderId());
-        }
-        if (now >= replayDeadlineNanos()) {
-            waiting.reads().failBeyond(applier.appliedIndex(), Reason.READ_TIMED_OUT, core.leaderId());
-        }
+        applyLoop.expireReads(now);
         changes.admit(now);
         carryOut();
         core.onFlush(now);
@@ -252,27 +251,10 @@ public final class Replica {
 
     /** The latest time at which to call {@link #run}, in nanoseconds; {@link Long#MAX_VALUE} for never. */
     public long nextDeadlineNanos() {
-        boolean canApply = applier.appliedIndex() < core.commitIndex()
-                && committed.blockedSinceNanos(applier.appliedIndex()) == Long.MAX_VALUE;
-        boolean behind = !core.isHalted()
-                && (canApply || applier.needsCleanup() || waiting.reads().areReady());
-        long readsNanos = core.isHalted() ? Long.MAX_VALUE : Math.min(readsDeadlineNanos(), replayDeadlineNanos());
+        boolean behind = !core.isHalted() && applyLoop.hasWork();
+        long readsNanos = core.isHalted() ? Long.MAX_VALUE : applyLoop.nextDeadlineNanos();
         // A listener may have made a request during the last run.
         return behind || !inbox.isEmpty() ? nowNanos : Math.min(core.nextDeadlineNanos(), readsNanos);
-    }
-
-    /** When confirmed reads have waited long enough for entries that this replica does not have. */
-    private long readsDeadlineNanos() {
-        long since = waiting.reads().lacksSinceNanos(core.commitIndex());
-        return since == Long.MAX_VALUE ? since : since + options.core().limits().electionTimeoutMaxNanos();
-    }
-
-    /** When confirmed reads have waited long enough for one batch of entries to be read from the disk. */
-    private long replayDeadlineNanos() {
-        long since = Math.max(
-                committed.blockedSinceNanos(applier.appliedIndex()),
-                waiting.reads().lacksSinceNanos(applier.appliedIndex()));
-        return since == Long.MAX_VALUE ? since : since + options.core().limits().electionTimeoutMaxNanos();
     }
 
     /** The consensus core, for inspection only. */
@@ -329,9 +311,8 @@ public final class Replica {
         if (!core.isHalted() && !batch.isEmpty()) {
             ports.store().submit(batch.build());
         }
-        if (!core.isHalted()) {
-            applyCommitted(budget);
-        }
+        haltOnFailure(HaltCode.STORAGE_FAILED, applier::startLoad);
+        haltOnFailure(HaltCode.STATE_MACHINE_FAILED, () -> applyLoop.apply(budget));
         if (core.isHalted()) {
             // A halted replica sends nothing more, and every pending request ends.
             outbox.clear();
@@ -339,47 +320,16 @@ public final class Replica {
             waiting.loseAll(core.leaderId());
             return;
         }
-        waiting.reads().serve(applier.appliedIndex(), ports.stateMachine(), budget);
-        waiting.onApplied(applier.appliedIndex());
-        long timeoutNanos = options.core().limits().electionTimeoutMaxNanos();
-        if (committed.blockedSinceNanos(applier.appliedIndex()) <= nowNanos - timeoutNanos) {
-            // A former leader's proposals must not wait for a disk that may never answer.
-            waiting.onLeadershipLost();
-        }
-        eviction.evict(log, core, applier.appliedIndex());
-        committed.prefetch(applier.appliedIndex(), nowNanos);
+        applyLoop.finishRun(budget, nowNanos);
     }
 
-    private void applyCommitted(WorkBudget budget) {
-        int countMax = options.core().internalLimits().appliedPerRunMax();
-        long end = Math.min(core.commitIndex(), applier.appliedIndex() + countMax);
-        int done = 0;
-        while (applier.appliedIndex() < end && budget.mayApply(done)) {
-            done++;
-            LogEntry entry = committed.at(applier.appliedIndex() + 1);
-            if (entry == null) {
-                break;
-            }
-            String failure = applier.apply(entry, waiting);
-            if (failure == null) {
-                failure = applier.captureIfDue(core);
-            }
-            if (failure != null) {
-                fail(HaltCode.STATE_MACHINE_FAILED, failure);
-                return;
-            }
-        }
-        // A snapshot that became due during another save must not wait for the next entry, which may never come.
-        String failure = applier.captureIfDue(core);
-        failure = failure != null ? failure : applier.cleanUp();
+    /** Runs a step that returns the reason for its failure or null, unless the replica has halted. */
+    private void haltOnFailure(HaltCode code, Supplier<String> step) {
+        String failure = core.isHalted() ? null : step.get();
         if (failure != null) {
-            fail(HaltCode.STATE_MACHINE_FAILED, failure);
+            core.onFailure(nowNanos, code, failure);
+            carryOut();
         }
-    }
-
-    private void fail(HaltCode code, String evidence) {
-        core.onFailure(nowNanos, code, evidence);
-        carryOut();
     }
 
     private void refused(Admission admission) {

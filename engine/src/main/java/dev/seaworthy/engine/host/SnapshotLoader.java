@@ -2,29 +2,37 @@ package dev.seaworthy.engine.host;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.function.UnaryOperator;
 
 /**
- * Does the slow part of {@link StateMachine#restore} on another thread, while the replica keeps running with its old
- * state. Not part of the supported API.
+ * Does the slow part of {@link StateMachine#restore} on another thread. Until the new state is in place, the replica
+ * exchanges messages and writes its log, but does not apply, query or capture the state machine. Not part of the
+ * supported API.
  */
 @FunctionalInterface
 public interface SnapshotLoader {
+    /** The last step of a load. Runs at most once, on the replica's thread, while the snapshot is still open. */
+    @FunctionalInterface
+    interface Installer {
+        /** Replaces the state. Throws as {@link StateMachine#restore} does. */
+        void install() throws IOException;
+    }
+
+    /**
+     * Frees the memory of the old state, because two states might not fit. Called on the replica's thread before each
+     * load, once per run until it returns true.
+     *
+     * @param saving whether a snapshot that is being saved still refers to the old state
+     * @return whether the load may start
+     */
+    default boolean freeMemory(boolean saving) {
+        return true;
+    }
+
     /**
      * Reads a snapshot without reading or changing the state machine's state.
      *
-     * @return the action that replaces the state, which runs at most once, on the replica's thread; null if this
-     *     snapshot needs {@link StateMachine#restore}
      * @throws IOException if the bytes cannot be read
      * @throws IllegalArgumentException if they are not a valid snapshot
      */
-    Runnable load(InputStream in) throws IOException;
-
-    /** Returns a loader whose actions are decorated, for a state machine that wraps another one. */
-    default SnapshotLoader decorate(UnaryOperator<Runnable> decorator) {
-        return in -> {
-            Runnable install = load(in);
-            return install == null ? null : decorator.apply(install);
-        };
-    }
+    Installer load(InputStream in) throws IOException;
 }

@@ -50,14 +50,14 @@ public interface SnapshotStore {
     void finish(SnapshotMeta snapshot);
 
     /**
-     * Like {@link #finish(SnapshotMeta)}, but may run a task before it answers that the snapshot is sound. By default
-     * the task is not run, and the replica then restores the snapshot on its own thread.
+     * Runs a task off the replica's thread, then answers with {@link Replica#snapshotLoaded}. Only one task is in
+     * progress at a time.
      *
-     * @param preload calls {@link #open} and reads the snapshot, which can take minutes; it must not run on the
-     *     replica's thread
+     * @param task calls {@link #open} and reads the snapshot, which can take minutes
+     * @return false, as by default, if the store runs no tasks; the replica then runs it on its own thread
      */
-    default void finish(SnapshotMeta snapshot, Runnable preload) {
-        finish(snapshot);
+    default boolean load(SnapshotMeta snapshot, Runnable task) {
+        return false;
     }
 
     /**

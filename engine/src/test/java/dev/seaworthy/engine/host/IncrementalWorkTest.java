@@ -69,40 +69,44 @@ class IncrementalWorkTest {
     }
 
     @Test
-    void receivedSnapshotIsLoadedByTheStoreAndOnlyInstalledByTheReplica() {
+    void replicaAnswersItsLeaderButNeitherAppliesNorReadsWhileASnapshotIsLoaded() {
         ReplicaHarness node = offered(recordingLoader());
-        node.disk.snapshots.work(node.replica);
+        SnapshotHostTest.install(node);
+        node.sent.clear();
+        node.receive(append(2, 1, new EntryId(1, 8), 9, "i"));
+        node.readAt("r", 0);
+        node.run();
+        node.sync();
+        assertTrue(node.sent.stream().anyMatch(Message.AppendEntriesReply.class::isInstance));
+        assertEquals(0, node.replica.appliedIndex());
+        assertEquals(List.of(), node.outcomes);
+        assertTrue(node.replica.nextDeadlineNanos() > node.now);
+
+        node.disk.snapshots.completeLoad(node.replica);
         assertEquals(List.of("load"), loaderCalls);
         node.run();
         assertEquals(List.of("load", "install"), loaderCalls);
-        assertEquals(List.of("restored 8"), node.seen);
-        assertEquals("", node.ledger.text(), "restore is not called");
+        assertEquals("i", node.ledger.text(), "restore is not called");
+        assertEquals(1, node.outcomes.size());
     }
 
     @Test
-    void loadedSnapshotIsNotInstalledIfTheLogHasOvertakenIt() {
+    void snapshotIsNotLoadedIfTheLogHasOvertakenIt() {
         ReplicaHarness node = offered(recordingLoader());
         node.receive(append(2, 1, EntryId.ZERO, 9, "abcdefghi"));
         node.run();
         SnapshotHostTest.install(node);
-        assertEquals(List.of("load"), loaderCalls);
+        assertFalse(node.disk.snapshots.isLoading());
         assertEquals("abcdefghi", node.ledger.text());
     }
 
     @Test
-    void snapshotThatTheLoaderDeclinesIsRestored() {
-        ReplicaHarness node = offered(in -> null);
-        SnapshotHostTest.install(node);
-        assertEquals("abcdefgh", node.ledger.text());
-    }
-
-    @Test
-    void failedLoadHaltsTheReplicaWhenItInstallsTheSnapshot() {
+    void failedLoadHaltsTheReplica() {
         ReplicaHarness node = offered(in -> {
             throw new IOException("unreadable");
         });
-        node.disk.snapshots.work(node.replica);
-        assertFalse(node.replica.core().isHalted());
+        SnapshotHostTest.install(node);
+        node.disk.snapshots.completeLoad(node.replica);
         node.run();
         assertTrue(node.seen.get(0).matches("halted, STORAGE_FAILED, .*unreadable"), node.seen::toString);
     }

@@ -24,7 +24,7 @@ final class MemorySnapshots implements SnapshotStore {
     private final ArrayDeque<SnapshotMeta> saved = new ArrayDeque<>();
     private final ArrayDeque<byte[]> chunks = new ArrayDeque<>();
     private final ArrayDeque<SnapshotMeta> finishing = new ArrayDeque<>();
-    private Runnable preload = () -> {};
+    private Runnable load;
     private ByteArrayOutputStream incoming = new ByteArrayOutputStream();
 
     @Override
@@ -60,9 +60,20 @@ final class MemorySnapshots implements SnapshotStore {
     }
 
     @Override
-    public void finish(SnapshotMeta snapshot, Runnable task) {
-        preload = task;
-        finish(snapshot);
+    public boolean load(SnapshotMeta snapshot, Runnable task) {
+        load = task;
+        return true;
+    }
+
+    /** Runs the requested load and reports it to the replica. */
+    void completeLoad(Replica replica) {
+        load.run();
+        load = null;
+        replica.snapshotLoaded();
+    }
+
+    boolean isLoading() {
+        return load != null;
     }
 
     @Override
@@ -100,7 +111,6 @@ final class MemorySnapshots implements SnapshotStore {
                     && digest.low() == snapshot.digestLow();
             if (sound) {
                 durable.put(snapshot, content);
-                preload.run();
             }
             replica.snapshotReceived(snapshot, sound);
         }

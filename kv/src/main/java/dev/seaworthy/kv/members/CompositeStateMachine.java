@@ -217,30 +217,26 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
 
     @Override
     public void restore(InputStream stream) throws IOException {
+        load(stream).install();
+    }
+
+    @Override
+    public SnapshotLoader snapshotLoader() {
+        return this::load;
+    }
+
+    /** Leaves the application to the installer, because a user's state machine is confined to the replica's thread. */
+    private SnapshotLoader.Installer load(InputStream stream) throws IOException {
         BufferedInputStream buffered = new BufferedInputStream(stream);
         int version = readVersion(buffered);
         Loaded loaded = read(buffered, version);
-        if (version == VERSION) {
-            requireNoApplicationState();
-        } else {
-            application.restore(buffered); // last: if it refuses, nothing has changed yet
-        }
-        install(loaded);
-    }
-
-    /** Loads only snapshots without an application, because that must be restored on the replica's thread. */
-    @Override
-    public SnapshotLoader snapshotLoader() {
-        return stream -> {
-            BufferedInputStream buffered = new BufferedInputStream(stream);
-            if (readVersion(buffered) != VERSION) {
-                return null;
-            }
-            Loaded loaded = read(buffered, VERSION);
-            return () -> {
+        return () -> {
+            if (version == VERSION) {
                 requireNoApplicationState();
-                install(loaded);
-            };
+            } else {
+                application.restore(buffered); // first: if it refuses, nothing has changed yet
+            }
+            install(loaded);
         };
     }
 

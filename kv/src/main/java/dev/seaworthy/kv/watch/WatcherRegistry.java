@@ -86,7 +86,10 @@ public final class WatcherRegistry {
                 }
             });
         }
-        if (now.eventsSince() > from) {
+        if (now.revision() < from) {
+            return;
+        }
+        if (now.eventsSince() > from || !now.hasPairs()) {
             // Some events are gone. Watchers that need them will detect that when they read the history.
             index.forEach(watcher -> watcher.fallBehind(from));
             return;

@@ -52,7 +52,6 @@ final class Subsystems {
     private final KeyWaiters lockWaiters;
     private final TokenLeases tokens;
     private final PasswordHandler passwords;
-    private final MaintenanceHandler maintenance;
     private final CallGate gate;
     private final Router router = new Router();
     private boolean shuttingDown;
@@ -73,7 +72,6 @@ final class Subsystems {
         lockWaiters = new KeyWaiters(server);
         tokens = new TokenLeases(server, writer, keepAlives);
         passwords = new PasswordHandler(server, writer, tokens);
-        maintenance = new MaintenanceHandler(server);
         StartupBarrier startup = new StartupBarrier(server, keepAlives);
         gate = new CallGate(server, startup, tokens);
 
@@ -82,7 +80,7 @@ final class Subsystems {
         router.addLocks(new LockHandler(server, writer, lockWaiters, ids));
         router.addUsers(new AuthHandler(server, writer), passwords);
         router.addMembers(new MemberHandler(server, writer));
-        router.addMaintenance(maintenance);
+        router.addMaintenance(new MaintenanceHandler(server));
         router.addStreams();
         assert router.covers(Request.class);
 
@@ -167,6 +165,6 @@ final class Subsystems {
                 forwarding.rememberedCount(),
                 keepAlives.waitingCount(),
                 lockWaiters.count(),
-                maintenance.backupCount());
+                server.store().backupCount());
     }
 }

@@ -30,7 +30,7 @@ public record ApiOptions(
     /** The highest {@link #maxTxnOps}. */
     public static final int TXN_OPS_CEILING = 65_536;
 
-    /** A request is copied several times on its way into the store, which itself takes up to a third of the heap. */
+    /** A request is copied several times on its way into the store, which itself takes up to 60 % of the heap. */
     private static final long HEAP_BYTES_PER_REQUEST_BYTE = 32;
 
     private static final long HEAP_BYTES_PER_OPERATION = 8 << 10;

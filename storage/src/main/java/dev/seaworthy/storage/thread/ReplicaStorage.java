@@ -139,8 +139,8 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
     }
 
     @Override
-    public void finish(SnapshotMeta snapshot, Runnable preload) {
-        snapshotThreads.finish(snapshot, preload);
+    public boolean load(SnapshotMeta snapshot, Runnable task) {
+        return snapshotThreads.load(snapshot, task);
     }
 
     @Override

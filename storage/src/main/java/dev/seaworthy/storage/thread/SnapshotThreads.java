@@ -130,20 +130,15 @@ final class SnapshotThreads implements SnapshotStore {
     }
 
     @Override
-    public void finish(SnapshotMeta snapshot, Runnable preload) {
-        runOn(pieces, "a snapshot that has arrived could not be kept", () -> {
-            if (!receiver.finish(snapshot)) {
-                reporter.report(to -> to.snapshotReceived(snapshot, false));
-                return;
+    public boolean load(SnapshotMeta snapshot, Runnable task) {
+        runOn(loads, "a received snapshot could not be loaded", () -> {
+            task.run();
+            // Closing aborts the load, which the replica must not take for damage.
+            if (closing.getCount() > 0) {
+                reporter.report(StorageCompletions::snapshotLoaded);
             }
-            runOn(loads, "a snapshot that has arrived could not be loaded", () -> {
-                preload.run();
-                // Closing aborts the load, which the replica must not take for damage.
-                if (closing.getCount() > 0) {
-                    reporter.report(to -> to.snapshotReceived(snapshot, true));
-                }
-            });
         });
+        return true;
     }
 
     @Override

@@ -18,6 +18,8 @@ interface StorageCompletions {
 
     void snapshotReceived(SnapshotMeta snapshot, boolean sound);
 
+    void snapshotLoaded();
+
     void diskCondition(DiskCondition condition);
 
     void storageFailed(String evidence);
@@ -50,6 +52,11 @@ interface StorageCompletions {
             @Override
             public void snapshotReceived(SnapshotMeta snapshot, boolean sound) {
                 inbox.add(replica -> replica.snapshotReceived(snapshot, sound));
+            }
+
+            @Override
+            public void snapshotLoaded() {
+                inbox.add(Replica::snapshotLoaded);
             }
 
             @Override

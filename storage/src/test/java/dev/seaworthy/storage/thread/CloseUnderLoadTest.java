@@ -194,6 +194,9 @@ class CloseUnderLoadTest {
         }
 
         @Override
+        public void snapshotLoaded() {}
+
+        @Override
         public void diskCondition(DiskCondition condition) {
             // A slow disk does not matter to this test.
         }

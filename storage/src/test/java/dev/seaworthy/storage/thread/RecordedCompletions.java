@@ -81,6 +81,9 @@ final class RecordedCompletions implements StorageCompletions {
     }
 
     @Override
+    public void snapshotLoaded() {}
+
+    @Override
     public void diskCondition(DiskCondition condition) {
         lines.add(condition.name());
     }

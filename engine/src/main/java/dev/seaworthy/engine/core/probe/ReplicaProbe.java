@@ -51,5 +51,7 @@ public enum ReplicaProbe {
     /** Entries are to be sent again while they are still read from the disk. */
     APPEND_ALREADY_WAITS_FOR_DISK,
     /** A snapshot is dropped while an equal one is saved. */
-    SNAPSHOT_DROPPED_WHILE_SAVED
+    SNAPSHOT_DROPPED_WHILE_SAVED,
+    /** Another snapshot is installed before the state machine has loaded the previous one. */
+    SNAPSHOT_INSTALLED_DURING_LOAD
 }

@@ -28,6 +28,10 @@ public final class KvHandler {
 
     /** Executes a put, a delete or a transaction, when there is budget for its response. */
     public void write(KvRequest.Write request, ActiveCall<KvReply> call) {
+        ReplicaRead.awaitPairs(server, call, () -> admit(request, call));
+    }
+
+    private void admit(KvRequest.Write request, ActiveCall<KvReply> call) {
         if (server.view().exceedsScanLimit(request.operation())) {
             call.reject(Cause.SCAN_TOO_LARGE);
             return;

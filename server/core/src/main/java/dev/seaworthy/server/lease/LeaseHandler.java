@@ -88,6 +88,10 @@ public final class LeaseHandler {
     }
 
     private Cause objectionToRenewing(Identity user, List<Long> leases) {
+        if (server.view().auth().enabled() && !server.view().hasPairs()) {
+            // The permission depends on the lease's keys. The lease could expire during the load, so fail over at once.
+            return Cause.TIMED_OUT;
+        }
         KvReply.Reason objection = LeaseAccess.objectionToRenewing(server.view(), user, leases);
         return objection == null ? null : Cause.of(objection);
     }

@@ -17,16 +17,10 @@ import dev.seaworthy.server.state.ServerContext;
 /** Serves the {@link MaintenanceRequest}s. */
 public final class MaintenanceHandler {
     private final ServerContext server;
-    private int backups;
 
     /** Creates a handler. */
     public MaintenanceHandler(ServerContext server) {
         this.server = server;
-    }
-
-    /** How many backups are being sent. */
-    public int backupCount() {
-        return backups;
     }
 
     /** Reads the status. */
@@ -107,12 +101,11 @@ public final class MaintenanceHandler {
     /** Captures the state for a backup. Captured states occupy memory, so only a few may exist. */
     public void capture(MaintenanceRequest.Capture request, ActiveCall<MaintenanceRequest.Captured> call) {
         whenCurrent(call, () -> {
-            if (backups >= server.limits().responses().backupsMax()) {
+            if (server.store().backupCount() >= server.limits().responses().backupsMax()) {
                 call.reject(Cause.TOO_MANY_REQUESTS);
                 return;
             }
-            backups++;
-            call.onClose(() -> backups--);
+            call.onClose(server.store().beginBackup());
             EntryId last = server.replica().lastApplied();
             ServedStore store = server.store();
             call.end(server.done(new MaintenanceRequest.Captured(

@@ -24,6 +24,10 @@ public enum ServerProbe {
     LOCK_ENTRY_GONE,
     /** The deletion of an abandoned entry has failed, and is retried. */
     LOCK_ENTRY_DELETION_RETRIED,
+    /** A snapshot cannot be loaded yet, because a backup or another snapshot refers to the old state. */
+    SNAPSHOT_LOAD_WAITS_FOR_MEMORY,
+    /** A call needs the pairs while they are unloaded. */
+    CALL_WAITS_FOR_PAIRS,
     /** The command that expires leases has failed. */
     LEASE_EXPIRY_FAILED,
     /** The leader compacts the history outside the retention. */

@@ -34,7 +34,7 @@ public final class QueryExecutor {
     /** Answers a client's read. */
     public <R> void read(KvRequest.Read<R> read, ActiveCall<R> call) {
         if (read.serializable()) {
-            evaluate(read, call);
+            ReplicaRead.awaitPairs(server, call, () -> evaluate(read, call));
         } else {
             ReplicaRead.barrier(server, call, () -> evaluate(read, call));
         }
@@ -68,7 +68,10 @@ public final class QueryExecutor {
         } else {
             // The result is not kept while it waits. The state that is read then includes everything in this one.
             call.scope().onAbort(cause -> rejectWaiting(call, cause));
-            call.reservation().acquire(result.bytes(), () -> evaluateLater(read, call));
+            call.reservation()
+                    .acquire(
+                            result.bytes(),
+                            () -> ReplicaRead.awaitPairs(server, call, () -> evaluateLater(read, call)));
         }
     }
 

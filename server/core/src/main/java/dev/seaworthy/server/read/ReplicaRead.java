@@ -5,6 +5,7 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.call.RetryPolicy;
 import dev.seaworthy.server.call.Scope;
+import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.server.state.ServerContext;
 import java.util.function.Consumer;
 
@@ -43,7 +44,21 @@ public final class ReplicaRead {
 
     /** Runs {@code next} when the state includes everything acknowledged before. Ends the call if that fails. */
     public static void barrier(ServerContext server, ActiveCall<?> call, Runnable next) {
-        query(server, call.scope(), BARRIER, false, outcome -> {
+        await(server, call, false, next);
+    }
+
+    /** Runs {@code next} when the store has its pairs: at once, unless a snapshot is being loaded in their place. */
+    public static void awaitPairs(ServerContext server, ActiveCall<?> call, Runnable next) {
+        if (server.view().hasPairs()) {
+            next.run();
+        } else {
+            server.observer().onProbe(ServerProbe.CALL_WAITS_FOR_PAIRS);
+            await(server, call, true, next);
+        }
+    }
+
+    private static void await(ServerContext server, ActiveCall<?> call, boolean serializable, Runnable next) {
+        query(server, call.scope(), BARRIER, serializable, outcome -> {
             if (outcome.cause() == null) {
                 call.scope().onAbort(call::reject);
                 server.guard(call, next);

@@ -45,6 +45,7 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     private volatile int requiredCapabilities;
     private boolean snapshotWanted;
     private boolean cleanupPaused;
+    private int backups;
 
     /** Wraps a state machine, which nothing else may change from now on. */
     public ServedStore(CompositeStateMachine machine, Timers timers, ServerObserver observer) {
@@ -61,7 +62,18 @@ public final class ServedStore implements StateMachine, IncrementalWork {
         appliedNanos = timers.now();
     }
 
-    /** The store after the last command applied. */
+    /** How many backups are being sent. Each keeps a state in memory. */
+    public int backupCount() {
+        return backups;
+    }
+
+    /** Counts a backup until the returned action is run. */
+    public Runnable beginBackup() {
+        backups++;
+        return () -> backups--;
+    }
+
+    /** The store after the last command applied. While a snapshot is loaded, it has no pairs. */
     public StoreView view() {
         return view;
     }
@@ -167,10 +179,29 @@ public final class ServedStore implements StateMachine, IncrementalWork {
 
     @Override
     public SnapshotLoader snapshotLoader() {
-        return machine.snapshotLoader().decorate(install -> () -> {
-            install.run();
-            afterRestore();
-        });
+        return new SnapshotLoader() {
+            @Override
+            public boolean freeMemory(boolean saving) {
+                if (saving || backups > 0) {
+                    observer.onProbe(ServerProbe.SNAPSHOT_LOAD_WAITS_FOR_MEMORY);
+                    return false;
+                }
+                StoreView before = view;
+                machine.store().unloadPairs();
+                view = machine.store().view();
+                observer.onStoreChanged(before, view);
+                return true;
+            }
+
+            @Override
+            public SnapshotLoader.Installer load(InputStream in) throws IOException {
+                SnapshotLoader.Installer installer = machine.snapshotLoader().load(in);
+                return () -> {
+                    installer.install();
+                    afterRestore();
+                };
+            }
+        };
     }
 
     private void afterRestore() {

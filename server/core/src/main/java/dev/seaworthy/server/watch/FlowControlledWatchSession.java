@@ -178,6 +178,9 @@ final class FlowControlledWatchSession {
                 answerProgressRequest();
                 break;
             }
+            if (store.isUnloaded()) {
+                break;
+            }
             if (batches == limits.turnBatchesMax()) {
                 scheduleTurn.accept(this);
                 break;

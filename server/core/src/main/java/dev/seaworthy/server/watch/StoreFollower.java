@@ -9,10 +9,13 @@ import dev.seaworthy.kv.watch.WatcherRegistry;
 final class StoreFollower {
     private final StoreFeed feed;
     private final WatcherRegistry.Buffer buffer;
+    private final Runnable onLoaded;
     /** Null while there is no watcher, so that no old state stays in memory. */
     private WatcherRegistry watchers;
 
-    StoreFollower(StoreFeed feed, WatcherRegistry.Buffer buffer) {
+    /** @param onLoaded called when events can be read again after {@link #isUnloaded} */
+    StoreFollower(StoreFeed feed, WatcherRegistry.Buffer buffer, Runnable onLoaded) {
+        this.onLoaded = onLoaded;
         this.feed = feed;
         this.buffer = buffer;
     }
@@ -20,7 +23,11 @@ final class StoreFollower {
     /** Passes all changes so far to the watchers. */
     void catchUp() {
         if (watchers != null) {
+            boolean wasUnloaded = isUnloaded();
             feed.poll().forEach(watchers::advance);
+            if (wasUnloaded && !isUnloaded()) {
+                onLoaded.run();
+            }
         }
     }
 
@@ -39,6 +46,11 @@ final class StoreFollower {
             watchers = null;
             feed.unsubscribe();
         }
+    }
+
+    /** Whether events cannot be read, because the member is loading a snapshot. */
+    boolean isUnloaded() {
+        return watchers != null && !watchers.store().hasPairs();
     }
 
     /** The watchers; there must be at least one. */

@@ -8,8 +8,8 @@ import java.util.List;
  * Coalesces the store's states between the replica and the watch core. Not thread-safe.
  *
  * <p>A state contains the history of earlier ones, so most can be skipped. Two kinds cannot: the last state before a
- * compaction, whose events would be lost, and the last state before a change of users or roles, whose permissions apply
- * to the events up to it.
+ * compaction or a snapshot load, whose events would be lost, and the last state before a change of users or roles,
+ * whose permissions apply to the events up to it.
  */
 public final class ViewQueue implements StoreFeed {
     private List<StoreView> retained = new ArrayList<>();
@@ -33,7 +33,9 @@ public final class ViewQueue implements StoreFeed {
         if (!subscribed) {
             return false;
         }
-        boolean retain = before.eventsSince() != now.eventsSince() || before.auth() != now.auth();
+        boolean retain = before.eventsSince() != now.eventsSince()
+                || before.auth() != now.auth()
+                || before.hasPairs() != now.hasPairs();
         if (retain) {
             retained.add(before);
         }

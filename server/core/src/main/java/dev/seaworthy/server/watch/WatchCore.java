@@ -33,8 +33,8 @@ public final class WatchCore {
     /** Creates a core without streams. */
     public WatchCore(StoreFeed feed, WatchLimits limits) {
         this.limits = limits;
-        store = new StoreFollower(feed, limits.buffer());
         budget = new LargeResponseBudget(limits.unreadBytesMax(), scheduled::add);
+        store = new StoreFollower(feed, limits.buffer(), () -> scheduled.addAll(sessions.values()));
     }
 
     /**

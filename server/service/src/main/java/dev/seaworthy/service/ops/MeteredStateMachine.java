@@ -70,13 +70,9 @@ final class MeteredStateMachine implements StateMachine, IncrementalWork {
 
     @Override
     public SnapshotLoader snapshotLoader() {
-        SnapshotLoader loader = work.snapshotLoader();
-        return loader == null
-                ? null
-                : loader.decorate(install -> () -> {
-                    install.run();
-                    preparedNanos = 0;
-                });
+        // Asked for only when a snapshot replaces the command that is being prepared.
+        preparedNanos = 0;
+        return work.snapshotLoader();
     }
 
     @Override

@@ -124,7 +124,7 @@ public final class RangeCursor {
             return rest;
         }
         StoreView view = Objects.requireNonNullElseGet(first.get(), latest);
-        if (range.revision() < view.compacted()) {
+        if (range.revision() < view.compacted() || !view.hasPairs()) {
             throw EtcdErrors.COMPACTED.asRuntimeException();
         }
         rest = view.pairs(range);

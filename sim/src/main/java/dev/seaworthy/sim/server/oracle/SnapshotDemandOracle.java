@@ -57,6 +57,11 @@ public final class SnapshotDemandOracle {
         uncoveredIndex = 0;
     }
 
+    /** The log starts with a snapshot from the leader, which covers all that the process has applied. */
+    public void installed() {
+        uncoveredIndex = 0;
+    }
+
     /** The process has captured all that it has applied. */
     public void captured() {
         uncoveredIndex = 0;
