@@ -63,6 +63,11 @@ public final class CommandExecution {
     }
 
     private void proposeWithReservation() {
+        if (!server.view().hasPairs()) {
+            // Elected while it loads a snapshot. The write is retried as it is during an election.
+            listener.accept(new Outcome.Rejected<>(Cause.NO_LEADER));
+            return;
+        }
         QuotaReservations reservations = proposer.reservations();
         if (reservations.mayFillStore()) {
             reservations.await(this::start);

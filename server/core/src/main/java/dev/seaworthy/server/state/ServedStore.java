@@ -182,6 +182,7 @@ public final class ServedStore implements StateMachine, IncrementalWork {
         return new SnapshotLoader() {
             @Override
             public boolean freeMemory(boolean saving) {
+                applyClock.onStep(true);
                 if (saving || backups > 0) {
                     observer.onProbe(ServerProbe.SNAPSHOT_LOAD_WAITS_FOR_MEMORY);
                     return false;
@@ -207,7 +208,7 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     private void afterRestore() {
         // Better now than at the next command, when a majority may have been restarted without the application.
         machine.requireApplicationIfUsed();
-        applyClock.onStep(true);
+
         publish();
         if (listener != null) {
             listener.onRestored();
