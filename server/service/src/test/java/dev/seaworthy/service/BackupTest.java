@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.etcd.KVGrpc;
+import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.SnapshotRequest;
@@ -24,6 +25,7 @@ import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the export of the state, and new clusters created from it. */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
@@ -50,15 +52,26 @@ class BackupTest {
     Path home;
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void savedBackupIsVerifiedAndRestoresANewCluster(boolean nativeFormat) throws Exception {
+    // The last client is one of release 0.2.0, which sets no user agent.
+    @CsvSource({"tool, true, true", "tool, false, false", ", false, true"})
+    void savedBackupIsVerifiedAndRestoresANewCluster(String userAgent, boolean asksForNative, boolean nativeFormat)
+            throws Exception {
         Path file = home.resolve("backup");
         try (Servers servers = new Servers(home.resolve("c"), 3, Duration.ofSeconds(20))) {
             long follower = servers.awaitFollower();
             for (int i = 0; i < 300; i++) {
                 assertTrue(servers.kv(follower).put(put("k" + i, "v".repeat(i))).hasHeader());
             }
-            Files.write(file, snapshot(servers, follower, nativeFormat));
+            ManagedChannel channel = ManagedChannelBuilder.forTarget(
+                            servers.channel(follower).authority())
+                    .usePlaintext()
+                    .userAgent(userAgent)
+                    .build();
+            try {
+                Files.write(file, snapshot(channel, asksForNative));
+            } finally {
+                channel.shutdownNow();
+            }
         }
         assertEquals(32, Files.size(file) % 512, "as etcd's tools want it");
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
@@ -125,9 +138,10 @@ class BackupTest {
         }
     }
 
-    private static byte[] snapshot(Servers servers, long node, boolean nativeFormat) throws IOException {
+    private static byte[] snapshot(ManagedChannel channel, boolean nativeFormat) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Iterator<SnapshotResponse> pieces = servers.maintenance(node)
+        Iterator<SnapshotResponse> pieces = MaintenanceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(60, TimeUnit.SECONDS)
                 .snapshot(SnapshotRequest.newBuilder()
                         .setNativeFormat(nativeFormat)
                         .build());

@@ -3,7 +3,10 @@ package dev.seaworthy.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.SnapshotRequest;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStreamReader;
@@ -214,9 +217,15 @@ class HttpTest {
             json.writeBytes(Base64.getDecoder().decode(line.replaceAll(".*\"blob\":\"([^\"]*)\".*", "$1")));
         }
         ByteArrayOutputStream grpc = new ByteArrayOutputStream();
-        servers.maintenance(1)
+        ManagedChannel channel = ManagedChannelBuilder.forTarget(
+                        servers.address(1).toString())
+                .usePlaintext()
+                .userAgent("tool")
+                .build();
+        MaintenanceGrpc.newBlockingStub(channel)
                 .snapshot(SnapshotRequest.getDefaultInstance())
                 .forEachRemaining(part -> grpc.writeBytes(part.getBlob().toByteArray()));
+        channel.shutdownNow();
         assertEquals(grpc.size(), json.size());
         assertTrue(json.toString(StandardCharsets.ISO_8859_1).contains("consistent_index"), "a database of etcd");
     }

@@ -17,6 +17,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -35,6 +36,9 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
     /** The header with the token of a request that has arrived as HTTP with JSON. */
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final Metadata.Key<String> USER_AGENT =
+            Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final String BEARER = "Bearer ";
     private static final Attributes.Key<Connection> CONNECTION = Attributes.Key.create("connection");
@@ -122,7 +126,8 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
                 token == null ? connection.certificate() : new Credentials.Token(token),
                 "true".equals(headers.get(HAS_LEADER)),
                 relayed,
-                hasTokenHeader);
+                hasTokenHeader,
+                Objects.requireNonNullElse(headers.get(USER_AGENT), ""));
     }
 
     /** A call that ignores its service's message once an {@link IncrementalResponse} is open. */

@@ -30,7 +30,8 @@ public final class GrpcCall {
             Credentials credentials,
             boolean requiresLeader,
             boolean relayed,
-            boolean hasTokenHeader) {}
+            boolean hasTokenHeader,
+            String userAgent) {}
 
     GrpcCall(CoreCalls core, Origin origin, IntFunction<IncrementalResponse> incremental) {
         this.core = core;

@@ -29,7 +29,8 @@ final class BackupStream {
 
     /** Must be created before the service's method returns. */
     BackupStream(ServerCallStreamObserver<SnapshotResponse> client, String version, boolean nativeFormat) {
-        this.nativeFormat = nativeFormat;
+        // Clients of 0.2.0 expect the native format without asking. Only gRPC's default user agent identifies them.
+        this.nativeFormat = nativeFormat || call.origin().userAgent().startsWith("grpc-java");
         this.version = version;
         blobs = new Blobs(client);
     }
