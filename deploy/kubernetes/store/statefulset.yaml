@@ -30,38 +30,6 @@ spec:
                 topologyKey: kubernetes.io/hostname
                 labelSelector:
                   matchLabels: {app.kubernetes.io/name: seaworthy}
-      initContainers:
-        # Replaces a lost volume. Does nothing unless the ConfigMap seaworthy-join has a member id for this pod.
-        - name: join
-          image: seaworthy
-          command:
-            - sh
-            - -ec
-            - |
-              cd /var/lib/seaworthy
-              if [ ! -f "/etc/seaworthy-join/$POD_NAME" ] || [ -e data/identity ]; then exit 0; fi
-              read -r id < "/etc/seaworthy-join/$POD_NAME" || true
-              rm -rf data/formation data/lock joining
-              if [ -d data ]; then rmdir data; fi
-              /opt/seaworthy/seaworthy init --join --id "$id" --dir joining \
-                  --client "$POD_NAME.seaworthy-members:2379" --endpoints seaworthy:2379
-              mv "joining/node-$id/data" data
-              rm -r joining
-              sync
-          env:
-            - name: POD_NAME
-              valueFrom: {fieldRef: {fieldPath: metadata.name}}
-          resources:
-            requests: {cpu: 100m, memory: 512Mi}
-            limits: {memory: 512Mi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
-          volumeMounts:
-            - {name: data, mountPath: /var/lib/seaworthy}
-            - {name: tmp, mountPath: /tmp}
-            - {name: join, mountPath: /etc/seaworthy-join}
       containers:
         - name: member
           image: seaworthy
@@ -110,8 +78,6 @@ spec:
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: tmp, emptyDir: {}}
-        - name: join
-          configMap: {name: seaworthy-join, optional: true}
   volumeClaimTemplates:
     - metadata:
         name: data

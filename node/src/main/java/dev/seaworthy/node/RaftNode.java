@@ -152,6 +152,7 @@ public final class RaftNode implements AutoCloseable {
             transport.addresses(wanted.addresses);
             RaftNode node = new RaftNode(wanted, disk, new NodeLinks(wanted, transport, founding), inbox, use, channel);
             node.loop.start(wanted.leaseClock == null);
+            transport.serveJoins(channel.joins());
             return node;
         } catch (IOException | RuntimeException | Error e) {
             if (transport != null) {

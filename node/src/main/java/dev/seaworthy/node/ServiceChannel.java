@@ -1,6 +1,7 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.engine.host.ReplicaService;
+import dev.seaworthy.node.transport.JoinHandler;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
@@ -18,6 +19,7 @@ public final class ServiceChannel {
     private final Object lock = new Object();
     private final Queue<Runnable> inputs = new ArrayDeque<>();
     private boolean closed;
+    private volatile JoinHandler joins = JoinHandler.NONE;
 
     // Both are set before the node's start returns.
     private volatile Inbox inbox;
@@ -26,6 +28,15 @@ public final class ServiceChannel {
     /** Creates a channel to a service that has not started. */
     public ServiceChannel(ReplicaService service) {
         this.service = Objects.requireNonNull(service, "service");
+    }
+
+    /** Lets the service answer the nodes that ask to join. Must be called before the node starts. */
+    public void serveJoins(JoinHandler handler) {
+        joins = Objects.requireNonNull(handler, "handler");
+    }
+
+    JoinHandler joins() {
+        return joins;
     }
 
     ReplicaService service() {

@@ -92,7 +92,9 @@ public final class FormationDirectory implements AutoCloseable {
     public Optional<FormationState> read() {
         try {
             Optional<FormationState> state = readStateFile();
-            if (state.flatMap(FormationState::promise).isEmpty() && hasData(path)) {
+            // A node that joins a running cluster moves its files up without having made a promise.
+            boolean staged = Files.exists(stateFile.resolveSibling("data").resolve(DataDirectory.IDENTITY));
+            if (state.filter(it -> staged || it.promise().isPresent()).isEmpty() && hasData(path)) {
                 throw new StoreException(
                         "no cluster is formed in " + path + " because it is not empty: name another directory");
             }

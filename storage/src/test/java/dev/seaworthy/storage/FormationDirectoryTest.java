@@ -124,4 +124,17 @@ class FormationDirectoryTest {
         }
         assertTrue(Directories.isEmpty(data));
     }
+
+    @Test
+    void anInterruptedCompletionWithoutAPromiseIsRepeated() throws IOException {
+        FormationState joining = new FormationState(11, Optional.empty());
+        format(data);
+        Files.move(
+                data.resolve("identity"),
+                Files.createDirectories(data.resolve("formation/data")).resolve("identity"));
+        store(joining);
+        assertEquals(Optional.of(joining), read());
+        complete();
+        DataDirectory.open(data, IDENTITY).close();
+    }
 }

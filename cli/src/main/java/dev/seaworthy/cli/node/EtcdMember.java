@@ -12,7 +12,6 @@ import dev.seaworthy.service.ClientEndpoints;
 import dev.seaworthy.service.ServiceOptions;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.FormationDirectory;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import java.nio.file.Files;
@@ -39,33 +38,21 @@ final class EtcdMember {
     }
 
     /**
-     * Whether the member has no data yet, and so has to form its cluster first.
-     *
-     * @throws BadInputException if it has none, but the flags say that the cluster exists
-     */
-    boolean isFirstStart(Path data) {
-        boolean unformed = FormationDirectory.isUnformed(data);
-        if (unformed && cluster.existing()) {
-            throw FirstStart.cannotJoin(data);
-        }
-        return unformed;
-    }
-
-    /**
-     * How to form the cluster, on the peer port of the server that starts afterwards.
+     * How to form or join the cluster, on the peer port of the server that starts afterwards.
      *
      * @param routes the addresses that replace those of the list, by node id
      */
-    FormationOptions formation(ServiceOptions server, Map<Long, HostPort> routes) {
+    FirstStart firstStart(ServiceOptions server, Map<Long, HostPort> routes) {
         TreeMap<Long, HostPort> addresses = cluster.peers();
         addresses.putAll(routes);
-        return new FormationOptions(
+        FormationOptions options = new FormationOptions(
                 server.data(),
                 MemberList.of(cluster.nodeId(), cluster.peers(), cluster.token()),
                 server.listenPeer(),
                 addresses,
                 server.tls(),
                 server.plaintextAnywhere());
+        return new FirstStart(options, cluster.peerUrl().address(), cluster.existing());
     }
 
     /**
@@ -114,7 +101,7 @@ final class EtcdMember {
         if (self == cluster.nodeId()) {
             return cluster.peers();
         }
-        if (cluster.members().size() > 1) {
+        if (cluster.members().size() > 1 && !cluster.existing()) {
             flags.warn("ignoring the other members in --initial-cluster: " + cluster.name() + " is number "
                     + cluster.nodeId() + " there by the order of names, but its data belongs to node " + self
                     + ". The addresses come from the data and from the leader");

@@ -18,7 +18,7 @@ final class EtcdPreprocessor implements IParameterPreprocessor {
         List<String> arguments = new ArrayList<>(stack);
         Collections.reverse(arguments);
         EtcdArguments split = EtcdArguments.split(arguments, NodeConfigKeys.sharedWithEtcd());
-        ((NodeCommand) command.userObject()).etcdArguments = split;
+        ((NodeCommand) command.userObject()).options.etcdArguments = split;
         stack.clear();
         stack.addAll(split.rest());
         Collections.reverse(stack);

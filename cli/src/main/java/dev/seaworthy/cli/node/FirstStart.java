@@ -3,43 +3,48 @@ package dev.seaworthy.cli.node;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.node.formation.ClusterExistsException;
 import dev.seaworthy.node.formation.ClusterFormation;
+import dev.seaworthy.node.formation.ClusterJoin;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.JoinReply;
 import dev.seaworthy.service.backup.InitialState;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Map;
+import java.util.Optional;
 
-/** The start of a node on an empty directory: forms the cluster, and creates the same data as {@code init}. */
-final class FirstStart {
+/**
+ * The start of a node on an empty directory: forms or joins the cluster, and creates the same data as {@code init}.
+ *
+ * @param address the node's advertised peer address
+ * @param existing whether the node must not form a cluster
+ */
+record FirstStart(FormationOptions options, HostPort address, boolean existing) {
     private static final String MANUAL = "; see docs/operators/bootstrap.md";
 
-    private FirstStart() {}
+    FirstStart {
+        if (existing && options.members().peers().isEmpty()) {
+            throw new BadInputException(options.data() + " holds no data, and --initial-cluster-state is existing. Is"
+                    + " the right volume mounted? To join a cluster, list its members in --initial-cluster. For a new"
+                    + " cluster, set --initial-cluster-state=new" + MANUAL);
+        }
+    }
 
     /**
-     * Blocks until the cluster has formed.
+     * Blocks until the node has its data.
      *
-     * @param peers the addresses in the member list, by node id
      * @param onSignal ends the process if it is asked to stop in the meantime
-     * @throws BadInputException if this node cannot take part
+     * @throws BadInputException if this node cannot become a member
      */
-    static void formCluster(FormationOptions options, Map<Long, HostPort> peers, Runnable onSignal)
-            throws InterruptedException {
+    void run(Runnable onSignal) throws InterruptedException {
         Thread hook = new Thread(onSignal, "seaworthy-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            ClusterFormation.run(
-                    options,
-                    (data, identity, initial) -> InitialState.format(data, identity, initial, LogStoreKind.LEVELDB));
-        } catch (ClusterExistsException e) {
-            throw new BadInputException(
-                    e.getMessage() + ". Is the right volume mounted? A member that has lost its data cannot rejoin"
-                            + " under its old id. Run 'seaworthy member remove' for it, 'seaworthy member add --peer "
-                            + peers.get(options.members().self())
-                            + "', and 'seaworthy init --join', and start this node on the new data" + MANUAL,
-                    e);
+            if (existing) {
+                join(options.data() + " holds no data");
+            } else {
+                formOrJoin();
+            }
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);
         } catch (IOException | IllegalArgumentException e) {
@@ -53,10 +58,33 @@ final class FirstStart {
         }
     }
 
-    /** The error for a node that has no data and must not form a cluster. */
-    static BadInputException cannotJoin(Path data) {
-        return new BadInputException(data + " holds no data, and --initial-cluster-state is existing. Is the right"
-                + " volume mounted? A node joins a running cluster only as a new member, on data from 'seaworthy member"
-                + " add' and 'seaworthy init --join'. For a new cluster, set --initial-cluster-state=new" + MANUAL);
+    private void formOrJoin() throws IOException, InterruptedException {
+        try {
+            ClusterFormation.run(
+                    options,
+                    (data, identity, initial) -> InitialState.format(data, identity, initial, LogStoreKind.LEVELDB));
+        } catch (ClusterExistsException e) {
+            // The pods of a StatefulSet share their flags, so a replacement cannot be started with others.
+            join(e.getMessage());
+        }
+    }
+
+    private void join(String situation) throws IOException, InterruptedException {
+        Optional<JoinReply.Refused> refusal = ClusterJoin.run(options, address);
+        if (refusal.isPresent()) {
+            throw new BadInputException(situation + ". " + explain(refusal.get()) + MANUAL);
+        }
+    }
+
+    private String explain(JoinReply.Refused refusal) {
+        String add = "'seaworthy member add --peer " + address + "', and start this node again";
+        return switch (refusal) {
+            case NOT_ADDED -> "The cluster has no member at " + address + ". Run " + add;
+            case HAS_RUN ->
+                "Is the right volume mounted? A member that has lost its data cannot rejoin under its old id."
+                        + " Run 'seaworthy member remove' for it and " + add;
+            case NOT_CERTIFIED ->
+                "Its peer certificate needs URI:seaworthy:node:ID, with the id of the member at " + address;
+        };
     }
 }

@@ -30,7 +30,7 @@ public final class NodeDefaults {
     /** @throws BadInputException where the file, the environment or this value means nothing */
     public Optional<String> of(OptionSpec option) {
         NodeCommand node = (NodeCommand) option.command().userObject();
-        return files.computeIfAbsent(node.config, this::read).textOf(option);
+        return files.computeIfAbsent(node.options.config, this::read).textOf(option);
     }
 
     private NodeConfigFile read(Path named) {

@@ -9,7 +9,6 @@ import ch.qos.logback.classic.Level;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.etcdflags.EtcdFlags;
-import dev.seaworthy.cli.node.NodeCommand.Settings;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ClientEndpoints;
 import dev.seaworthy.service.ServiceOptions;
@@ -49,7 +48,7 @@ class EtcdFlagsTest {
         file = Files.createFile(home.resolve("some.pem"));
     }
 
-    private static Settings settings(Map<String, String> environment, String arguments) {
+    private static NodeSettings settings(Map<String, String> environment, String arguments) {
         return TestSettings.of(
                 environment,
                 Stream.of(arguments.split(" "))
@@ -58,11 +57,11 @@ class EtcdFlagsTest {
                         .toList());
     }
 
-    private static Settings settings(String arguments) {
+    private static NodeSettings settings(String arguments) {
         return settings(Map.of(), "--data-dir=DATA " + arguments);
     }
 
-    private static List<String> ignored(Settings settings) {
+    private static List<String> ignored(NodeSettings settings) {
         return settings.warnings().stream()
                 .filter(it -> it.startsWith("ignoring "))
                 .map(it -> it.substring("ignoring ".length(), it.indexOf(':')))
@@ -85,7 +84,7 @@ class EtcdFlagsTest {
 
     @Test
     void listThatNumbersTheNodeDifferentlyThanItsDataGivesOnlyItsOwnAddress() {
-        Settings settings = settings("--name=b --initial-cluster=b=http://127.0.0.1:8,d=http://127.0.0.1:6");
+        NodeSettings settings = settings("--name=b --initial-cluster=b=http://127.0.0.1:8,d=http://127.0.0.1:6");
         assertEquals(
                 ServiceOptions.addresses("2=127.0.0.1:8"), settings.options().peers());
         assertEquals(List.of("the other members in --initial-cluster"), ignored(settings));
@@ -93,7 +92,7 @@ class EtcdFlagsTest {
 
     @Test
     void variablesOfBitnamisChartDescribeAMember() {
-        Settings settings = settings(
+        NodeSettings settings = settings(
                 Map.ofEntries(
                         Map.entry("ETCDCTL_API", "3"),
                         Map.entry("ETCD_ON_K8S", "yes"),
@@ -131,7 +130,7 @@ class EtcdFlagsTest {
 
     @Test
     void flagsHaveTheSyntaxOfGoAndOverrideVariables() {
-        Settings settings = settings(
+        NodeSettings settings = settings(
                 Map.of("ETCD_NAME", "variable", "ETCD_ELECTION_TIMEOUT", "\"1500\""),
                 "-data-dir DATA --name first --debug -name=last --metrics extensive --pre-vote --enable-v2=false"
                         + " --experimental-watch-progress-notify-interval 7s --experimental-new-thing 3"
@@ -167,7 +166,7 @@ class EtcdFlagsTest {
 
     @Test
     void ownOptionsOverrideVariablesOfEtcd() {
-        Settings settings = settings(
+        NodeSettings settings = settings(
                 Map.of(
                         "ETCD_MAX_TXN_OPS", "1",
                         "SEAWORTHY_NODE_MAX_TXN_OPS", "2",
@@ -182,7 +181,7 @@ class EtcdFlagsTest {
 
     @Test
     void variablesOfAnEtcdOnTheSameMachineDoNotChangeANodeWithPeers() {
-        Settings settings = settings(Map.of("ETCD_DATA_DIR", "/other", "ETCD_AUTO_TLS", "true"), PEERS);
+        NodeSettings settings = settings(Map.of("ETCD_DATA_DIR", "/other", "ETCD_AUTO_TLS", "true"), PEERS);
         assertEquals(settings(Map.of(), PEERS).options(), settings.options());
         assertEquals(List.of("ETCD_AUTO_TLS, ETCD_DATA_DIR"), ignored(settings));
     }
@@ -195,7 +194,7 @@ class EtcdFlagsTest {
         "--trusted-ca-file=FILE --clients-without-certificate,OPTIONAL"
     })
     void clientsNeedCertificatesAsInEtcd(String more, ClientCertificates expected) {
-        Settings settings = settings("--listen-client-urls=https://127.0.0.1:1,http://127.0.0.1:2 --cert-file=FILE"
+        NodeSettings settings = settings("--listen-client-urls=https://127.0.0.1:1,http://127.0.0.1:2 --cert-file=FILE"
                 + " --key-file=FILE --peer-cert-file=FILE " + more);
         assertEquals(
                 expected, settings.options().clientEndpoints().orElseThrow().certificates());

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Starts nodes on empty directories, with etcd's flags. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FirstStartTest {
+    private static final String EXISTING = "--initial-cluster-state=existing";
+
     @TempDir
     Path home;
 
@@ -45,7 +47,7 @@ class FirstStartTest {
         return ports.get(2 + node).toString();
     }
 
-    private Process start(int node) throws IOException {
+    private Process start(int node, String... flags) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1"));
         command.addAll(NodeJvm.OPTIONS);
@@ -57,6 +59,7 @@ class FirstStartTest {
                         .formatted(ports.get(0), ports.get(1), ports.get(2)),
                 "--listen-client-urls=http://" + client(node),
                 "--stop-at-end-of-input"));
+        command.addAll(List.of(flags));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         processes.add(process);
         return process;
@@ -77,7 +80,7 @@ class FirstStartTest {
 
     @Test
     @Tag("e2e")
-    void threeNodesFormAClusterAndAWipedOneIsRefused() throws Exception {
+    void threeNodesFormAClusterAndAWipedOneJoinsOnlyAsANewMember() throws Exception {
         ports = LoopbackPorts.free(6);
         Process first = start(1);
         String waiting = awaitLine(first, "waiting for");
@@ -102,6 +105,36 @@ class FirstStartTest {
         assertTrue(refusal.contains("seaworthy member add --peer " + ports.get(2)), refusal);
         assertEquals(2, wiped.waitFor());
         assertTrue(Directories.isEmpty(data(3)));
+
+        member("remove 3");
+        awaitLine(start(3, EXISTING), "The cluster has no member at " + ports.get(2));
+        member("add --learner --peer " + ports.get(2));
+        Process joined = start(3, EXISTING);
+        awaitLine(joined, "node 4 serves clients");
+        // Refused until the learner has caught up.
+        String error;
+        do {
+            error = Shell.run("member", "promote", "4", "--timeout", "60s", "--endpoints", client(1))
+                    .err();
+        } while (error.contains("in sync with leader"));
+        assertEquals("", error);
+        assertEquals(
+                value,
+                Shell.run("get", "key", "--endpoints", client(3), "--timeout", "60s")
+                        .expect(0)
+                        .out());
+
+        joined.destroyForcibly().waitFor();
+        Directories.delete(data(3));
+        awaitLine(start(3, EXISTING), "cannot rejoin under its old id");
+        member("remove 4");
+        member("add --peer " + ports.get(2));
+        awaitLine(start(3), "node 5 serves clients");
+    }
+
+    private void member(String arguments) {
+        Shell.run(("member " + arguments + " --timeout 60s --endpoints " + client(1)).split(" ", -1))
+                .expect(0);
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.seaworthy.cli.node.NodeCommand.Settings;
 import dev.seaworthy.etcd.AuthEnableRequest;
 import dev.seaworthy.etcd.AuthGrpc;
 import dev.seaworthy.etcd.AuthRoleAddRequest;
@@ -123,7 +122,7 @@ class KubeadmTest {
     }
 
     private KvServer start(List<String> arguments) throws IOException {
-        Settings settings = TestSettings.of(Map.of(), arguments);
+        NodeSettings settings = TestSettings.of(Map.of(), arguments);
         KvServer server = KvServer.start(settings.options(), settings.tuning());
         servers.add(server);
         return server;

@@ -14,12 +14,12 @@ import picocli.CommandLine;
 final class TestSettings {
     private TestSettings() {}
 
-    static NodeCommand.Settings of(Map<String, String> environment, List<String> arguments) {
+    static NodeSettings of(Map<String, String> environment, List<String> arguments) {
         NodeCommand node = new NodeCommand();
         new CommandLine(node)
                 .setDefaultValueProvider(new OptionDefaults(new NodeDefaults(environment)::of))
                 .parseArgs(arguments.toArray(String[]::new));
-        return node.settings(environment);
+        return node.options.settings(environment);
     }
 
     /** Creates the data of one node of a cluster with the nodes 1 to {@code size}. */

@@ -7,85 +7,36 @@ import dev.seaworthy.engine.formation.Promise;
 import dev.seaworthy.node.transport.Handshake.Answer;
 import dev.seaworthy.node.transport.Handshake.Hello;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.ssl.SslHandler;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 
-/** An outgoing connection of {@link FormationTransport}: sends one query and reads its answer. */
-// Failed writes and closes are reported by events of the channel.
-@SuppressWarnings("FutureReturnValueIgnored")
-final class FormationQuery extends ByteToMessageDecoder {
-    private final long nodeId;
-    private final long peerId;
-    private final PeerTls tls;
-    private final CompletableFuture<PeerReply> reply;
-
-    /** @param tls null for plaintext */
-    FormationQuery(long nodeId, long peerId, PeerTls tls, CompletableFuture<PeerReply> reply) {
-        this.nodeId = nodeId;
-        this.peerId = peerId;
-        this.tls = tls;
-        this.reply = reply;
-    }
-
+/** Asks a peer for its state in the formation of a cluster. */
+record FormationQuery(long nodeId, long peerId) implements PeerQuery<PeerReply> {
     @Override
-    public void channelActive(ChannelHandlerContext ctx) throws Exception {
+    public ByteBuf request() {
         Identity from = new Identity(Promise.NO_CLUSTER, new Member(nodeId, 0), Capabilities.NONE);
-        ByteBuf hello = new Hello(Handshake.FORMATION_QUERY, from, new Member(peerId, 0), null).encode();
-        ctx.writeAndFlush(hello.writerIndex(Handshake.HEAD_BYTES));
-        super.channelActive(ctx);
+        return new Hello(Handshake.FORMATION_QUERY, from, new Member(peerId, 0), null)
+                .encode()
+                .writerIndex(Handshake.HEAD_BYTES);
     }
 
     @Override
-    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
-        if (reply.isDone()) {
-            in.skipBytes(in.readableBytes());
-        } else if (in.readableBytes() >= 2 && Diagnosis.isTls(in)) {
-            finish(ctx, new PeerReply.Failed(Diagnosis.SPEAKS_TLS));
-        } else if (in.readableBytes() >= Handshake.ANSWER_BYTES) {
-            try {
-                readAnswer(ctx, in.slice());
-            } catch (IllegalArgumentException e) {
-                finish(ctx, new PeerReply.Failed("what listens there is no node: " + e.getMessage()));
-            }
-        }
-    }
-
-    private void readAnswer(ChannelHandlerContext ctx, ByteBuf in) {
-        Answer answer = Answer.decode(in);
+    public Optional<PeerReply> reply(Answer answer, ByteBuf rest) {
         Identity peer = answer.from();
-        // A running member may have replaced the node of the list, under another id.
-        if (tls != null
-                && !tls.mayBe(
-                        peer.member().nodeId(),
-                        ctx.pipeline().get(SslHandler.class).engine().getSession())) {
-            finish(ctx, new PeerReply.Failed("its certificate does not name that node"));
-        } else if (answer.verdict() != HelloReply.FORMING) {
-            finish(ctx, new PeerReply.Running(peer.clusterId()));
-        } else if (in.readableBytes() >= Long.BYTES) {
-            finish(ctx, new PeerReply.Forming(peer.member(), in.readLong(), peer.clusterId()));
+        if (answer.verdict() != HelloReply.FORMING) {
+            return Optional.of(new PeerReply.Running(peer.clusterId()));
         }
+        return rest.isReadable(Long.BYTES)
+                ? Optional.of(new PeerReply.Forming(peer.member(), rest.readLong(), peer.clusterId()))
+                : Optional.empty();
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-        super.channelInactive(ctx);
-        finish(ctx, new PeerReply.Failed(hungUp()));
+    public PeerReply failure(String reason) {
+        return new PeerReply.Failed(reason);
     }
 
     @Override
-    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        finish(ctx, new PeerReply.Failed(tls == null ? hungUp() : Diagnosis.noTls(cause, hungUp())));
-    }
-
-    private String hungUp() {
-        return tls == null ? Diagnosis.NO_ANSWER : "it hung up before it answered; its log says why";
-    }
-
-    private void finish(ChannelHandlerContext ctx, PeerReply outcome) {
-        reply.complete(outcome);
-        ctx.close();
+    public boolean isFailure(PeerReply reply) {
+        return reply instanceof PeerReply.Failed;
     }
 }

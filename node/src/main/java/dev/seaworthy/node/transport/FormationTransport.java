@@ -28,13 +28,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The peer port of a node whose cluster has yet to form. It carries the queries of {@link Formation}, one per
+ * The peer port of a node without data. It carries the queries of {@link Formation} and requests to join, one per
  * connection, with the same TLS and plaintext rules as the transport of a running member. Internal to the node.
  * Thread-safe.
  */
 // Failed writes and closes are reported by events of the channel.
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class FormationTransport implements AutoCloseable {
+    /** The node id of a node that joins, for which the cluster checks the certificate. */
+    public static final long UNKNOWN_NODE = 0;
+
     private static final Logger LOG = LoggerFactory.getLogger(FormationTransport.class);
 
     /** How many host names may be looked up at a time. */
@@ -66,7 +69,9 @@ public final class FormationTransport implements AutoCloseable {
         mayLeaveLoopback = files != null || plaintextAnywhere;
         TransportSecurity security = new TransportSecurity(files, plaintextAnywhere);
         InetSocketAddress where = security.listenAddress(listen);
-        security.requireCertificateOf(nodeId);
+        if (nodeId != UNKNOWN_NODE) {
+            security.requireCertificateOf(nodeId);
+        }
         tls = files == null ? null : PeerTls.load(files, Runnable::run);
         lookups = LookupThreads.create(nodeId, LOOKUPS_MAX);
         loop = new MultiThreadIoEventLoopGroup(
@@ -82,7 +87,7 @@ public final class FormationTransport implements AutoCloseable {
             close();
             throw Diagnosis.cannotListen(listen, "members", bound.cause());
         }
-        if (tls != null) {
+        if (tls != null && nodeId != UNKNOWN_NODE) {
             long every = files.reload().toNanos();
             loop.scheduleWithFixedDelay(() -> tls.reloadIfChanged(nodeId), every, every, TimeUnit.NANOSECONDS);
         }
@@ -95,11 +100,20 @@ public final class FormationTransport implements AutoCloseable {
 
     /** Queries a peer at all addresses of its host. The result is the first answer, or else the last failure. */
     public CompletableFuture<PeerReply> query(long peerId, HostPort address) {
-        CompletableFuture<PeerReply> result = new CompletableFuture<>();
+        return send(new FormationQuery(nodeId, peerId), address);
+    }
+
+    /** Asks the member at {@code peer} to admit a disk as the member at {@code self}. The future never fails. */
+    public CompletableFuture<JoinReply> join(HostPort peer, HostPort self, long diskId) {
+        return send(new JoinQuery(self, diskId), peer);
+    }
+
+    private <R> CompletableFuture<R> send(PeerQuery<R> query, HostPort address) {
+        CompletableFuture<R> result = new CompletableFuture<>();
         try {
-            lookups.execute(() -> resolveAndQuery(peerId, address, result));
+            lookups.execute(() -> resolveAndQuery(query, address, result));
         } catch (RejectedExecutionException e) {
-            result.complete(new PeerReply.Failed("too many lookups of host names are pending"));
+            result.complete(query.failure("too many lookups of host names are pending"));
         }
         return result;
     }
@@ -111,29 +125,28 @@ public final class FormationTransport implements AutoCloseable {
         loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
-    private void resolveAndQuery(long peerId, HostPort address, CompletableFuture<PeerReply> result) {
+    private <R> void resolveAndQuery(PeerQuery<R> query, HostPort address, CompletableFuture<R> result) {
         InetAddress[] all;
         try {
             all = InetAddress.getAllByName(address.host());
         } catch (UnknownHostException e) {
-            result.complete(new PeerReply.Failed("its host name does not resolve"));
+            result.complete(query.failure("its host name does not resolve"));
             return;
         }
         AtomicInteger pending = new AtomicInteger(all.length);
         for (InetAddress one : all) {
-            connect(peerId, address, one).thenAccept(reply -> {
-                if (!(reply instanceof PeerReply.Failed) || pending.decrementAndGet() == 0) {
+            connect(query, address, one).thenAccept(reply -> {
+                if (!query.isFailure(reply) || pending.decrementAndGet() == 0) {
                     result.complete(reply);
                 }
             });
         }
     }
 
-    private CompletableFuture<PeerReply> connect(long peerId, HostPort address, InetAddress resolved) {
-        CompletableFuture<PeerReply> reply = new CompletableFuture<>();
+    private <R> CompletableFuture<R> connect(PeerQuery<R> query, HostPort address, InetAddress resolved) {
+        CompletableFuture<R> reply = new CompletableFuture<>();
         if (!mayLeaveLoopback && !resolved.isLoopbackAddress()) {
-            reply.complete(
-                    new PeerReply.Failed("plaintext does not leave the loopback interface unless that is asked for"));
+            reply.complete(query.failure("plaintext does not leave the loopback interface unless that is asked for"));
         } else if (!loop.isShuttingDown()) {
             new Bootstrap()
                     .group(loop)
@@ -142,12 +155,12 @@ public final class FormationTransport implements AutoCloseable {
                         if (tls != null) {
                             channel.pipeline().addLast(tls.client(channel.alloc(), address));
                         }
-                        channel.pipeline().addLast(new FormationQuery(nodeId, peerId, tls, reply));
+                        channel.pipeline().addLast(new QueryConnection<>(query, tls, reply));
                     }))
                     .connect(new InetSocketAddress(resolved, address.port()))
                     .addListener(done -> {
                         if (!done.isSuccess()) {
-                            reply.complete(new PeerReply.Failed(Diagnosis.wordsOf(done.cause())));
+                            reply.complete(query.failure(Diagnosis.wordsOf(done.cause())));
                         }
                     });
         }

@@ -25,12 +25,17 @@ import java.nio.charset.StandardCharsets;
  * <p>A node without data sends only the head of a hello, with the version {@link #FORMATION_QUERY}. A running member of
  * any release refuses that with an answer, which has its cluster id. Another node without data answers with the verdict
  * {@link HelloReply#FORMING} and the cluster id that it has promised, followed by the digest of its member list, 8.
+ *
+ * <p>A node that asks to join sends a whole hello with the version {@link #JOIN_QUERY}, its disk id and its address. An
+ * answer with the verdict {@link HelloReply#WELCOME} is followed by the caller's node id, 8.
  */
 final class Handshake {
     static final long MAGIC = 0x5345_4150_4545_5200L;
     static final int VERSION = 2;
     /** In place of the version: the caller asks only for the state of the other side. */
     static final int FORMATION_QUERY = 0x8001;
+    /** In place of the version: the caller asks to become the member that was added with its address. */
+    static final int JOIN_QUERY = 0x8002;
 
     static final int MAGIC_BYTES = Long.BYTES;
     private static final int MEMBER_BYTES = 2 * Long.BYTES;
@@ -79,7 +84,7 @@ final class Handshake {
 
         /** The size of the hello at the reader index; its magic and version must be readable. */
         static int bytes(ByteBuf in) {
-            return in.getUnsignedShort(in.readerIndex() + MAGIC_BYTES) == VERSION ? HELLO_BYTES : HEAD_BYTES;
+            return hasBody(in.getUnsignedShort(in.readerIndex() + MAGIC_BYTES)) ? HELLO_BYTES : HEAD_BYTES;
         }
 
         /**
@@ -94,7 +99,7 @@ final class Handshake {
             long cluster = in.readLong();
             Identity from = new Identity(cluster, member(in), capabilities);
             Member to = member(in);
-            if (version != VERSION) {
+            if (!hasBody(version)) {
                 return new Hello(version, from, to, null);
             }
             boolean hasFounders = in.getUnsignedByte(in.readerIndex() + 2) <= HOST_BYTES - FOUNDERS_BYTES;
@@ -137,6 +142,10 @@ final class Handshake {
         if (magic != MAGIC) {
             throw new IllegalArgumentException("the stream begins with " + Long.toHexString(magic));
         }
+    }
+
+    private static boolean hasBody(int version) {
+        return version == VERSION || version == JOIN_QUERY;
     }
 
     /** Writes no address if the name does not fit: no real host has such a name. */

@@ -16,6 +16,9 @@ enum HelloReply {
                     + " it to the cluster as a new member"),
     OLDER_RELEASE(9, "one of the two runs a release that cannot apply what the cluster's log holds: upgrade it"),
     FORMING(10, "it has no data yet, and is waiting for a new cluster to form; its log says for whom"),
+    NOT_ADDED(11, "no member has the caller's address"),
+    HAS_RUN(12, "the member with the caller's address has run before"),
+    UNDECIDED(13, "it cannot change the members now, usually because it reaches no leader"),
     UNKNOWN(255, "for a reason that this release does not know");
 
     private final int code;

@@ -20,7 +20,9 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +43,7 @@ final class InboundConnection extends ByteToMessageDecoder {
     private final TransportContext transportContext;
     private final InboundConnections inbounds;
     private final FrameSink sink;
+    private final JoinHandler joins;
     private final ByteBuffer length = ByteBuffer.allocate(FrameCodec.LENGTH_BYTES);
     private ChannelHandlerContext context;
     private SocketAddress remote;
@@ -50,16 +53,19 @@ final class InboundConnection extends ByteToMessageDecoder {
     private long founders;
     private int capabilities;
     private boolean ended;
+    private boolean joining;
     private boolean paused;
     private int takenOver;
     private long takenOverSinceNanos;
     private long lastReadNanos = System.nanoTime();
     private ScheduledFuture<?> timer;
 
-    InboundConnection(TransportContext transportContext, InboundConnections inbounds, FrameSink sink) {
+    InboundConnection(
+            TransportContext transportContext, InboundConnections inbounds, FrameSink sink, JoinHandler joins) {
         this.transportContext = transportContext;
         this.inbounds = inbounds;
         this.sink = sink;
+        this.joins = joins;
     }
 
     /** The member on the other side; null until its hello has been accepted. */
@@ -116,7 +122,7 @@ final class InboundConnection extends ByteToMessageDecoder {
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
         lastReadNanos = System.nanoTime();
-        if (ended) {
+        if (ended || joining) {
             in.skipBytes(in.readableBytes());
         } else if (peer == null) {
             readHello(in);
@@ -142,7 +148,30 @@ final class InboundConnection extends ByteToMessageDecoder {
         }
     }
 
+    /** While it waits, the connection counts as one without a handshake, so the same timeout and limit apply. */
+    private void answerJoin(Hello hello) {
+        joining = true;
+        Consumer<JoinReply> answer = reply ->
+                transportContext.onLoop(() -> context.writeAndFlush(JoinQuery.answer(transportContext.self(), reply))
+                        .addListener(ChannelFutureListener.CLOSE));
+        SslHandler tls = context.pipeline().get(SslHandler.class);
+        Optional<List<Long>> certified = tls == null
+                ? Optional.of(List.of())
+                : transportContext.security().allowedNodes(tls.engine().getSession());
+        if (certified.isEmpty()) {
+            answer.accept(JoinReply.Refused.NOT_CERTIFIED);
+        } else if (hello.address() == null) {
+            answer.accept(JoinReply.Refused.NOT_ADDED);
+        } else {
+            joins.onJoin(hello.address(), hello.from().member().diskId(), certified.get(), answer);
+        }
+    }
+
     private void answerHello(Hello hello) {
+        if (hello.version() == Handshake.JOIN_QUERY) {
+            answerJoin(hello);
+            return;
+        }
         HelloReply reply = validateHello(hello);
         ByteBuf answer = new Answer(Handshake.VERSION, reply, transportContext.self()).encode();
         if (hello.version() == Handshake.FORMATION_QUERY) {

@@ -75,6 +75,7 @@ public final class NettyTransport implements Transport, AutoCloseable {
     private final Channel server;
     private final HostPort listening;
     private volatile boolean closed;
+    private volatile JoinHandler joins = JoinHandler.NONE;
 
     /**
      * Starts to listen, and advertises the address it listens on.
@@ -160,7 +161,7 @@ public final class NettyTransport implements Transport, AutoCloseable {
                         if (transportContext.security() != null) {
                             made.pipeline().addLast(transportContext.security().server(made.alloc()));
                         }
-                        made.pipeline().addLast(new InboundConnection(transportContext, inbounds, sink));
+                        made.pipeline().addLast(new InboundConnection(transportContext, inbounds, sink, joins));
                     }
                 })
                 .bind(where)
@@ -179,6 +180,11 @@ public final class NettyTransport implements Transport, AutoCloseable {
             reloads.scheduleWithFixedDelay(() -> tls.reloadIfChanged(nodeId), every, every, TimeUnit.NANOSECONDS);
         }
         LOG.info("{}: listening at {}, {}", transportContext.name(), listening, tls == null ? "plaintext" : "TLS");
+    }
+
+    /** Passes the requests to join to this handler, on connections that are accepted from now on. */
+    public void serveJoins(JoinHandler handler) {
+        joins = handler;
     }
 
     /** The address on which this node listens. */

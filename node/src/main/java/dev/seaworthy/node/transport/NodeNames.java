@@ -7,6 +7,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The nodes that certificates name, each with a URI among its subject alternative names: {@code seaworthy:node:3}. A
@@ -55,6 +56,17 @@ public final class NodeNames {
     static boolean allow(Certificate certificate, long nodeId, boolean required) throws CertificateParsingException {
         List<String> names = in(certificate);
         return names.isEmpty() ? !required : names.contains(NODE_NAME + nodeId);
+    }
+
+    /** The node ids that a certificate names: an empty list if it allows all, and no list if it allows none. */
+    static Optional<List<Long>> allowed(Certificate certificate, boolean required) throws CertificateParsingException {
+        List<String> names = in(certificate);
+        List<Long> ids = names.stream()
+                .map(name -> name.substring(NODE_NAME.length()))
+                .filter(id -> id.matches("[1-9][0-9]{0,17}"))
+                .map(Long::valueOf)
+                .toList();
+        return ids.isEmpty() && (required || !names.isEmpty()) ? Optional.empty() : Optional.of(ids);
     }
 
     private static List<String> in(Certificate certificate) throws CertificateParsingException {

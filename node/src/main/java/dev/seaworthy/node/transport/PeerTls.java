@@ -8,6 +8,8 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.security.cert.CertificateParsingException;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -72,6 +74,15 @@ final class PeerTls {
         } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
             LOG.warn("a certificate's names cannot be read: {}", e.toString());
             return false;
+        }
+    }
+
+    /** {@link NodeNames#allowed} for the peer's certificate. */
+    Optional<List<Long>> allowedNodes(SSLSession session) {
+        try {
+            return NodeNames.allowed(session.getPeerCertificates()[0], files.requireNodeName());
+        } catch (SSLPeerUnverifiedException | CertificateParsingException unreadable) {
+            return Optional.empty();
         }
     }
 

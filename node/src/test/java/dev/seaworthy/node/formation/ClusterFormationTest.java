@@ -16,6 +16,7 @@ import dev.seaworthy.node.Await;
 import dev.seaworthy.node.transport.Certificates;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Identity;
+import dev.seaworthy.node.transport.JoinReply;
 import dev.seaworthy.node.transport.NettyTransport;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.node.transport.TransportOptions;
@@ -136,6 +137,16 @@ class ClusterFormationTest {
         assertInstanceOf(ClusterExistsException.class, refusal);
         assertTrue(refusal.getMessage().contains("already runs in cluster " + two.clusterId()), refusal::getMessage);
         assertTrue(Directories.isEmpty(data(2)));
+
+        FormationOptions joining = new FormationOptions(
+                data(2), MemberList.of(2, addresses, ""), addresses.get(2L), addresses, Optional.of(second), false);
+        List<List<Long>> certified = new CopyOnWriteArrayList<>();
+        running.forEach(it -> it.serveJoins((address, disk, nodeIds, reply) -> {
+            certified.add(nodeIds);
+            reply.accept(certified.size() == 1 ? new JoinReply.Failed("no leader") : JoinReply.Refused.HAS_RUN);
+        }));
+        assertEquals(Optional.of(JoinReply.Refused.HAS_RUN), ClusterJoin.run(joining, addresses.get(2L)));
+        assertEquals(List.of(List.of(2L), List.of(2L)), certified);
     }
 
     @Test

@@ -94,6 +94,7 @@ final class Router {
 
     void addMembers(MemberHandler members) {
         add(MemberRequest.ListMembers.class, Kind.READ, members::list, Rule.WITHOUT_BARRIER, Rule.NEEDS_USER);
+        add(MemberRequest.Join.class, Kind.WRITE, members::join);
         add(MemberRequest.Add.class, Kind.WRITE, members::change, Rule.NEEDS_ROOT);
         add(MemberRequest.Remove.class, Kind.WRITE, members::change, Rule.NEEDS_ROOT);
         add(MemberRequest.Promote.class, Kind.WRITE, members::change, Rule.NEEDS_ROOT);

@@ -84,6 +84,7 @@ final class CoreRuntime implements AutoCloseable {
         channel = new ServiceChannel(core);
         // What the core itself admits of reads and of writes.
         calls = new CoreCalls(core, channel, 2 * limits.calls().waitingBytesMax());
+        channel.serveJoins(new PeerJoins(calls, clusterId, options.tls().isPresent()));
     }
 
     private static SortedMap<Long, String> urls(Map<Long, HostPort> addresses, boolean encrypted) {

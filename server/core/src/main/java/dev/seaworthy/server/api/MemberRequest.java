@@ -7,6 +7,14 @@ public sealed interface MemberRequest extends Request<MemberList> {
     /** Lists the members; {@code serializable} if this member's possibly stale state is sufficient. */
     record ListMembers(boolean serializable) implements MemberRequest {}
 
+    /**
+     * A node without data asks to become the member that was added with its peer URL. This needs no user, because it
+     * arrives on the peer port. The value lists only that member, with the new disk.
+     *
+     * @param certifiedNodeIds the only node ids that the caller's certificate allows; empty if it allows all
+     */
+    record Join(String peerUrl, long diskId, List<Long> certifiedNodeIds) implements MemberRequest {}
+
     /** A request that the leader executes. */
     sealed interface Change extends MemberRequest {}
 

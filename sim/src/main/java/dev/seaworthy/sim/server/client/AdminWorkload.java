@@ -32,7 +32,7 @@ final class AdminWorkload {
             case 5 -> operation.perform(library, new MemberRequest.Remove(learner));
             case 6 -> operation.perform(library, new MemberRequest.Promote(learner, draws.percent(50) ? 0 : any));
             case 7 -> operation.perform(library, new MemberRequest.Promote(learner, 0));
-            case 8 -> operation.perform(library, new MemberRequest.Rebind(learner, diskOf(operation, learner)));
+            case 8 -> operation.perform(library, bind(operation, learner, SimServer.url(learner, 2380)));
             case 9 -> operation.perform(library, new MaintenanceRequest.MoveLeader(any));
             default -> {
                 String name = draws.oneOf(List.of("", "", "renamed", "line\nbreak"));
@@ -55,9 +55,17 @@ final class AdminWorkload {
                     operation,
                     node > operation.world.scenario().nodes()
                             ? new MemberRequest.Remove(node)
-                            : new MemberRequest.Rebind(node, diskOf(operation, node)),
+                            : bind(operation, node, add.peerUrls().get(0)),
                     operation::end);
         });
+    }
+
+    /** Asks for a machine's disk to become a member: as {@code init --join} does, or as a node without data does. */
+    private static MemberRequest bind(Operation operation, long node, String peerUrl) {
+        long diskId = diskOf(operation, node);
+        return operation.number % 2 == 0
+                ? new MemberRequest.Rebind(node, diskId)
+                : new MemberRequest.Join(peerUrl, diskId, List.of());
     }
 
     private static long diskOf(Operation operation, long node) {

@@ -176,7 +176,7 @@ final class AuthorizationOracle {
 
     private static Privilege privilege(CallRecord<?> call) {
         Request<?> request = call.request();
-        if (request instanceof AuthRequest.GetAuthStatus) {
+        if (request instanceof AuthRequest.GetAuthStatus || request instanceof MemberRequest.Join) {
             return Privilege.NONE;
         } else if (request instanceof AuthRequest) {
             boolean own = request instanceof AuthRequest.GetUser || request instanceof AuthRequest.GetRole;

@@ -75,6 +75,7 @@ final class AvailabilityOracle {
         boolean waitsForOthers = request instanceof LockRequest.Acquire
                 || request instanceof LockRequest.AwaitLeader
                 || request instanceof MemberRequest.Change
+                || request instanceof MemberRequest.Join
                 || request instanceof MaintenanceRequest.MoveLeader;
         return (TRANSIENT.contains(cause) || cause == Cause.TOO_MANY_REQUESTS)
                 && ample

@@ -48,11 +48,21 @@ final class MemberOracle {
                 && configurations.tailMap(from).values().stream().noneMatch(it -> reflects(it, change, list))) {
             call.report(cluster, MEMBER_REQUESTS, "NOT_CHANGED", "succeeded, but no committed configuration shows it");
         }
+        if (call.request() instanceof MemberRequest.Join join) {
+            checkJoin(call, new Member(list.members().get(0).member().nodeId(), join.diskId()), from);
+        }
         long added = list.addedNodeId();
         boolean wasMember = !removedByOperator.contains(added)
                 && configurations.headMap(from, true).values().stream().anyMatch(it -> has(it.members(), added));
         if (added != 0 && (!assigned.add(added) || wasMember)) {
             call.report(cluster, MEMBER_REQUESTS, "ID_REUSED", "got node id ", added, " a second time");
+        }
+    }
+
+    private void checkJoin(CallRecord<?> call, Member joined, long from) {
+        if (configurations.tailMap(from).values().stream()
+                .noneMatch(it -> it.learners().contains(joined))) {
+            call.report(cluster, MEMBER_REQUESTS, "NOT_CHANGED", "was admitted, but is no committed learner");
         }
     }
 

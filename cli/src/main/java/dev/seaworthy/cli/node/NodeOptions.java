@@ -1,0 +1,352 @@
+package dev.seaworthy.cli.node;
+
+import ch.qos.logback.classic.Level;
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.HostPortConverter;
+import dev.seaworthy.cli.common.TlsOptions;
+import dev.seaworthy.cli.common.Version;
+import dev.seaworthy.cli.etcdflags.EtcdArguments;
+import dev.seaworthy.cli.etcdflags.EtcdEndpoints;
+import dev.seaworthy.cli.etcdflags.EtcdFlags;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.ServiceOptions;
+import dev.seaworthy.service.ServiceTuning;
+import dev.seaworthy.service.ops.OpsOptions;
+import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.FormationDirectory;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.StoreIdentity;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of {@code seaworthy node}, and their conversion to {@link NodeSettings}. */
+final class NodeOptions {
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "A Java properties file with any of the other options; 'seaworthy init' creates one.")
+    Path config;
+
+    @Option(
+            names = "--id",
+            paramLabel = "N",
+            description = "The number of the node, which must match its data; default: the number in the data.")
+    private Long id;
+
+    @Option(
+            names = "--cluster-id",
+            paramLabel = "N",
+            description = "The number of the cluster, which must match the node's data; default: the number in "
+                    + "the data.")
+    private Long clusterId;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The data directory, created by 'seaworthy init'. Only one node at a time can use "
+                    + "it; required.")
+    private Path data;
+
+    @Option(
+            names = "--listen-peer",
+            paramLabel = "HOST:PORT",
+            converter = HostPortConverter.class,
+            description =
+                    "The address at which to listen for other members; default: the node's address in " + "--peers.")
+    private HostPort listenPeer;
+
+    @Option(
+            names = "--listen-client",
+            paramLabel = "HOST:PORT",
+            converter = HostPortConverter.class,
+            description = "The address at which to listen for clients; default: the node's address in " + "--clients.")
+    private HostPort listenClient;
+
+    @Option(
+            names = "--peers",
+            paramLabel = "1=HOST:PORT,...",
+            converter = AddressMap.Converter.class,
+            description = "The address at which each member listens for other members. Used until the node has "
+                    + "contacted the cluster; required.")
+    private AddressMap peers;
+
+    @Option(
+            names = "--clients",
+            paramLabel = "1=HOST:PORT,...",
+            converter = AddressMap.Converter.class,
+            description = "The address at which each member listens for clients. Used until the node has "
+                    + "contacted the cluster; required.")
+    private AddressMap clients;
+
+    @Option(
+            names = "--metrics",
+            paramLabel = "HOST:PORT",
+            converter = HostPortConverter.class,
+            description = "The address at which to serve /metrics, /livez, /readyz and /health over HTTP, with "
+                    + "TLS if the node has certificates; default: not served.")
+    private HostPort metrics;
+
+    @Option(
+            names = "--metrics-plaintext",
+            fallbackValue = NodeDefaults.TRUE,
+            description = "Serve metrics and probes in plaintext on any network, even if the node has "
+                    + "certificates. Any host that can reach the port can read them.")
+    private boolean metricsPlaintext;
+
+    @Option(
+            names = "--tls-member-names",
+            fallbackValue = NodeDefaults.TRUE,
+            description = "Accept members only with a certificate that names their node by the URI "
+                    + "seaworthy:node:N, so that a client certificate cannot be used as a member. "
+                    + "Must be the same on all nodes.")
+    private boolean memberNames;
+
+    @Option(
+            names = "--clients-without-certificate",
+            fallbackValue = NodeDefaults.TRUE,
+            description = "Accept clients over TLS that have no certificate. Until authentication is enabled, "
+                    + "any host that can reach the port can read and write everything.")
+    private boolean clientsWithoutCertificate;
+
+    @Option(
+            names = "--plaintext-anywhere",
+            fallbackValue = NodeDefaults.TRUE,
+            description = "Allow connections beyond the loopback interface without certificates. Any host that "
+                    + "can reach the ports can read and write everything.")
+    private boolean plaintextAnywhere;
+
+    @Option(
+            names = "--peer-routes",
+            paramLabel = "1=HOST:PORT,...",
+            converter = AddressMap.Converter.class,
+            description = "The addresses at which to reach other members, if they differ from those at which "
+                    + "the members listen, as with a tunnel.")
+    private AddressMap peerRoutes = AddressMap.NONE;
+
+    @Option(
+            names = "--client-routes",
+            paramLabel = "1=HOST:PORT,...",
+            converter = AddressMap.Converter.class,
+            description = "The addresses at which to reach the client ports of other members, if they differ "
+                    + "from those at which the members listen. Used only while a member of release 0.2.0 or "
+                    + "earlier leads.")
+    private AddressMap clientRoutes = AddressMap.NONE;
+
+    @Option(
+            names = "--snapshot-entries",
+            paramLabel = "N",
+            description = "The number of entries applied between two snapshots; default: by cost, 100,000 for a "
+                    + "small state.")
+    private Long snapshotEntries;
+
+    @Option(
+            names = "--election-timeout-millis",
+            paramLabel = "N",
+            description =
+                    "The shortest time without a message from the leader after which a node starts an election; the"
+                            + " longest is twice that. The leader sends three heartbeats in the shortest time. Must be"
+                            + " the same on all members; default: 500.")
+    private Long electionTimeoutMillis;
+
+    @Option(
+            names = "--state-machine",
+            paramLabel = "CLASS",
+            description =
+                    "Your own state machine, to run beside the store: a class on SEAWORTHY_CLASSPATH with a public "
+                            + "constructor without parameters. Must be the same on all members; default: none.")
+    String stateMachine;
+
+    @Option(
+            names = "--stop-at-end-of-input",
+            description =
+                    "Also stop when standard input ends, for a program that starts a node and may be " + "killed.")
+    boolean stopAtEndOfInput;
+
+    @Mixin
+    private TlsOptions tls;
+
+    @Mixin
+    private ApiFlags api;
+
+    /** Set by {@link EtcdPreprocessor}. */
+    EtcdArguments etcdArguments = EtcdArguments.NONE;
+
+    /** @throws BadInputException if a setting is invalid or missing */
+    NodeSettings settings(Map<String, String> environment) {
+        EtcdFlags etcd = EtcdFlags.read(etcdArguments, environment, NodeConfigKeys.sharedWithEtcd(), peers != null);
+        // The options come last, because they open the data directory.
+        Level logLevel =
+                etcd.get("log-level").map(it -> it.as(NodeOptions::logLevel)).orElse(Level.INFO);
+        ServiceTuning tuning = tuning(etcd);
+        Optional<Path> named = etcd.unlessSet("data-dir", "--data", data)
+                .map(it -> it.as(Path::of))
+                .or(() -> Optional.ofNullable(data));
+        if (peers != null || !etcd.describeMember()) {
+            ServiceOptions options = options(required(named.orElse(null), "--data"));
+            return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty());
+        }
+        EtcdMember member = member(etcd);
+        Path directory = named.orElseGet(() -> Path.of(member.cluster().name() + ".etcd"));
+        if (!FormationDirectory.isUnformed(directory)) {
+            ServiceOptions options = member.options(directory, checkedNodeId(directory, member.identity(directory)));
+            return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty());
+        }
+        if (id != null || clusterId != null) {
+            throw new BadInputException(directory + " holds no data; a node forms or joins a cluster only without --id"
+                    + " and --cluster-id, which describe existing data");
+        }
+        ServiceOptions options = member.options(directory, member.cluster().nodeId());
+        FirstStart firstStart = member.firstStart(options, peerRoutes.byNode());
+        return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.of(firstStart));
+    }
+
+    private static Level logLevel(String name) {
+        return switch (name) {
+            case "debug", "info", "warn", "error" -> Level.toLevel(name);
+            case "panic", "fatal" -> Level.ERROR;
+            default ->
+                throw new IllegalArgumentException(
+                        "expected debug, info, warn, error, panic or fatal, not \"" + name + "\"");
+        };
+    }
+
+    private ServiceTuning tuning(EtcdFlags etcd) {
+        Duration electionTimeout = etcd.unlessSet(
+                        "election-timeout", "--election-timeout-millis", electionTimeoutMillis)
+                .map(it -> it.as(Long::valueOf))
+                .or(() -> Optional.ofNullable(electionTimeoutMillis))
+                .map(Duration::ofMillis)
+                .orElse(ServiceTuning.ELECTION_TIMEOUT);
+        try {
+            return new ServiceTuning(
+                    peerRoutes.byNode(),
+                    clientRoutes.byNode(),
+                    snapshotEntries == null
+                            ? ServiceTuning.SNAPSHOT_ENTRIES
+                            : (int) Math.min(snapshotEntries, Integer.MAX_VALUE),
+                    electionTimeout,
+                    snapshotEntries == null,
+                    api.toOptions());
+        } catch (IllegalArgumentException senseless) {
+            throw new BadInputException("cannot start: " + senseless.getMessage(), senseless);
+        }
+    }
+
+    private EtcdMember member(EtcdFlags etcd) {
+        if (clients != null || listenPeer != null || listenClient != null) {
+            throw new BadInputException("--clients, --listen-peer and --listen-client need --peers; with etcd's flags,"
+                    + " use --advertise-client-urls, --listen-peer-urls and --listen-client-urls");
+        }
+        return new EtcdMember(
+                etcd,
+                new EtcdEndpoints.OwnOptions(
+                        ownCertificates(),
+                        memberNames,
+                        clientsWithoutCertificate,
+                        metricsOptions(it -> it),
+                        plaintextAnywhere));
+    }
+
+    private ServiceOptions options(Path directory) {
+        long self = checkedNodeId(directory, identity(directory));
+        TreeMap<Long, HostPort> members = required(peers, "--peers").byNode();
+        TreeMap<Long, HostPort> clientAddresses = required(clients, "--clients").byNode();
+        HostNameResolver name = HostNameResolver.of(members, self);
+        HostPort peer =
+                name.listenAddress(required(listenPeer != null ? listenPeer : members.get(self), "--listen-peer"));
+        HostPort client = name.listenAddress(
+                required(listenClient != null ? listenClient : clientAddresses.get(self), "--listen-client"));
+        if (!members.keySet().equals(clientAddresses.keySet())) {
+            throw new BadInputException("--peers and --clients must name the same nodes, not " + members.keySet()
+                    + " and " + clientAddresses.keySet());
+        }
+        Optional<TlsFiles> certificates = certificates();
+        if (certificates.isEmpty() && !plaintextAnywhere) {
+            requireLoopback(peer);
+            requireLoopback(client);
+        }
+        return new ServiceOptions(
+                directory,
+                peer,
+                client,
+                members,
+                clientAddresses,
+                certificates,
+                plaintextAnywhere,
+                ServiceOptions.REQUEST_TIMEOUT,
+                Version.number(),
+                metricsOptions(name::listenAddress),
+                clientsWithoutCertificate);
+    }
+
+    private Optional<OpsOptions> metricsOptions(UnaryOperator<HostPort> listenAddress) {
+        return Optional.ofNullable(metrics).map(it -> new OpsOptions(listenAddress.apply(it), metricsPlaintext));
+    }
+
+    private long checkedNodeId(Path directory, StoreIdentity identity) {
+        require(directory, "node", id, identity.member().nodeId());
+        require(directory, "cluster", clusterId, identity.clusterId());
+        return identity.member().nodeId();
+    }
+
+    private static void requireLoopback(HostPort listen) {
+        InetSocketAddress where = new InetSocketAddress(listen.host(), listen.port());
+        if (!where.isUnresolved() && !where.getAddress().isLoopbackAddress()) {
+            throw new BadInputException("without certificates, a node listens only on the loopback interface, not at "
+                    + listen + ": set tls-cert, tls-key and tls-authorities, or set plaintext-anywhere=true if "
+                    + "any host that can reach the ports may read and write everything");
+        }
+    }
+
+    private static StoreIdentity identity(Path directory) {
+        try {
+            return DataDirectory.identityOf(directory);
+        } catch (StoreException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+    }
+
+    private static void require(Path directory, String what, Long wanted, long found) {
+        if (wanted != null && wanted != found) {
+            throw new BadInputException(
+                    directory + " belongs to " + what + " " + found + ", not to " + what + " " + wanted);
+        }
+    }
+
+    private static <T> T required(T value, String name) {
+        if (value == null) {
+            throw new BadInputException(
+                    name + " is required, as an option, in the environment, or in the file of --config");
+        }
+        return value;
+    }
+
+    private Optional<TlsFiles> ownCertificates() {
+        Optional<TlsFiles> files = tls.files();
+        if (files.isPresent() && !files.get().hasCertificate()) {
+            throw new BadInputException(TlsOptions.ALL_THREE);
+        }
+        return files;
+    }
+
+    private Optional<TlsFiles> certificates() {
+        Optional<TlsFiles> files = ownCertificates();
+        if (clientsWithoutCertificate && files.isEmpty()) {
+            throw new BadInputException("--clients-without-certificate is about TLS: set --tls-cert, --tls-key and "
+                    + "--tls-authorities, too");
+        }
+        if (memberNames && files.isEmpty()) {
+            throw new BadInputException(
+                    "--tls-member-names needs certificates: set --tls-cert, --tls-key and " + "--tls-authorities");
+        }
+        return memberNames ? files.map(TlsFiles::withNodeNames) : files;
+    }
+}
