@@ -2,9 +2,12 @@ package dev.seaworthy.kv;
 
 import dev.seaworthy.engine.session.SnapshotInput;
 import dev.seaworthy.engine.session.SnapshotOutput;
+import dev.seaworthy.kv.tree.CountedTree;
+import dev.seaworthy.kv.tree.TreeBuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -52,14 +55,15 @@ final class HistoryCodec {
     static History read(SnapshotInput in, boolean leases, StoreLimits limits) throws IOException {
         long revision = in.number("revision", 1, Long.MAX_VALUE);
         long compacted = in.number("compacted revision", 0, revision);
-        List<StoredPair> live = readLive(in, revision, leases);
+        CountedTree<StoredPair> live = readLive(in, revision, leases, limits);
         List<HistoricalVersion> past = readPast(in, revision, compacted, leases);
         List<Change> changes = sortedByRevision(link(live, past, compacted), compacted, revision);
-        return new History(revision, compacted, LivePairs.empty(limits).withAll(live), past, changes, limits);
+        return new History(revision, compacted, live, past, changes, limits);
     }
 
-    private static List<StoredPair> readLive(SnapshotInput in, long revision, boolean leases) throws IOException {
-        List<StoredPair> live = new ArrayList<>();
+    private static CountedTree<StoredPair> readLive(SnapshotInput in, long revision, boolean leases, StoreLimits limits)
+            throws IOException {
+        TreeBuilder<StoredPair> live = new TreeBuilder<>(LivePairs.empty(limits));
         int count = in.size("the number of keys", 0, Integer.MAX_VALUE);
         byte[] lastKey = new byte[0];
         for (int i = 0; i < count; i++) {
@@ -70,7 +74,7 @@ final class HistoryCodec {
             lastKey = pair.key();
             live.add(StoredPair.of(pair));
         }
-        return live;
+        return live.build();
     }
 
     private static List<HistoricalVersion> readPast(SnapshotInput in, long revision, long compacted, boolean leases)
@@ -109,37 +113,42 @@ final class HistoryCodec {
 
     /**
      * Links each past pair to the pair that replaced it, and returns the changes since the compaction, by key and
-     * revision. Every pair that was present after the compaction is still in one of the lists.
+     * revision. Every pair that was present after the compaction is still a current or a past one.
      */
-    private static List<Change> link(List<StoredPair> live, List<HistoricalVersion> past, long compacted) {
-        List<Change> changes = new ArrayList<>();
-        int nextLive = 0;
+    private static List<Change> link(CountedTree<StoredPair> live, List<HistoricalVersion> past, long compacted) {
+        List<Change> changes = new ArrayList<>(live.size() + past.size());
+        Iterator<StoredPair> remaining = live.iterator();
+        StoredPair nextLive = remaining.hasNext() ? remaining.next() : null;
         int nextPast = 0;
         StoredPair replacement = null;
-        while (nextLive < live.size() || nextPast < past.size()) {
-            boolean isPast = isPastNext(live, nextLive, past, nextPast);
-            StoredPair pair = isPast ? past.get(nextPast++).before() : live.get(nextLive++);
+        while (nextLive != null || nextPast < past.size()) {
+            boolean isPast = isPastNext(nextLive, past, nextPast);
+            StoredPair pair = isPast ? past.get(nextPast++).before() : nextLive;
             if (replacement == null && pair.modRevision() > compacted) {
                 changes.add(pair);
             }
             replacement = null;
             if (isPast) {
                 HistoricalVersion version = past.get(nextPast - 1);
-                if (isPastNext(live, nextLive, past, nextPast)) {
+                if (isPastNext(nextLive, past, nextPast)) {
                     replacement = replacement(version, past.get(nextPast).before());
-                } else if (nextLive < live.size()) {
-                    replacement = replacement(version, live.get(nextLive));
+                } else if (nextLive != null) {
+                    replacement = replacement(version, nextLive);
                 }
-                past.set(nextPast - 1, new HistoricalVersion(pair, version.revision(), replacement));
+                if (replacement != null) {
+                    past.set(nextPast - 1, new HistoricalVersion(pair, version.revision(), replacement));
+                }
                 changes.add(past.get(nextPast - 1));
+            } else {
+                nextLive = remaining.hasNext() ? remaining.next() : null;
             }
         }
         return changes;
     }
 
-    private static boolean isPastNext(List<StoredPair> live, int nextLive, List<HistoricalVersion> past, int nextPast) {
+    private static boolean isPastNext(StoredPair nextLive, List<HistoricalVersion> past, int nextPast) {
         return nextPast < past.size()
-                && (nextLive == live.size() || past.get(nextPast).before().compareKey(live.get(nextLive)) <= 0);
+                && (nextLive == null || past.get(nextPast).before().compareKey(nextLive) <= 0);
     }
 
     /** Returns the pair that follows a past one if it has replaced it; null if the key was removed. */
@@ -154,20 +163,25 @@ final class HistoryCodec {
         return version.revision() == following.modRevision() ? following : null;
     }
 
-    /** A stable sort. Sorting numbers is ten times as fast as comparing changes, which are scattered in memory. */
+    /** A stable counting sort. Comparing changes is slow, because they are scattered in memory. */
     private static List<Change> sortedByRevision(List<Change> changes, long compacted, long revision) {
-        if (revision - compacted > Integer.MAX_VALUE) {
+        // Every revision after the first has a change, unless the store was imported.
+        if (revision - compacted > changes.size() + 1L) {
             changes.sort(Change.ORDER);
             return changes;
         }
-        long[] order = new long[changes.size()];
-        Arrays.setAll(order, i -> (changes.get(i).revision() - compacted) << Integer.SIZE | i);
-        Arrays.sort(order);
-        List<Change> sorted = new ArrayList<>(order.length);
-        for (long revisionAndIndex : order) {
-            sorted.add(changes.get((int) revisionAndIndex));
+        int[] starts = new int[(int) (revision - compacted) + 1];
+        for (Change change : changes) {
+            starts[(int) (change.revision() - compacted)]++;
         }
-        return sorted;
+        for (int i = 1; i < starts.length; i++) {
+            starts[i] += starts[i - 1];
+        }
+        Change[] sorted = new Change[changes.size()];
+        for (Change change : changes) {
+            sorted[starts[(int) (change.revision() - compacted) - 1]++] = change;
+        }
+        return Arrays.asList(sorted);
     }
 
     private static IllegalArgumentException outOfOrder(byte[] key, byte[] last) {

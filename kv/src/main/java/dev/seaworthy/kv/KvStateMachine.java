@@ -8,7 +8,6 @@ import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.SnapshotInput;
 import dev.seaworthy.engine.session.SnapshotOutput;
 import dev.seaworthy.engine.session.StateDigest;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -45,7 +44,6 @@ public final class KvStateMachine implements StateMachine, IncrementalWork, Dige
     private static final byte VERSION_WITH_LEASES = 3;
     private static final byte VERSION_WITH_USERS = 4;
     private static final byte VERSION_WITH_BOTH = 5;
-    private static final int BUFFER_BYTES = 8 << 10;
 
     private KvStore store;
     private boolean hasLargeTransactions;
@@ -181,7 +179,7 @@ public final class KvStateMachine implements StateMachine, IncrementalWork, Dige
 
     @Override
     public void restore(InputStream stream) throws IOException {
-        SnapshotInput in = new SnapshotInput(new BufferedInputStream(stream, BUFFER_BYTES));
+        SnapshotInput in = SnapshotInput.buffered(stream);
         int first = in.version(VERSION, LARGE_TRANSACTIONS_PREFIX);
         boolean largeTransactions = first == LARGE_TRANSACTIONS_PREFIX;
         int version = largeTransactions ? in.version(VERSION, VERSION_WITH_BOTH) : first;

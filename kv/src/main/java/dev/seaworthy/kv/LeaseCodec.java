@@ -44,6 +44,6 @@ final class LeaseCodec {
                 leased.add(pair);
             }
         }
-        return leases.withChanges(leased);
+        return leases.withAttached(leased);
     }
 }

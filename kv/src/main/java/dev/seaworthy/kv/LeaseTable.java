@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.session.SetDigest;
 import dev.seaworthy.engine.session.SortedTree;
 import dev.seaworthy.kv.tree.CountedTree;
+import dev.seaworthy.kv.tree.TreeBuilder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -78,6 +79,14 @@ record LeaseTable(
         made.sort(BY_LEASE);
         return new LeaseTable(
                 enabled, byId, byDeadline, attached.withoutAll(ended).withAll(made));
+    }
+
+    /** Attaches pairs to their leases. Sorts the list in place, because it may be too large to copy. */
+    LeaseTable withAttached(List<StoredPair> leased) {
+        leased.sort(BY_LEASE);
+        TreeBuilder<StoredPair> all = new TreeBuilder<>(attached);
+        leased.forEach(all::add);
+        return new LeaseTable(enabled, byId, byDeadline, all.build());
     }
 
     private static void addIfLeased(StoredPair pair, List<StoredPair> leased) {
