@@ -38,7 +38,10 @@ final class NodeDisk implements AutoCloseable {
         long loadedBytesMax =
                 Math.min(wanted.logCacheBytesMax, Runtime.getRuntime().maxMemory() / LOADED_HEAP_DIVISOR);
         directory = DataDirectory.open(
-                wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member), loadedBytesMax);
+                wanted.directory,
+                new StoreIdentity(wanted.clusterId, wanted.member),
+                loadedBytesMax,
+                task -> new Thread(task, "seaworthy-verify-" + wanted.member.nodeId()).start());
         LOG.info("node {}: opened {}, {}", wanted.member.nodeId(), wanted.directory, describe(directory.verdict()));
         restored = directory.log().restored();
         storage = new ReplicaStorage(directory, inbox, wanted.storage, wanted.syncs);

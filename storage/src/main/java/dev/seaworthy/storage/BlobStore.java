@@ -55,6 +55,13 @@ public interface BlobStore extends AutoCloseable {
     byte[] read(String name, long offset, int bytes);
 
     /**
+     * Like {@link #read(String, long, int)}, into the start of an array, whose content is undefined after a failure.
+     */
+    default void read(String name, long offset, int bytes, byte[] into) {
+        System.arraycopy(read(name, offset, bytes), 0, into, 0, bytes);
+    }
+
+    /**
      * Deletes a blob, if it exists.
      *
      * @throws StoreException if it could not be deleted

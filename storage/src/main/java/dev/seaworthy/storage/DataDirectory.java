@@ -1,6 +1,7 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.InitialMembersDigest;
 import dev.seaworthy.engine.host.LogStart;
 import java.io.IOException;
@@ -9,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -196,6 +199,29 @@ public final class DataDirectory implements AutoCloseable {
                 MarkSync.LATER,
                 kind -> new LogFolder(path, kind, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT),
                 loadedBytesMax);
+    }
+
+    /**
+     * Like {@link #open(Path, StoreIdentity, long)}, for a caller that restores the snapshot right afterwards. The
+     * snapshot is verified while the log is opened, so that the first {@link SnapshotArchive#open} returns at once.
+     *
+     * @param background runs one task, which only reads and has ended when this method returns or throws
+     */
+    public static DataDirectory open(Path path, StoreIdentity expected, long loadedBytesMax, Executor background) {
+        // Needs no lock: a published snapshot never changes, and its name contains its digest.
+        SnapshotArchive view = new SnapshotArchive(FileBlobStore.view(path.resolve(SNAPSHOTS)));
+        CompletableFuture<SnapshotMeta> verified = CompletableFuture.supplyAsync(view::verifyNewest, background)
+                // If the snapshot is needed, opening it reports the failure.
+                .exceptionally(failure -> null);
+        try {
+            DataDirectory opened = open(path, expected, loadedBytesMax);
+            opened.snapshots.setVerified(verified.join());
+            return opened;
+        } finally {
+            // After a failure, this stops the task at its next read.
+            view.close();
+            verified.join();
+        }
     }
 
     private static DataDirectory open(

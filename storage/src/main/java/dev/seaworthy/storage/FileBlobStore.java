@@ -125,8 +125,15 @@ public final class FileBlobStore implements BlobStore {
 
     @Override
     public byte[] read(String name, long offset, int bytes) {
+        byte[] part = new byte[bytes];
+        read(name, offset, bytes, part);
+        return part;
+    }
+
+    @Override
+    public void read(String name, long offset, int bytes, byte[] into) {
         Path file = fileOf(name);
-        ByteBuffer read = ByteBuffer.allocate(bytes);
+        ByteBuffer read = ByteBuffer.wrap(into, 0, bytes);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             while (read.hasRemaining()) {
                 if (channel.read(read, offset + read.position()) < 0) {
@@ -139,7 +146,6 @@ public final class FileBlobStore implements BlobStore {
         } catch (IOException e) {
             throw new StoreException(file + " could not be read at byte " + offset, e);
         }
-        return read.array();
     }
 
     @Override

@@ -31,6 +31,8 @@ public final class SnapshotArchive implements AutoCloseable {
     private SnapshotMeta receiving;
 
     private SnapshotWriter received;
+    /** The snapshot that the next {@link #open} need not verify in advance; null if there is none. */
+    private SnapshotMeta verified;
 
     /** Takes ownership of the store and closes it. */
     public SnapshotArchive(BlobStore blobs) {
@@ -140,7 +142,7 @@ public final class SnapshotArchive implements AutoCloseable {
      */
     public InputStream open(SnapshotMeta snapshot) {
         SnapshotReader reader = new SnapshotReader(blobs, snapshot);
-        reader.verify();
+        verify(reader, snapshot);
         return reader.stream();
     }
 
@@ -204,6 +206,30 @@ public final class SnapshotArchive implements AutoCloseable {
     public void close() {
         abandon();
         blobs.close();
+    }
+
+    /** Verifies the newest snapshot as {@link #open} does, and returns it; null if there is none. */
+    SnapshotMeta verifyNewest() {
+        List<SnapshotMeta> snapshots = list();
+        if (snapshots.isEmpty()) {
+            return null;
+        }
+        SnapshotMeta newest = snapshots.get(snapshots.size() - 1);
+        new SnapshotReader(blobs, newest).verify();
+        return newest;
+    }
+
+    /** Lets the next {@link #open} use a result that {@link #verifyNewest} has just returned for the same blobs. */
+    void setVerified(SnapshotMeta snapshot) {
+        verified = snapshot;
+    }
+
+    private void verify(SnapshotReader reader, SnapshotMeta snapshot) {
+        boolean isVerified = snapshot.equals(verified);
+        verified = null;
+        if (!isVerified) {
+            reader.verify();
+        }
     }
 
     private void requireReceiving(SnapshotMeta snapshot) {

@@ -7,6 +7,9 @@ import java.io.InputStream;
 
 /** Reads a published snapshot. Every chunk is verified before any of its bytes is returned. */
 final class SnapshotReader {
+    /** Each read of a blob opens its file. This many chunks still fit into the processor's cache. */
+    private static final int CHUNKS_PER_READ = 4;
+
     private final BlobStore blobs;
     private final SnapshotMeta snapshot;
     private final String name;
@@ -28,8 +31,9 @@ final class SnapshotReader {
             throw SnapshotFormat.damaged(name, "it is " + stored + " instead of " + snapshot);
         }
         ContentDigest digest = new ContentDigest();
+        ChunkBuffer chunks = new ChunkBuffer();
         for (long at = 0; at < snapshot.bytes(); at += SnapshotFormat.CHUNK_BYTES) {
-            digest.add(sealedChunk(at), 0, chunkBytes(at));
+            digest.add(chunks.bytes, chunks.load(at), chunkBytes(at));
         }
         Digest found = digest.finish();
         if (found.high() != snapshot.digestHigh() || found.low() != snapshot.digestLow()) {
@@ -73,15 +77,6 @@ final class SnapshotReader {
         return new Content();
     }
 
-    /** The verified chunk whose content begins at this offset, followed by its checksum. */
-    private byte[] sealedChunk(long chunkOffset) {
-        long number = chunkOffset / SnapshotFormat.CHUNK_BYTES;
-        int size = chunkBytes(chunkOffset);
-        byte[] sealed = blobs.read(name, SnapshotFormat.chunkAt(number), size + RecordChecksum.BYTES);
-        requireSound(number, sealed, 0, size);
-        return sealed;
-    }
-
     private void requireSound(long number, byte[] sealed, int at, int size) {
         int computed = SnapshotFormat.checksum(snapshot.last(), number, sealed, at, size);
         if (BigEndian.getInt(sealed, at + size) != computed) {
@@ -94,10 +89,28 @@ final class SnapshotReader {
         return (int) Math.min(SnapshotFormat.CHUNK_BYTES, snapshot.bytes() - chunkOffset);
     }
 
+    /** A reused buffer for reading all chunks in order. */
+    private final class ChunkBuffer {
+        private final long sealedBytes = SnapshotFormat.sealedBytes(snapshot.bytes());
+        private final byte[] bytes = new byte[(int) Math.min(SnapshotFormat.chunkAt(CHUNKS_PER_READ), sealedBytes)];
+
+        /** Verifies the next chunk, whose content begins at this offset, and returns its position in {@link #bytes}. */
+        int load(long chunkOffset) {
+            long number = chunkOffset / SnapshotFormat.CHUNK_BYTES;
+            int position = (int) SnapshotFormat.chunkAt(number % CHUNKS_PER_READ);
+            if (position == 0) {
+                long from = SnapshotFormat.chunkAt(number);
+                blobs.read(name, from, (int) Math.min(bytes.length, sealedBytes - from), bytes);
+            }
+            requireSound(number, bytes, position, chunkBytes(chunkOffset));
+            return position;
+        }
+    }
+
     /** Reads and verifies the content chunk by chunk. */
     private final class Content extends InputStream {
-        private byte[] chunk = new byte[0];
-        private int size;
+        private final ChunkBuffer chunks = new ChunkBuffer();
+        private int end;
         private int at;
         private long next;
         /** Why the next chunk could not be read; null unless the last attempt has failed. */
@@ -105,7 +118,7 @@ final class SnapshotReader {
 
         @Override
         public int available() {
-            return (int) Math.min(Integer.MAX_VALUE, snapshot.bytes() - next + size - at);
+            return (int) Math.min(Integer.MAX_VALUE, snapshot.bytes() - next + end - at);
         }
 
         /** Repeats a failure that the reader may have taken for the end, as a {@code Scanner} does. */
@@ -118,7 +131,7 @@ final class SnapshotReader {
 
         @Override
         public int read() throws IOException {
-            return fill() ? chunk[at++] & 0xFF : -1;
+            return fill() ? chunks.bytes[at++] & 0xFF : -1;
         }
 
         @Override
@@ -129,27 +142,26 @@ final class SnapshotReader {
             if (!fill()) {
                 return -1;
             }
-            int part = Math.min(count, size - at);
-            System.arraycopy(chunk, at, into, from, part);
+            int part = Math.min(count, end - at);
+            System.arraycopy(chunks.bytes, at, into, from, part);
             at += part;
             return part;
         }
 
         /** Reads the next chunk if necessary. Returns false at the end of the content. */
         private boolean fill() throws IOException {
-            if (at == size && next < snapshot.bytes()) {
+            if (at == end && next < snapshot.bytes()) {
                 try {
-                    chunk = sealedChunk(next);
+                    at = chunks.load(next);
                     failure = null;
                 } catch (StoreException e) {
                     failure = e;
                     throw new IOException(e.getMessage(), e);
                 }
-                size = chunkBytes(next);
-                next += size;
-                at = 0;
+                end = at + chunkBytes(next);
+                next += end - at;
             }
-            return at < size;
+            return at < end;
         }
     }
 }

@@ -110,12 +110,13 @@ class SnapshotDamageTest {
 
     @Test
     void damageDuringAReadIsAStreamError() throws IOException {
-        SnapshotMeta snapshot = save(9, SnapshotArchiveTest.content(3 * SnapshotFormat.CHUNK_BYTES));
+        SnapshotMeta snapshot = save(9, SnapshotArchiveTest.content(7 * SnapshotFormat.CHUNK_BYTES));
         InputStream in = archive.open(snapshot);
         assertEquals(1000, in.readNBytes(1000).length);
-        disk.bytes(SnapshotFormat.nameOf(snapshot))[(int) SnapshotFormat.chunkAt(2)] ^= 1;
+        // Beyond the chunks that the stream has already read ahead.
+        disk.bytes(SnapshotFormat.nameOf(snapshot))[(int) SnapshotFormat.chunkAt(6)] ^= 1;
         String message = assertThrows(IOException.class, in::readAllBytes).getMessage();
-        assertTrue(message.contains("chunk 2 has a wrong checksum"), message);
+        assertTrue(message.contains("chunk 6 has a wrong checksum"), message);
         assertEquals(message, assertThrows(IOException.class, in::close).getMessage());
     }
 
