@@ -84,7 +84,7 @@ public final class Main implements Runnable {
                         .map(home -> Path.of(home).toAbsolutePath().normalize()),
                 Terminals.isTerminal(Terminals.ERROR),
                 colours);
-        boolean isNode = arguments.length > 0 && arguments[0].equals(NodeCommand.NAME);
+        boolean isNode = isNode(arguments);
         OutputStream error = stream(FileDescriptor.err, isNode);
         PrintWriter out = utf8(stream(FileDescriptor.out, isNode));
         PrintWriter err = utf8(error);
@@ -110,6 +110,10 @@ public final class Main implements Runnable {
         System.exit(code);
     }
 
+    private static boolean isNode(String[] arguments) {
+        return arguments.length > 0 && arguments[0].equals(NodeCommand.NAME);
+    }
+
     /** A node must not block on a slow or absent reader of its log: that would stall its replica. */
     private static OutputStream stream(FileDescriptor to, boolean isNode) {
         OutputStream stream = new FileOutputStream(to);
@@ -124,7 +128,9 @@ public final class Main implements Runnable {
     /** Leaves out the test tools if the arguments name an operator's command, so that the simulator is not loaded. */
     private static CommandLine commandLine(CommandContext context, String[] arguments) {
         CommandLine main = new CommandLine(new Main());
-        List<CommandLine> operatorCommands = operatorCommands(context);
+        // Building the other commands would delay every start of a node.
+        List<CommandLine> operatorCommands =
+                isNode(arguments) ? List.of(new CommandLine(new NodeCommand())) : operatorCommands(context);
         if (arguments.length == 0
                 || operatorCommands.stream().map(CommandLine::getCommandName).noneMatch(arguments[0]::equals)) {
             ToolCommands.addTo(main, context, Main.class);
