@@ -1,5 +1,6 @@
 package dev.seaworthy.bench.node;
 
+import dev.seaworthy.bench.machine.ResourceUsage;
 import dev.seaworthy.cli.node.LogStoreOption;
 import dev.seaworthy.storage.Directories;
 import io.grpc.ManagedChannel;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = "Resident memory of three nodes, idle and with many keys; the time from the start of a killed"
                 + " node's process to its first linearizable read: with those keys, with a long log, with a large"
-                + " state. A size of 0 leaves that part out.")
+                + " state. Then etcd, if it is on the PATH. A size of 0 leaves that part out.")
 public final class FootprintBench implements Callable<Integer> {
     private static final int NODES = 3;
     private static final int CONNECTIONS = 4;
@@ -53,23 +54,43 @@ public final class FootprintBench implements Callable<Integer> {
             defaultValue = "-XX:+UseSerialGC -Xmx4g")
     private List<String> jvm;
 
+    @Option(
+            names = "--baseline",
+            paramLabel = "JAR",
+            description = "Also measure the build of this seaworthy-bench.jar.")
+    private Path baseline;
+
     @Mixin
     private LogStoreOption logStore;
 
+    /** Creates and starts a cluster. */
+    private interface ClusterFactory {
+        ServerCluster start(Path folder, int nodes) throws IOException, InterruptedException;
+    }
+
     @Override
     public Integer call() throws Exception {
+        List<ClusterFactory> systems = new ArrayList<>(List.of(factory(SeaworthyServers.Build.CURRENT)));
+        if (baseline != null) {
+            systems.add(factory(SeaworthyServers.Build.baseline(baseline)));
+        }
+        EtcdServers.program().ifPresent(etcd -> systems.add((folder, nodes) -> EtcdServers.start(etcd, folder, nodes)));
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "footprint-bench");
+        Path folder = root.resolve("cluster");
         try {
-            if (keys > 0) {
-                memory(root.resolve("three"));
-                Directories.delete(root.resolve("three"));
-            }
             if (entries > 0) {
-                longLog(root.resolve("log"));
-                Directories.delete(root.resolve("log"));
+                longLog(folder);
+                Directories.delete(folder);
             }
-            if (stateMebibytes > 0) {
-                largeState(root.resolve("large"));
+            for (ClusterFactory system : systems) {
+                if (keys > 0) {
+                    memory(system.start(folder, NODES));
+                    Directories.delete(folder);
+                }
+                if (stateMebibytes > 0) {
+                    largeState(system.start(folder, 1));
+                    Directories.delete(folder);
+                }
             }
             return 0;
         } finally {
@@ -77,9 +98,14 @@ public final class FootprintBench implements Callable<Integer> {
         }
     }
 
-    private void memory(Path folder) throws Exception {
-        SeaworthyServers made = SeaworthyServers.createCluster(folder, NODES, jvm, logStore.kind());
-        try (ServerCluster servers = made.start()) {
+    private ClusterFactory factory(SeaworthyServers.Build build) {
+        return (folder, nodes) -> SeaworthyServers.createCluster(folder, build, nodes, jvm, logStore.kind())
+                .start();
+    }
+
+    private void memory(ServerCluster servers) throws IOException {
+        System.out.println(servers.name());
+        try (servers) {
             servers.awaitLeader();
             settle();
             System.out.printf(Locale.ROOT, "resident, idle:                  %s%n", servers.resident());
@@ -87,7 +113,7 @@ public final class FootprintBench implements Callable<Integer> {
             settle();
             System.out.printf(Locale.ROOT, "resident, %,d keys of 100 B: %s%n", keys, servers.resident());
         }
-        System.out.printf(Locale.ROOT, "restart of all, %,d keys of 100 B: %s%n", keys, restarts(made));
+        System.out.printf(Locale.ROOT, "restart of all, %,d keys of 100 B: %s%n", keys, restarts(servers));
     }
 
     private void longLog(Path folder) throws IOException, InterruptedException {
@@ -124,26 +150,28 @@ public final class FootprintBench implements Callable<Integer> {
         return output.strip();
     }
 
-    private void largeState(Path folder) throws Exception {
-        SeaworthyServers made = SeaworthyServers.createCluster(folder, 1, jvm, logStore.kind());
-        try (ServerCluster servers = made.start()) {
+    private void largeState(ServerCluster servers) throws IOException {
+        System.out.println(servers.name());
+        try (servers) {
             fill(servers, stateMebibytes << 10, LARGE_VALUE_BYTES);
             settle();
             System.out.printf(
                     Locale.ROOT, "resident, one node with a state of %d MiB: %s%n", stateMebibytes, servers.resident());
         }
         System.out.printf(
-                Locale.ROOT, "restart, one node with a state of %d MiB: %s%n", stateMebibytes, restarts(made));
+                Locale.ROOT, "restart, one node with a state of %d MiB: %s%n", stateMebibytes, restarts(servers));
     }
 
     /** Repeatedly starts and kills the servers, and measures the time to the first read. */
-    private static String restarts(SeaworthyServers made) throws IOException {
+    private static String restarts(ServerCluster killed) throws IOException {
         List<String> millis = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             long begin = System.nanoTime();
-            try (ServerCluster servers = made.start()) {
+            try (ServerCluster servers = killed.startAgain()) {
                 servers.awaitRead();
-                millis.add(String.format(Locale.ROOT, "%.0f ms", (System.nanoTime() - begin) / NANOS_PER_MILLI));
+                double elapsed = (System.nanoTime() - begin) / NANOS_PER_MILLI;
+                double cpuSeconds = ResourceUsage.of(servers.pids()).cpuSeconds();
+                millis.add(String.format(Locale.ROOT, "%.0f ms (CPU %.1f s)", elapsed, cpuSeconds));
             }
         }
         return String.join(", ", millis);

@@ -23,6 +23,10 @@ record SeaworthyServers(Path folder, Build build, List<String> jvm, int[] client
     /** A build of Seaworthy, with its name in the results. */
     record Build(String name, String classPath) {
         static final Build CURRENT = new Build("seaworthy", System.getProperty("java.class.path"));
+
+        static Build baseline(Path jar) {
+            return new Build("baseline", jar.toAbsolutePath().toString());
+        }
     }
 
     /** Creates a new cluster of the current build in this folder, which is created, too. Does not start it. */

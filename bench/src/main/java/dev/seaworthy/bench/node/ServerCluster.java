@@ -43,6 +43,15 @@ record ServerCluster(String name, List<ServerProcess> processes, List<ManagedCha
                 processes.stream().map(it -> connect(it.port())).toList());
     }
 
+    /** Starts the same servers on their data, after {@link #close}. */
+    ServerCluster startAgain() throws IOException {
+        List<ServerProcess> started = new ArrayList<>();
+        for (ServerProcess process : processes) {
+            started.add(process.startAgain());
+        }
+        return of(name, started);
+    }
+
     /** The resident memory of each server, in words. */
     String resident() throws IOException {
         List<String> all = new ArrayList<>();

@@ -53,8 +53,7 @@ public final class StoreBench implements Callable<Integer> {
     public Integer call() throws Exception {
         List<SeaworthyServers.Build> builds = new ArrayList<>(List.of(SeaworthyServers.Build.CURRENT));
         if (baseline != null) {
-            builds.add(new SeaworthyServers.Build(
-                    "baseline", baseline.toAbsolutePath().toString()));
+            builds.add(SeaworthyServers.Build.baseline(baseline));
         }
         Optional<Path> etcd = withoutEtcd ? Optional.empty() : EtcdServers.program();
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "store-bench");
