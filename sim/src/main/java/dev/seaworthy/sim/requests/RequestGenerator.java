@@ -63,7 +63,7 @@ public final class RequestGenerator {
         boolean leased = context.hasLeases() && draws.percent(25);
         boolean keepsLease = leased && draws.percent(20);
         long lease = leased && !keepsLease ? context.anyLease() : 0;
-        byte[] value = draws.percent(3) ? null : value();
+        byte[] value = draws.percent(3) || keys.uses(RequestFeature.SHARED_VALUES, 25) ? null : value();
         return new Put(keys.key(), value, draws.percent(40), lease, keepsLease);
     }
 

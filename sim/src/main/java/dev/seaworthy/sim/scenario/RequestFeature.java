@@ -10,7 +10,7 @@ public enum RequestFeature {
     OPEN_DELETIONS,
     /** Each bound on revisions by itself, and revisions far in the past and in the future. */
     ANY_REVISIONS,
-    /** Empty values, equal values, and comparisons with values and leases that exist. */
+    /** Empty values, equal values, kept values, and comparisons with values and leases that exist. */
     SHARED_VALUES,
     /** Transactions with more operations or comparisons in one list than the first releases allow. */
     LONG_LISTS,
