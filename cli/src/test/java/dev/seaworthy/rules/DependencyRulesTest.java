@@ -62,13 +62,26 @@ class DependencyRulesTest {
 
     /** What each package of the engine, with the packages below it, may use of the engine. */
     private static final Map<String, Set<String>> ENGINE = Map.of(
-            "core", Set.of(),
-            "entry", Set.of("core"),
-            "formation", Set.of("core"),
-            "wire", Set.of("core", "entry"),
-            "host", Set.of("core", "entry", "wire"),
-            "session", Set.of("core", "entry", "host"),
-            "trace", Set.of("core", "entry", "host"));
+            "core",
+            Set.of(),
+            "entry",
+            Set.of("core"),
+            "formation",
+            Set.of("core"),
+            "wire",
+            Set.of("core", "entry"),
+            "host",
+            Set.of("core", "entry", "wire"),
+            "session",
+            Set.of("core", "entry", "host"),
+            "machine",
+            Set.of("host"),
+            "application",
+            Set.of("core", "entry", "host", "session", "machine"),
+            "durable",
+            Set.of("core", "entry", "host", "session", "machine", "application"),
+            "trace",
+            Set.of("core", "entry", "host"));
 
     /** What each package of the command may use of the command; the entry point uses all, and none uses it. */
     private static final Map<String, Set<String>> COMMAND = Map.ofEntries(

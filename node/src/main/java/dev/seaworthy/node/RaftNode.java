@@ -199,7 +199,8 @@ public final class RaftNode implements AutoCloseable {
         replica = new Replica(
                 new ReplicaOptions(core, wanted.snapshotEntries, wanted.logCacheBytesMax, wanted.snapshotLogBytesMax),
                 new Ports(disk.log(), disk.snapshots(), transport, new LoggedStateMachine(wanted), observer),
-                disk.takeRestored());
+                disk.takeRestored(),
+                channel.service().extensions());
         channel.attach(inbox, callbacks);
         links.onConfiguration(replica.core().configuration());
         loop = new ReplicaLoop(

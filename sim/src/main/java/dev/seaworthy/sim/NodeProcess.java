@@ -15,6 +15,7 @@ import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.SimServer;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * One process of a machine, from its start to its end: the same replica and state machine as in production, and the
@@ -79,7 +80,11 @@ final class NodeProcess {
                 transport,
                 stateMachine == null ? machine : stateMachine,
                 node.monitor());
-        replica = new Replica(options, ports, restored);
+        replica = new Replica(
+                options,
+                ports,
+                restored,
+                server == null ? List.of() : server.core().extensions());
     }
 
     /** Starts the restored replica, and its server. */

@@ -40,6 +40,12 @@ public final class Capabilities {
     /** The host executes writes that other members forward in frames. The engine makes no use of it. */
     public static final int FORWARDING = 1 << 9;
 
+    /** The host's application has timers, events and versions. The core makes no use of it. */
+    public static final int APPLICATION_VERSIONS = 1 << 10;
+
+    /** The host's application is a durable state machine, and exchanges checkpoints. The core makes no use of it. */
+    public static final int CHECKPOINTS = 1 << 11;
+
     /** The host authenticates the renewals that it relays to a leader's client port. The engine makes no use of it. */
     public static final int AUTHENTICATES_RENEWALS = 1 << 14;
 

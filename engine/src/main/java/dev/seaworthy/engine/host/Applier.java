@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.RaftCore;
@@ -19,6 +20,7 @@ import java.util.List;
 final class Applier {
     private final Ports ports;
     private final IncrementalWork work;
+    private final ExternalState external;
     private final SnapshotSchedule schedule;
     private final boolean takesSnapshots;
     private long appliedIndex;
@@ -57,8 +59,13 @@ final class Applier {
      *
      * @throws IllegalArgumentException if the state machine is ahead of the log or the snapshot cannot be restored
      */
-    Applier(ReplicaOptions options, Ports ports, Restored restored) {
+    Applier(ReplicaOptions options, Ports ports, Restored restored, List<ReplicaExtension> extensions) {
         this.ports = ports;
+        external = extensions.stream()
+                .filter(ExternalState.class::isInstance)
+                .map(ExternalState.class::cast)
+                .findFirst()
+                .orElse(NoExternalState.INSTANCE);
         work = IncrementalWork.of(ports.stateMachine());
         schedule = new SnapshotSchedule(options);
         takesSnapshots = Capabilities.have(options.core().capabilities(), Capabilities.SNAPSHOT);
@@ -78,6 +85,10 @@ final class Applier {
                 throw new IllegalArgumentException(failure);
             }
         }
+    }
+
+    ExternalState external() {
+        return external;
     }
 
     long appliedTerm() {
@@ -254,13 +265,11 @@ final class Applier {
             schedule.onSnapshotTaken();
             snapshotIndex = appliedIndex;
             ports.observer().onSnapshotCaptured(last);
-            ports.snapshots()
-                    .save(
-                            last,
-                            appliedTimeNanos,
-                            core.configurationIndexAt(appliedIndex),
-                            core.configurationAt(appliedIndex),
-                            view);
+            long timeNanos = appliedTimeNanos;
+            long configurationIndex = core.configurationIndexAt(appliedIndex);
+            Configuration configuration = core.configurationAt(appliedIndex);
+            external.beforeSnapshot(
+                    () -> ports.snapshots().save(last, timeNanos, configurationIndex, configuration, view));
         }
         return null;
     }

@@ -3,6 +3,7 @@ package dev.seaworthy.engine.host;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.entry.LogEntry;
+import java.util.Iterator;
 
 /**
  * The part of a replica's run that uses the state machine: it loads snapshots, applies committed entries and answers
@@ -17,15 +18,19 @@ final class ApplyLoop {
     private final PendingOperations waiting;
     private final CommittedEntries committed;
     private final EvictionPolicy eviction;
+    private final Iterable<LogEntry> durableEntries = this::durableEntries;
 
-    ApplyLoop(ReplicaOptions options, Ports ports, RaftCore core, EffectRunner.Parts parts, LogReads logReads) {
+    /** Since when the next entry has waited for the external state; {@link Long#MAX_VALUE} if it does not. */
+    private long preparingSinceNanos = Long.MAX_VALUE;
+
+    ApplyLoop(ReplicaOptions options, Ports ports, RaftCore core, EffectRunner.Parts parts) {
         this.options = options;
         this.core = core;
         stateMachine = ports.stateMachine();
         log = parts.log();
         applier = parts.applier();
         waiting = parts.waiting();
-        committed = new CommittedEntries(core, log, logReads, options);
+        committed = new CommittedEntries(core, log, parts.logReads(), options);
         eviction = new EvictionPolicy(options);
     }
 
@@ -45,7 +50,9 @@ final class ApplyLoop {
      *
      * @return the reason for a failure of the state machine; null on success
      */
-    String apply(WorkBudget budget) {
+    String apply(WorkBudget budget, long now) {
+        long waitedSinceNanos = preparingSinceNanos;
+        preparingSinceNanos = Long.MAX_VALUE;
         if (applier.isLoading()) {
             return null;
         }
@@ -56,6 +63,10 @@ final class ApplyLoop {
             done++;
             LogEntry entry = committed.at(applier.appliedIndex() + 1);
             if (entry == null) {
+                break;
+            }
+            if (!applier.external().prepare(entry, durableEntries)) {
+                preparingSinceNanos = done == 1 ? Math.min(waitedSinceNanos, now) : now;
                 break;
             }
             String failure = applier.apply(entry, waiting);
@@ -71,17 +82,21 @@ final class ApplyLoop {
         return failure != null ? failure : applier.cleanUp();
     }
 
+    private Iterator<LogEntry> durableEntries() {
+        return committed.between(applier.appliedIndex() + 1, Math.min(core.commitIndex(), core.durableIndex()));
+    }
+
     /** Answers the requests that the applied entries decide, and prepares the entries for the next run. */
     void finishRun(WorkBudget budget, long now) {
         if (!applier.isLoading()) {
-            waiting.reads().serve(applier.appliedIndex(), stateMachine, budget);
+            waiting.reads().serve(applier.appliedIndex(), stateMachine, applier.external(), budget);
         }
         waiting.onApplied(applier.appliedIndex());
         if (applier.isLoading() || blockedSinceNanos() <= now - timeoutNanos()) {
             // A former leader's proposals must not wait for a disk that may never answer.
             waiting.onLeadershipLost();
         }
-        eviction.evict(log, core, applier.appliedIndex());
+        eviction.evict(log, core, applier.appliedIndex(), preparingSinceNanos != Long.MAX_VALUE);
         if (!applier.isLoading()) {
             committed.prefetch(applier.appliedIndex(), now);
         }
@@ -115,7 +130,9 @@ final class ApplyLoop {
 
     /** Since when applying has waited for the disk; {@link Long#MAX_VALUE} if it does not wait. */
     private long blockedSinceNanos() {
-        return applier.isLoading() ? applier.loadingSinceNanos() : committed.blockedSinceNanos(applier.appliedIndex());
+        return applier.isLoading()
+                ? applier.loadingSinceNanos()
+                : Math.min(preparingSinceNanos, committed.blockedSinceNanos(applier.appliedIndex()));
     }
 
     private long afterTimeout(long sinceNanos) {

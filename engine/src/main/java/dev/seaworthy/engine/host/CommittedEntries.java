@@ -3,12 +3,14 @@ package dev.seaworthy.engine.host;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
- * Supplies committed entries for applying, in order. They come from the {@link LogCache} or, after a start that left
- * payloads on the disk, from the log store. One batch is read ahead while the previous one is applied, so replaying a
- * log takes the memory of two batches, whatever its length. Not thread safe.
+ * Supplies committed entries for applying, in order. They come from the {@link LogCache} or, after a start or a slow
+ * state machine has left payloads on the disk, from the log store. One batch is read ahead while the previous one is
+ * applied, so replaying a log takes the memory of two batches, whatever its length. Not thread safe.
  */
 final class CommittedEntries {
     /** A read waits behind a sync, so a batch must hold more than a sync takes in, or replay would never catch up. */
@@ -41,6 +43,13 @@ final class CommittedEntries {
             loaded.remove();
         }
         return index >= cache.firstIndex() ? cache.at(index) : loaded.peek();
+    }
+
+    /** The entries from the one that {@link #at} has just returned up to {@code last}, as far as they are in memory. */
+    Iterator<LogEntry> between(long first, long last) {
+        return first >= cache.firstIndex()
+                ? LongStream.rangeClosed(first, last).mapToObj(cache::at).iterator()
+                : loaded.stream().takeWhile(entry -> entry.index() <= last).iterator();
     }
 
     /** Since when applying has waited for the disk; {@link Long#MAX_VALUE} if it does not wait. */

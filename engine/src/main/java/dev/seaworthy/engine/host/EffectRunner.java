@@ -56,7 +56,9 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
             Outbox outbox,
             CatchUpReads catchUp,
             Applier applier,
-            PendingOperations waiting) {}
+            PendingOperations waiting,
+            LogReads logReads,
+            RequestedChanges changes) {}
 
     /** Sets the time at which the next effects are carried out. */
     void setTime(long now) {
@@ -235,7 +237,8 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
         ports.observer().onAppended(entry);
     }
 
-    private long timeNow() {
+    /** The cluster time that this node, as the leader, gives an entry now. */
+    long timeNow() {
         return Math.max(log.lastTimeNanos(), leaderTimeNanos + (nowNanos - leaderSinceNanos));
     }
 }

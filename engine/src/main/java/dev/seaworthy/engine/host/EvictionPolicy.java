@@ -20,10 +20,11 @@ final class EvictionPolicy {
         recentEntries = options.core().internalLimits().recentEntries();
     }
 
-    void evict(LogCache log, RaftCore core, long appliedIndex) {
+    /** @param blocked whether applying waits for the external state */
+    void evict(LogCache log, RaftCore core, long appliedIndex, boolean blocked) {
         long settled = Math.min(appliedIndex, core.durableIndex());
-        // While older entries are replayed from the disk, new ones must not pile up in memory behind them.
-        boolean replays = appliedIndex + 1 < log.firstIndex();
+        // While older entries wait for a disk, new ones must not pile up in memory behind them.
+        boolean replays = blocked || appliedIndex + 1 < log.firstIndex();
         log.evict(replays ? Math.min(core.commitIndex(), core.durableIndex()) : settled, bytesMax);
         long unneeded = settled - recentEntries;
         if (unneeded > nextCheckIndex) {

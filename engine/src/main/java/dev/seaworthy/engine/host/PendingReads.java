@@ -111,7 +111,7 @@ final class PendingReads {
      * Answers confirmed reads whose index the state machine has applied; at least one, and more as long as there is
      * time.
      */
-    void serve(long appliedIndex, StateMachine stateMachine, WorkBudget budget) {
+    void serve(long appliedIndex, StateMachine stateMachine, ExternalState external, WorkBudget budget) {
         while (!unapplied.isEmpty() && unapplied.peek().number() <= appliedIndex) {
             ready.addAll(unapplied.remove().reads());
         }
@@ -119,7 +119,10 @@ final class PendingReads {
             ready.add(atIndex.remove().read());
         }
         for (int done = 0; !ready.isEmpty() && budget.mayAnswer(done); done++) {
-            answer(ready.remove(), appliedIndex, stateMachine);
+            Read read = ready.remove();
+            if (!external.query(read.query(), read.listener())) {
+                answer(read, appliedIndex, stateMachine);
+            }
         }
     }
 

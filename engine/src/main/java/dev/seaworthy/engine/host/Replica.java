@@ -6,14 +6,9 @@ import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.MembershipChange;
-import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RaftCore;
-import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
-import dev.seaworthy.engine.wire.Frame;
-import dev.seaworthy.engine.wire.FrameCodec;
-import dev.seaworthy.engine.wire.FrameException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -40,19 +35,18 @@ public final class Replica {
     private final RaftCore core;
     private final LogCache log;
     private final Outbox outbox;
-    private final LogReads logReads;
-    private final CatchUpReads catchUp;
     private final ApplyLoop applyLoop;
     private final Applier applier;
     private final BatchBuilder batch = new BatchBuilder();
     private final PendingOperations waiting = new PendingOperations();
     private final ArrayDeque<Input> inbox = new ArrayDeque<>();
-    private final Input.Handler inputs = new Inputs();
+    private final InputHandler inputs;
+    private final List<ReplicaExtension> extensions;
+    private final ExtensionHost host;
     private final EffectRunner effects;
     private final RequestedChanges changes;
 
     private long nowNanos;
-    private long refusedFrames;
 
     /**
      * Creates a replica from the contents of its disk. Restores the state machine from the snapshot if needed, but does
@@ -61,14 +55,20 @@ public final class Replica {
      * @throws IllegalArgumentException if log, snapshot and state machine do not match
      */
     public Replica(ReplicaOptions options, Ports ports, Restored restored) {
+        this(options, ports, restored, List.of());
+    }
+
+    /** The same with extensions, which are not part of the supported API. */
+    public Replica(ReplicaOptions options, Ports ports, Restored restored, List<ReplicaExtension> extensions) {
+        this.extensions = List.copyOf(extensions);
         this.options = options;
         this.ports = ports;
         outbox = new Outbox(ports.transport(), ports.observer(), options.core().capabilities());
-        logReads = new LogReads(ports.store());
+        LogReads logReads = new LogReads(ports.store());
         SnapshotMeta snapshot =
                 restored.start() == null ? null : restored.start().snapshot();
         log = LogCache.of(restored);
-        applier = new Applier(options, ports, restored);
+        applier = new Applier(options, ports, restored, extensions);
         core = new RaftCore(
                 options.core(),
                 new CoreStart(
@@ -80,17 +80,21 @@ public final class Replica {
                         restored.log(),
                         applier.appliedIndex()));
         core.reportProbesTo(ports.observer()::onProbe);
-        catchUp = new CatchUpReads(ports, outbox, core, logReads);
+        CatchUpReads catchUp = new CatchUpReads(ports, outbox, core, logReads);
         changes = new RequestedChanges(core, ports.observer(), waiting.changes());
-        EffectRunner.Parts parts = new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting);
+        EffectRunner.Parts parts =
+                new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting, logReads, changes);
         effects = new EffectRunner(ports, core, parts);
-        applyLoop = new ApplyLoop(options, ports, core, parts, logReads);
+        applyLoop = new ApplyLoop(options, ports, core, parts);
+        inputs = new InputHandler(this, ports, options.core().limits(), effects, parts);
+        host = new ExtensionHost(this, ports, options.core().limits(), parts);
         waiting.snapshots().onDurable(snapshot == null ? 0 : snapshot.last().index());
     }
 
     /** Starts the replica. Must be called once, before {@link #run}. */
     public void start(long now) {
         nowNanos = now;
+        extensions.forEach(extension -> extension.start(host));
         core.onStart(now);
         carryOut();
         run(now);
@@ -252,9 +256,17 @@ public final class Replica {
     /** The latest time at which to call {@link #run}, in nanoseconds; {@link Long#MAX_VALUE} for never. */
     public long nextDeadlineNanos() {
         boolean behind = !core.isHalted() && applyLoop.hasWork();
-        long readsNanos = core.isHalted() ? Long.MAX_VALUE : applyLoop.nextDeadlineNanos();
+        long hostNanos = core.isHalted() ? Long.MAX_VALUE : hostDeadlineNanos();
         // A listener may have made a request during the last run.
-        return behind || !inbox.isEmpty() ? nowNanos : Math.min(core.nextDeadlineNanos(), readsNanos);
+        return behind || !inbox.isEmpty() ? nowNanos : Math.min(core.nextDeadlineNanos(), hostNanos);
+    }
+
+    private long hostDeadlineNanos() {
+        long deadline = applyLoop.nextDeadlineNanos();
+        for (ReplicaExtension extension : extensions) {
+            deadline = Math.min(deadline, extension.nextDeadlineNanos());
+        }
+        return deadline;
     }
 
     /** The consensus core, for inspection only. */
@@ -284,10 +296,31 @@ public final class Replica {
 
     /** Number of frames refused as malformed. */
     public long refusedFrames() {
-        return refusedFrames;
+        return inputs.refusedFrames();
     }
 
-    private void carryOut() {
+    long nowNanos() {
+        return nowNanos;
+    }
+
+    long clusterNanos() {
+        effects.setTime(nowNanos);
+        return effects.timeNow();
+    }
+
+    void execute(Runnable task) {
+        inbox.add(new Input.Task(() -> {
+            if (!core.isHalted()) {
+                task.run();
+            }
+        }));
+    }
+
+    boolean deliverToExtensions(ByteBuffer frame) {
+        return host.deliver(frame, extensions);
+    }
+
+    void carryOut() {
         while (!core.effects().isEmpty()) {
             effects.setTime(nowNanos);
             core.effects().drain(effects);
@@ -300,7 +333,7 @@ public final class Replica {
             if (admission.isAccepted()) {
                 waiting.reads().onAccepted(admission.number());
             } else {
-                refused(admission);
+                ports.observer().onRefused(admission.refusal());
                 waiting.reads().onRefused(admission.refusal(), core.leaderId());
             }
             carryOut();
@@ -312,15 +345,17 @@ public final class Replica {
             ports.store().submit(batch.build());
         }
         haltOnFailure(HaltCode.STORAGE_FAILED, applier::startLoad);
-        haltOnFailure(HaltCode.STATE_MACHINE_FAILED, () -> applyLoop.apply(budget));
+        haltOnFailure(HaltCode.STATE_MACHINE_FAILED, () -> applyLoop.apply(budget, nowNanos));
         if (core.isHalted()) {
             // A halted replica sends nothing more, and every pending request ends.
             outbox.clear();
             changes.admit(nowNanos);
             waiting.loseAll(core.leaderId());
+            extensions.forEach(ReplicaExtension::stop);
             return;
         }
         applyLoop.finishRun(budget, nowNanos);
+        extensions.forEach(ReplicaExtension::afterRun);
     }
 
     /** Runs a step that returns the reason for its failure or null, unless the replica has halted. */
@@ -329,121 +364,6 @@ public final class Replica {
         if (failure != null) {
             core.onFailure(nowNanos, code, failure);
             carryOut();
-        }
-    }
-
-    private void refused(Admission admission) {
-        ports.observer().onRefused(admission.refusal());
-    }
-
-    /** Passes inputs to the core. */
-    private final class Inputs implements Input.Handler {
-        @Override
-        public void onFrame(Input.Frame input) {
-            Frame frame;
-            try {
-                frame = FrameCodec.decode(input.bytes());
-            } catch (FrameException e) {
-                // A damaged frame is treated as lost.
-                refusedFrames++;
-                return;
-            }
-            Message message = frame.message();
-            ports.observer().onReceived(message);
-            effects.onMessage(message);
-            core.onMessage(nowNanos, message, frame.capabilities());
-            carryOut();
-            effects.onInputHandled();
-        }
-
-        @Override
-        public void onProposal(Input.Proposal input) {
-            Admission admission = core.onPropose(nowNanos, input.command().length);
-            if (admission.isAccepted()) {
-                waiting.proposals().add(new EntryId(core.term(), admission.number()), input.listener());
-                effects.onProposal(input.command());
-                carryOut();
-                effects.onInputHandled();
-            } else {
-                refused(admission);
-                Reason reason = admission.refusal();
-                String detail = sizeDetail(reason, input.command().length);
-                input.listener().onOutcome(new ProposalOutcome.Refused(reason, core.leaderId(), detail));
-            }
-        }
-
-        private String sizeDetail(Reason reason, int bytes) {
-            return reason == Reason.PAYLOAD_TOO_LARGE
-                    ? "it has " + bytes + " bytes, and the limit, Limits.entryBytesMax, is "
-                            + options.core().limits().entryBytesMax()
-                    : "";
-        }
-
-        @Override
-        public void onRead(Input.Read input) {
-            waiting.reads().arrived(input.read());
-        }
-
-        @Override
-        public void onReadAt(Input.ReadAt input) {
-            waiting.reads().arrivedAt(input.read(), input.minIndex());
-        }
-
-        @Override
-        public void onChange(Input.Change input) {
-            changes.add(nowNanos, input.change(), input.listener());
-        }
-
-        @Override
-        public void onTransfer(Input.Transfer input) {
-            Admission admission = core.onTransfer(nowNanos, input.nodeId());
-            if (admission.isAccepted()) {
-                waiting.transfer(input.listener());
-            } else {
-                refused(admission);
-                input.listener().onOutcome(new TransferOutcome.Failed(admission.refusal(), core.leaderId()));
-            }
-        }
-
-        @Override
-        public void onPersisted(Input.Persisted input) {
-            core.onPersisted(nowNanos, input.ioSeq());
-            if (!core.isHalted()) {
-                outbox.persisted(input.ioSeq());
-                waiting.snapshots().onPersisted(input.ioSeq());
-            }
-        }
-
-        @Override
-        public void onFailed(Input.Failed input) {
-            core.onFailure(nowNanos, input.code(), input.evidence());
-        }
-
-        @Override
-        public void onDisk(Input.Disk input) {
-            ports.observer().onDiskCondition(input.condition());
-            core.onDiskCondition(nowNanos, input.condition());
-        }
-
-        @Override
-        public void onEntriesRead(Input.EntriesRead input) {
-            logReads.onAnswer(input.entries());
-        }
-
-        @Override
-        public void onChunkRead(Input.ChunkRead input) {
-            catchUp.chunkRead(input.content());
-        }
-
-        @Override
-        public void onSnapshotSaved(Input.SnapshotSaved input) {
-            applier.snapshotSaved(input.snapshot());
-            core.onSnapshotSaved(nowNanos, input.snapshot());
-        }
-
-        @Override
-        public void onSnapshotReceived(Input.SnapshotReceived input) {
-            core.onSnapshotReceived(nowNanos, input.snapshot(), input.sound());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.host;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * A deterministic state machine that shares a replica's thread and peer transport, such as a server in front of the
@@ -8,6 +9,11 @@ import java.nio.ByteBuffer;
  * the replica's methods of the same names. Times are nanoseconds on the replica's clock.
  */
 public interface ReplicaService {
+    /** The extensions with which the runtime has to create the replica. */
+    default List<ReplicaExtension> extensions() {
+        return List.of();
+    }
+
     /** Starts the service, which may call the replica and the transport from now on. */
     void start(Replica replica, Transport transport, long now);
 

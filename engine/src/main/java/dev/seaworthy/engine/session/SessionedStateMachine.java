@@ -62,11 +62,7 @@ public final class SessionedStateMachine implements StateMachine, Digested {
      */
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
-        assert index > lastApplied : "applied " + index + " after " + lastApplied;
-        assert timeNanos >= this.timeNanos : "cluster time " + timeNanos + " after " + this.timeNanos;
-        lastApplied = index;
-        this.timeNanos = timeNanos;
-        table.expire(timeNanos);
+        advance(index, timeNanos);
         SessionCommand decoded;
         try {
             decoded = SessionCommand.decode(command);
@@ -74,6 +70,15 @@ public final class SessionedStateMachine implements StateMachine, Digested {
             return SessionReply.of(Status.MALFORMED).encode();
         }
         return carryOut(decoded).encode();
+    }
+
+    /** Moves to an entry, and expires the sessions that are due at its cluster time. {@link #apply} includes this. */
+    public void advance(long index, long timeNanos) {
+        assert index > lastApplied : "applied " + index + " after " + lastApplied;
+        assert timeNanos >= this.timeNanos : "cluster time " + timeNanos + " after " + this.timeNanos;
+        lastApplied = index;
+        this.timeNanos = timeNanos;
+        table.expire(timeNanos);
     }
 
     private SessionReply carryOut(SessionCommand command) {

@@ -39,6 +39,7 @@ public final class FrameCodec {
     static final byte READ_INDEX = 10;
     static final byte READ_INDEX_REPLY = 11;
     static final byte SERVICE = 12;
+    static final byte EXTENSION = 13;
 
     /** Encodes "no incarnation" in {@code AppendEntries.recovered}. */
     static final long NO_INCARNATION = -1;

@@ -31,7 +31,7 @@ public enum FrameRank {
             case FrameCodec.APPEND_ENTRIES -> first.getInt(at + ENTRY_COUNT_AT) == 0 ? HEARTBEAT : DATA;
             case FrameCodec.INSTALL_SNAPSHOT -> DATA;
             case FrameCodec.APPEND_ENTRIES_REPLY, FrameCodec.INSTALL_SNAPSHOT_REPLY -> ACKNOWLEDGEMENT;
-            case FrameCodec.SERVICE -> SERVICE;
+            case FrameCodec.SERVICE, FrameCodec.EXTENSION -> SERVICE;
             default -> ONCE;
         };
     }

@@ -9,12 +9,26 @@ import java.util.zip.CRC32C;
  * that has announced a capability for its content: any other refuses it as malformed.
  *
  * @param body from its position to its limit; at least one byte
+ * @param forExtension whether it is for an extension of the replica, instead of the service around it
  */
-public record ServiceFrame(Member from, Member to, long term, ByteBuffer body) {
+public record ServiceFrame(Member from, Member to, long term, ByteBuffer body, boolean forExtension) {
+    /** A frame for the service around a replica. */
+    public ServiceFrame(Member from, Member to, long term, ByteBuffer body) {
+        this(from, to, term, body, false);
+    }
+
     /** Whether a frame, or its first buffer, says that it is of this type. It may still be damaged. */
     public static boolean is(ByteBuffer frame) {
-        return frame.remaining() > FrameCodec.TYPE_AT
-                && frame.get(frame.position() + FrameCodec.TYPE_AT) == FrameCodec.SERVICE;
+        return hasType(frame, FrameCodec.SERVICE) || isForExtension(frame);
+    }
+
+    /** Whether it also says that it is for an extension. */
+    public static boolean isForExtension(ByteBuffer frame) {
+        return hasType(frame, FrameCodec.EXTENSION);
+    }
+
+    private static boolean hasType(ByteBuffer frame, byte type) {
+        return frame.remaining() > FrameCodec.TYPE_AT && frame.get(frame.position() + FrameCodec.TYPE_AT) == type;
     }
 
     /**
@@ -24,11 +38,16 @@ public record ServiceFrame(Member from, Member to, long term, ByteBuffer body) {
      */
     public static ServiceFrame decode(ByteBuffer frame) throws FrameException {
         FrameHead head = FrameHead.decode(frame);
-        if (head.type() != FrameCodec.SERVICE) {
+        if (!is(frame)) {
             throw new FrameException(FrameCodec.TYPE_AT, "type " + FrameCodec.SERVICE, Byte.toString(head.type()));
         }
         int bodyAt = frame.position() + FrameCodec.HEAD_BYTES;
-        return new ServiceFrame(head.from(), head.to(), head.term(), frame.slice(bodyAt, frame.limit() - bodyAt));
+        return new ServiceFrame(
+                head.from(),
+                head.to(),
+                head.term(),
+                frame.slice(bodyAt, frame.limit() - bodyAt),
+                isForExtension(frame));
     }
 
     /**
@@ -45,7 +64,7 @@ public record ServiceFrame(Member from, Member to, long term, ByteBuffer body) {
                 .putInt(FrameCodec.HEAD_BYTES - FrameCodec.LENGTH_BYTES + body.remaining())
                 .putInt(0)
                 .put(FrameCodec.VERSION)
-                .put(FrameCodec.SERVICE)
+                .put(forExtension ? FrameCodec.EXTENSION : FrameCodec.SERVICE)
                 .putShort((short) capabilities)
                 .putLong(from.nodeId())
                 .putLong(from.diskId())

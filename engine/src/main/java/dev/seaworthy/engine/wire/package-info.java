@@ -34,6 +34,7 @@
  *  ReadIndex             boot 8, sequence 8
  *  ReadIndexReply        boot 8, sequence 8, readIndex 8
  *  Service               at least one byte that the engine does not read; see ServiceFrame
+ *  Extension             a type as one byte, and what an extension of the replica reads
  * </pre>
  *
  * <p>Flags are 0 or 1. Disk ids, boots and digests are arbitrary 64-bit values. Configurations are encoded by

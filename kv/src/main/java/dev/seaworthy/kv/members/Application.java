@@ -2,10 +2,11 @@ package dev.seaworthy.kv.members;
 
 import static dev.seaworthy.kv.members.ChunkedOutputStream.PIECE_BYTES;
 
+import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
-import dev.seaworthy.engine.session.SessionLimits;
-import dev.seaworthy.engine.session.SessionedStateMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -16,24 +17,25 @@ import java.util.List;
  * or restore backups do not have its code, and keep its state as bytes.
  */
 final class Application {
-    /** Part of the stored state, so they must not follow {@link SessionLimits#DEFAULT} if that changes. */
-    private static final SessionLimits LIMITS = new SessionLimits(10_000, 64, 64L << 20, 3_600_000_000_000L);
 
     /** Null if this program does not have it. */
-    private final SessionedStateMachine machine;
+    private final HostedApplication machine;
     /** Its state if this program does not have it. */
     private List<byte[]> pieces = List.of();
 
     Application(StateMachine machine) {
         if (machine != null && machine.lastApplied() != 0) {
             throw new IllegalArgumentException("the state machine has applied entry " + machine.lastApplied()
-                    + " already, but a server rebuilds it from snapshot and log: give it an empty one");
+                    + " already, but a server rebuilds it from snapshot and log: give it an empty one, or implement"
+                    + " DurableStateMachine");
         }
-        this.machine = machine == null ? null : new SessionedStateMachine(machine, LIMITS);
+        this.machine = machine == null || machine instanceof HostedApplication
+                ? (HostedApplication) machine
+                : new ApplicationStateMachine(machine, ApplicationLimits.DEFAULT);
     }
 
     /** @throws IllegalArgumentException if this program does not have it */
-    StateMachine machine() {
+    HostedApplication machine() {
         if (machine == null) {
             throw new IllegalArgumentException("the cluster runs a state machine beside its store, which this process"
                     + " does not have: name its class with --state-machine");

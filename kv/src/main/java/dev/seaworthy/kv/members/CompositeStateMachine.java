@@ -1,10 +1,11 @@
 package dev.seaworthy.kv.members;
 
+import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.host.IncrementalWork;
 import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
-import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.SnapshotInput;
 import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.kv.StoreLimits;
@@ -13,8 +14,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
@@ -26,13 +25,13 @@ import java.util.function.Consumer;
  * and {@link #timeNanos} as 64 bits each; the size of the records as 32 bits, and the records as encoded by
  * {@link MemberCodec}; and the store's own snapshot. Once a command was applied to the application, the version is 'S',
  * the store's snapshot is in pieces, each after its size as 32 bits, with a size of 0 at the end, and the application's
- * snapshot follows, as a {@link SessionedStateMachine} writes it.
+ * snapshot follows, as its {@link HostedApplication} writes it.
  *
  * <p>Like every state machine, called only on the replica's thread.
  */
 public final class CompositeStateMachine implements StateMachine, IncrementalWork {
-    /** The first byte of commands and queries for the application. */
-    private static final byte APPLICATION = 'S';
+    /** Marks the commands and queries for the application. */
+    public static final CommandPrefix APPLICATION = CommandPrefix.of((byte) 'S');
 
     /** Differs from the first byte of the store's own snapshots, 2. */
     private static final byte VERSION = 'M';
@@ -63,7 +62,8 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
     /**
      * The same with the application.
      *
-     * @param machine owned exclusively by this object from now on; null if there is none
+     * @param machine owned exclusively by this object from now on; null if there is none. It gets sessions, unless it
+     *     is a {@link HostedApplication} already
      */
     public CompositeStateMachine(Consumer<MemberDirectory> changed, StateMachine machine) {
         this(changed, machine, StoreLimits.DEFAULT);
@@ -84,7 +84,7 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
 
     @Override
     public boolean prepare(long index, long now, byte[] command) {
-        return isForApplication(command) || MemberCodec.isMeant(command) || store.prepare(index, now, command);
+        return APPLICATION.matches(command) || MemberCodec.isMeant(command) || store.prepare(index, now, command);
     }
 
     @Override
@@ -101,23 +101,15 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
     public byte[] apply(long index, long now, byte[] command) {
         lastApplied = index;
         timeNanos = now;
-        if (isForApplication(command)) {
-            return application.machine().apply(index, now, withoutFirst(command));
+        if (APPLICATION.matches(command)) {
+            return application.machine().apply(index, now, APPLICATION.remove(command));
         }
         return MemberCodec.isMeant(command) ? change(command) : store.apply(index, now, command);
     }
 
     /** Marks a query, or a command of a session, as one for the application. */
     public static byte[] forApplication(byte[] bytes) {
-        return ByteBuffer.allocate(1 + bytes.length).put(APPLICATION).put(bytes).array();
-    }
-
-    private static boolean isForApplication(byte[] bytes) {
-        return bytes.length > 0 && bytes[0] == APPLICATION;
-    }
-
-    private static byte[] withoutFirst(byte[] bytes) {
-        return Arrays.copyOfRange(bytes, 1, bytes.length);
+        return APPLICATION.add(bytes);
     }
 
     private byte[] change(byte[] bytes) {
@@ -178,8 +170,8 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
     public byte[] query(byte[] query) {
         if (query.length == 0) {
             return NOTHING;
-        } else if (isForApplication(query)) {
-            return application.machine().query(withoutFirst(query));
+        } else if (APPLICATION.matches(query)) {
+            return application.machine().query(APPLICATION.remove(query));
         }
         return MemberCodec.isQuery(query) ? MemberCodec.encode(directory) : store.query(query);
     }
@@ -304,6 +296,11 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
     /** Whether the code of an application is here, so that commands for it can be applied. */
     public boolean hasApplication() {
         return application.hasMachine();
+    }
+
+    /** @throws IllegalArgumentException if the code of the application is not here */
+    public HostedApplication application() {
+        return application.machine();
     }
 
     /** Whether a command was ever applied to the application. */

@@ -1,7 +1,10 @@
 package dev.seaworthy.server;
 
+import dev.seaworthy.engine.application.ApplicationRuntime;
+import dev.seaworthy.engine.application.LeadershipTracker;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.ReplicaService;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.host.Transport;
@@ -23,6 +26,8 @@ import dev.seaworthy.server.state.ServedStore;
 import dev.seaworthy.server.state.ServerContext;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Makes every decision about the calls of a member's clients. Deterministic: the same inputs at the same times have the
@@ -40,6 +45,7 @@ public final class ServerCore implements ReplicaService {
     private final Timers timers = new Timers();
     private final ScopeRegistry scopes;
     private final ServedStore store;
+    private final List<ReplicaExtension> extensions = new ArrayList<>();
     private final ArrayDeque<Runnable> inputs = new ArrayDeque<>();
 
     // Both are null until the start.
@@ -81,6 +87,15 @@ public final class ServerCore implements ReplicaService {
         this.ports = ports;
         store = new ServedStore(machine, timers, ports.observer());
         scopes = new ScopeRegistry(timers, store.applyClock(), options.limits().calls());
+        extensions.add(new LeadershipTracker(ports.observer()));
+        if (store.hasApplication()) {
+            extensions.addAll(ApplicationRuntime.extensions(store.application(), CompositeStateMachine.APPLICATION));
+        }
+    }
+
+    @Override
+    public List<ReplicaExtension> extensions() {
+        return extensions;
     }
 
     /** The state machine for the replica. */
@@ -95,7 +110,9 @@ public final class ServerCore implements ReplicaService {
                 | Capabilities.STORE_LARGE_TRANSACTIONS
                 | Capabilities.FORWARDING
                 | Capabilities.AUTHENTICATES_RENEWALS
-                | (store.hasApplication() ? Capabilities.STATE_MACHINE : Capabilities.NONE);
+                | (store.hasApplication()
+                        ? Capabilities.STATE_MACHINE | store.application().capabilities()
+                        : Capabilities.NONE);
     }
 
     /** The {@link Capabilities} that another member needs to apply the commands that have led to this state. */
@@ -155,7 +172,7 @@ public final class ServerCore implements ReplicaService {
 
     @Override
     public void receive(ByteBuffer frame) {
-        if (!ServiceFrame.is(frame)) {
+        if (!ServiceFrame.is(frame) || ServiceFrame.isForExtension(frame)) {
             replica.receive(frame);
             return;
         }
@@ -202,6 +219,7 @@ public final class ServerCore implements ReplicaService {
         scopes.abortAll(Cause.STOPPED);
         // Calls whose last step has just begun, such as leaving the queue of a lock.
         scopes.abortAll(Cause.TIMED_OUT);
+        extensions.forEach(ReplicaExtension::stop);
         notifyDrained();
     }
 

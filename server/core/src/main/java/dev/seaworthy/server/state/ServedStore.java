@@ -1,5 +1,6 @@
 package dev.seaworthy.server.state;
 
+import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.host.IncrementalWork;
 import dev.seaworthy.engine.host.SnapshotLoader;
@@ -101,6 +102,11 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     /** Whether a state machine runs beside the store. */
     public boolean hasApplication() {
         return machine.hasApplication();
+    }
+
+    /** The application, if {@link #hasApplication}. */
+    public HostedApplication application() {
+        return machine.application();
     }
 
     /** Whether a command was ever applied to it. */

@@ -1,0 +1,69 @@
+package dev.seaworthy.engine.application;
+
+import dev.seaworthy.engine.session.SessionCommand;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * A log entry for an application. A {@link Submit} of version 1 is encoded as its session command alone, as in release
+ * 0.2.0. All others begin with a letter and their number as 32 bits, big-endian.
+ */
+public sealed interface ApplicationCommand {
+    /** Returns the encoding for the log. */
+    byte[] encode();
+
+    /**
+     * A client's command.
+     *
+     * @param version the version of its format. Above the cluster's, the command counts as malformed
+     * @param sessionCommand an encoded {@link SessionCommand}
+     */
+    record Submit(int version, byte[] sessionCommand) implements ApplicationCommand {
+        private static final byte TAG = 'V';
+
+        @Override
+        public byte[] encode() {
+            return version == 1
+                    ? sessionCommand
+                    : header(TAG, version, sessionCommand.length)
+                            .put(sessionCommand)
+                            .array();
+        }
+    }
+
+    /** Fires up to so many of the timers that are due at the entry's cluster time. */
+    record FireTimers(int countMax) implements ApplicationCommand {
+        private static final byte TAG = 'T';
+
+        @Override
+        public byte[] encode() {
+            return header(TAG, countMax, 0).array();
+        }
+    }
+
+    /** Raises the cluster's version, unless it is as high already. */
+    record Upgrade(int version) implements ApplicationCommand {
+        private static final byte TAG = 'U';
+
+        @Override
+        public byte[] encode() {
+            return header(TAG, version, 0).array();
+        }
+    }
+
+    /** Decodes a command. Malformed bytes become a {@link Submit}, which the sessions then reject. */
+    static ApplicationCommand decode(byte[] bytes) {
+        int headerBytes = 1 + Integer.BYTES;
+        int number = bytes.length < headerBytes ? 0 : ByteBuffer.wrap(bytes).getInt(1);
+        if (number > 1 && bytes[0] == Submit.TAG) {
+            return new Submit(number, Arrays.copyOfRange(bytes, headerBytes, bytes.length));
+        } else if (bytes.length == headerBytes && bytes[0] == FireTimers.TAG) {
+            return new FireTimers(number);
+        }
+        return bytes.length == headerBytes && bytes[0] == Upgrade.TAG ? new Upgrade(number) : new Submit(1, bytes);
+    }
+
+    private static ByteBuffer header(byte tag, int number, int bodyBytes) {
+        return ByteBuffer.allocate(1 + Integer.BYTES + bodyBytes).put(tag).putInt(number);
+    }
+}

@@ -1,0 +1,221 @@
+package dev.seaworthy.engine.application;
+
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.CommandHandler;
+import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.engine.session.Digested;
+import dev.seaworthy.engine.session.SessionedStateMachine;
+import dev.seaworthy.engine.session.SnapshotOutput;
+import dev.seaworthy.engine.session.StateDigest;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * Applies {@link ApplicationCommand}s to a user's state machine, and keeps its sessions, timers, events and version.
+ *
+ * <p>While the {@link ApplicationView} is the initial one, a snapshot is that of a {@link SessionedStateMachine}, as in
+ * release 0.2.0. Otherwise the byte 3 and the view precede it. Not thread safe.
+ */
+public final class ApplicationStateMachine implements HostedApplication, Digested {
+    /** The first byte of the snapshots of a durable application, which this class cannot restore. */
+    public static final byte DURABLE_FORMAT = 'D';
+
+    private static final byte FORMAT_WITH_VIEW = 3;
+    private static final byte[] NOTHING = {};
+
+    private final StateMachine inner;
+    private final ApplicationLimits limits;
+    private final SessionedStateMachine sessions;
+    private final int supportedVersion;
+    private ApplicationView view = ApplicationView.INITIAL;
+    private int commandVersion;
+
+    /**
+     * Wraps a state machine that has applied nothing.
+     *
+     * @param inner gets contexts and timers if it is an {@link InMemoryStateMachine}
+     */
+    public ApplicationStateMachine(StateMachine inner, ApplicationLimits limits) {
+        this.inner = inner;
+        this.limits = limits;
+        sessions = new SessionedStateMachine(
+                inner instanceof InMemoryStateMachine ? new WithContext() : inner, limits.sessions());
+        supportedVersion = inner instanceof InMemoryStateMachine handler ? handler.version() : 1;
+        if (supportedVersion < 1) {
+            throw new IllegalArgumentException(
+                    "the state machine's version() is " + supportedVersion + ", but versions begin at 1");
+        }
+    }
+
+    @Override
+    public byte[] apply(long index, long timeNanos, byte[] bytes) {
+        ApplicationCommand command = ApplicationCommand.decode(bytes);
+        if (command instanceof ApplicationCommand.Submit submit) {
+            commandVersion = submit.version();
+            return sessions.apply(
+                    index, timeNanos, commandVersion > view.version() ? NOTHING : submit.sessionCommand());
+        }
+        sessions.advance(index, timeNanos);
+        if (command instanceof ApplicationCommand.FireTimers fire) {
+            fireTimers(index, timeNanos, fire.countMax());
+        } else {
+            int version = Math.max(view.version(), ((ApplicationCommand.Upgrade) command).version());
+            view = requireSupported(new ApplicationView(version, view.timers(), view.events()));
+        }
+        return NOTHING;
+    }
+
+    private void fireTimers(long index, long timeNanos, int countMax) {
+        for (int fired = 0; fired < countMax; fired++) {
+            TimerTable.Timer timer = view.timers().first();
+            if (timer == null || timer.deadlineNanos() > timeNanos) {
+                return;
+            }
+            EntryContext context = new EntryContext(index, timeNanos, 1, view, limits);
+            context.cancel(timer.id());
+            try {
+                ((CommandHandler) inner).onTimer(context, timer.id());
+            } catch (Exception e) {
+                throw unchecked(e);
+            }
+            view = context.close();
+        }
+    }
+
+    private ApplicationView requireSupported(ApplicationView next) {
+        if (next.version() > supportedVersion) {
+            throw new IllegalArgumentException("the cluster runs version " + next.version()
+                    + " of the state machine, but this member's code supports only version " + supportedVersion
+                    + ": upgrade this member");
+        }
+        if (!next.isInitial() && !(inner instanceof InMemoryStateMachine)) {
+            throw new IllegalArgumentException(
+                    "the cluster's state machine has timers or events, but this member's is no"
+                            + " InMemoryStateMachine: upgrade this member");
+        }
+        return next;
+    }
+
+    private static RuntimeException unchecked(Exception e) {
+        return e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
+    }
+
+    @Override
+    public byte[] query(byte[] query) {
+        return sessions.query(query);
+    }
+
+    @Override
+    public SnapshotView snapshot() {
+        SnapshotView rest = sessions.snapshot();
+        ApplicationView captured = view;
+        return captured.isInitial()
+                ? rest
+                : out -> {
+                    SnapshotOutput buffered = SnapshotOutput.over(out);
+                    buffered.write(FORMAT_WITH_VIEW);
+                    captured.writeTo(new DataOutputStream(buffered));
+                    rest.writeTo(buffered);
+                    buffered.flush();
+                };
+    }
+
+    @Override
+    public void restore(InputStream stream) throws IOException {
+        BufferedInputStream in = new BufferedInputStream(stream);
+        in.mark(1);
+        int format = in.read();
+        ApplicationView restored = ApplicationView.INITIAL;
+        if (format == DURABLE_FORMAT) {
+            throw new IllegalArgumentException(
+                    "the cluster's state machine is a DurableStateMachine, but this member's is in"
+                            + " memory: start it with the durable one");
+        } else if (format == FORMAT_WITH_VIEW) {
+            restored = requireSupported(ApplicationView.read(new DataInputStream(in)));
+        } else {
+            in.reset();
+        }
+        sessions.restore(in);
+        view = restored;
+    }
+
+    @Override
+    public long lastApplied() {
+        return sessions.lastApplied();
+    }
+
+    @Override
+    public boolean sharesArrays() {
+        return true;
+    }
+
+    @Override
+    public ApplicationView view() {
+        return view;
+    }
+
+    @Override
+    public int supportedVersion() {
+        return supportedVersion;
+    }
+
+    @Override
+    public ApplicationLimits limits() {
+        return limits;
+    }
+
+    /** The sessions, for inspection only. */
+    public SessionedStateMachine sessions() {
+        return sessions;
+    }
+
+    /** Takes time for all timers and events. */
+    @Override
+    public StateDigest digest() {
+        StateDigest rest = sessions.digest();
+        return view.isInitial()
+                ? rest
+                : StateDigest.of(new Digest(rest.high(), rest.low()).add(Encodable.toBytes(view)));
+    }
+
+    /** Gives a context to each command that the sessions let through. */
+    private final class WithContext implements StateMachine {
+        @Override
+        public byte[] apply(long index, long timeNanos, byte[] command) {
+            EntryContext context = new EntryContext(index, timeNanos, commandVersion, view, limits);
+            try {
+                byte[] result = ((CommandHandler) inner).apply(context, command);
+                view = context.close();
+                return result;
+            } catch (Exception e) {
+                throw unchecked(e);
+            }
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            return inner.query(query);
+        }
+
+        @Override
+        public SnapshotView snapshot() {
+            return inner.snapshot();
+        }
+
+        @Override
+        public void restore(InputStream in) throws IOException {
+            inner.restore(in);
+        }
+
+        @Override
+        public boolean sharesArrays() {
+            return inner.sharesArrays();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.seaworthy.engine.application;
+
+import dev.seaworthy.engine.entry.Encodable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+
+/**
+ * The replicated state that the engine keeps for an application, besides its sessions. Immutable.
+ *
+ * @param version the cluster's version of the application
+ */
+public record ApplicationView(int version, TimerTable timers, EventLog events) implements Encodable {
+    /** The state before the first command. */
+    public static final ApplicationView INITIAL = new ApplicationView(1, TimerTable.EMPTY, EventLog.EMPTY);
+
+    /** Whether this equals {@link #INITIAL}, so that release 0.2.0 could hold the application's state. */
+    public boolean isInitial() {
+        return version == 1 && timers.size() == 0 && events.next() == 1;
+    }
+
+    ApplicationView withTimers(TimerTable changed) {
+        return new ApplicationView(version, changed, events);
+    }
+
+    @Override
+    public void writeTo(DataOutputStream out) throws IOException {
+        out.writeInt(version);
+        timers.writeTo(out);
+        events.writeTo(out);
+    }
+
+    static ApplicationView read(DataInputStream in) throws IOException {
+        return new ApplicationView(in.readInt(), TimerTable.read(in), EventLog.read(in));
+    }
+}

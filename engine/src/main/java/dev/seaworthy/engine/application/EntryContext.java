@@ -1,0 +1,79 @@
+package dev.seaworthy.engine.application;
+
+import dev.seaworthy.engine.machine.CommandContext;
+import java.time.Duration;
+import java.util.Objects;
+
+/** The context of one call of a handler. It collects the call's effects in a new view. Not thread safe. */
+final class EntryContext implements CommandContext {
+    private final long index;
+    private final long timeNanos;
+    private final int commandVersion;
+    private final ApplicationLimits limits;
+    private ApplicationView view;
+    private boolean closed;
+
+    EntryContext(long index, long timeNanos, int commandVersion, ApplicationView view, ApplicationLimits limits) {
+        this.index = index;
+        this.timeNanos = timeNanos;
+        this.commandVersion = commandVersion;
+        this.view = view;
+        this.limits = limits;
+    }
+
+    @Override
+    public long index() {
+        return index;
+    }
+
+    @Override
+    public long timeNanos() {
+        return timeNanos;
+    }
+
+    @Override
+    public int clusterVersion() {
+        return view.version();
+    }
+
+    @Override
+    public int commandVersion() {
+        return commandVersion;
+    }
+
+    @Override
+    public void schedule(String timerId, Duration delay) {
+        requireOpen();
+        Objects.requireNonNull(timerId, "timerId");
+        // A delay from a client's command must not overflow, which would halt every member.
+        boolean overflows = delay.compareTo(Duration.ofNanos(Long.MAX_VALUE - timeNanos)) > 0;
+        long deadline = overflows ? Long.MAX_VALUE : timeNanos + (delay.isNegative() ? 0 : delay.toNanos());
+        view = view.withTimers(view.timers().with(new TimerTable.Timer(deadline, timerId)));
+    }
+
+    @Override
+    public void cancel(String timerId) {
+        requireOpen();
+        view = view.withTimers(view.timers().without(Objects.requireNonNull(timerId, "timerId")));
+    }
+
+    @Override
+    public void publish(String topic, byte[] payload) {
+        requireOpen();
+        EventLog events = view.events().with(Objects.requireNonNull(topic, "topic"), payload.clone());
+        view = new ApplicationView(view.version(), view.timers(), events.trimmedTo(limits));
+    }
+
+    /** Ends the call, and returns the view with its effects. */
+    ApplicationView close() {
+        closed = true;
+        return view;
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new IllegalStateException("the CommandContext of entry " + index
+                    + " is used after its call has returned: use the context of the current command or timer");
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.seaworthy.engine.application;
+
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.session.SortedTree;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/** The newest events of an application. They are numbered from 1, across all topics. Immutable. */
+public final class EventLog {
+    /** @param payload must not be changed */
+    public record Event(long sequence, String topic, byte[] payload) {
+        /** This record, its string and arrays, and its node in the tree. Part of the format. */
+        private static final int OVERHEAD_BYTES = 128;
+
+        /** About how many bytes of memory the event takes. */
+        public long footprint() {
+            return OVERHEAD_BYTES + (long) Character.BYTES * topic.length() + payload.length;
+        }
+    }
+
+    /**
+     * All events of a topic in a range of sequence numbers.
+     *
+     * @param next the sequence number from which to continue
+     */
+    public record Page(List<Event> events, long next) {}
+
+    static final EventLog EMPTY = new EventLog(SortedTree.empty(Long::compare), 1, 0);
+
+    private final SortedTree<Long, Event> events;
+    private final long next;
+    private final long bytes;
+
+    private EventLog(SortedTree<Long, Event> events, long next, long bytes) {
+        this.events = events;
+        this.next = next;
+        this.bytes = bytes;
+    }
+
+    /** The sequence number of the oldest retained event; {@link #next} if there is none. */
+    public long first() {
+        return next - events.size();
+    }
+
+    /** The sequence number that the next event will get. */
+    public long next() {
+        return next;
+    }
+
+    /**
+     * Reads the events of a topic.
+     *
+     * @param from not before {@link #first}; may be after {@link #next}
+     * @param bytesMax ends the page after the event that reaches this footprint
+     */
+    public Page read(String topic, long from, long bytesMax) {
+        List<Event> found = new ArrayList<>();
+        long position = from;
+        long foundBytes = 0;
+        for (Iterator<SortedTree.Entry<Long, Event>> it = events.from(from); it.hasNext() && foundBytes < bytesMax; ) {
+            Event event = it.next().value();
+            position = event.sequence() + 1;
+            if (event.topic().equals(topic)) {
+                found.add(event);
+                foundBytes += event.footprint();
+            }
+        }
+        return new Page(found, position);
+    }
+
+    EventLog with(String topic, byte[] payload) {
+        Event event = new Event(next, topic, payload);
+        return new EventLog(events.with(next, event), next + 1, bytes + event.footprint());
+    }
+
+    EventLog trimmedTo(ApplicationLimits limits) {
+        SortedTree<Long, Event> kept = events;
+        long keptBytes = bytes;
+        while (kept.size() > limits.eventsMax() || kept.size() > 1 && keptBytes > limits.eventBytesMax()) {
+            Event oldest = kept.first().value();
+            kept = kept.without(oldest.sequence());
+            keptBytes -= oldest.footprint();
+        }
+        return new EventLog(kept, next, keptBytes);
+    }
+
+    void writeTo(DataOutputStream out) throws IOException {
+        out.writeLong(first());
+        out.writeInt(events.size());
+        for (SortedTree.Entry<Long, Event> entry : events) {
+            Encodable.writeString(out, entry.value().topic());
+            Encodable.writeBytes(out, entry.value().payload());
+        }
+    }
+
+    static EventLog read(DataInputStream in) throws IOException {
+        EventLog log = new EventLog(EMPTY.events, in.readLong(), 0);
+        for (int count = in.readInt(); count > 0; count--) {
+            log = log.with(Encodable.readString(in), Encodable.readBytes(in));
+        }
+        return log;
+    }
+}

@@ -1,0 +1,30 @@
+package dev.seaworthy.engine.application;
+
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.host.ReplicaExtension;
+import dev.seaworthy.engine.host.StateMachine;
+import java.util.List;
+
+/**
+ * An application as its replica sees it, in memory or on disk: a state machine for {@link ApplicationCommand}s. Called
+ * on the replica's thread.
+ */
+public interface HostedApplication extends StateMachine {
+    /** The version, timers and events after the last command. */
+    ApplicationView view();
+
+    /** The newest version that this member's code supports. */
+    int supportedVersion();
+
+    ApplicationLimits limits();
+
+    /** The {@link Capabilities} that the replica has to announce for it. */
+    default int capabilities() {
+        return Capabilities.APPLICATION_VERSIONS;
+    }
+
+    /** The extensions that this kind of application needs, beyond those of every {@link ApplicationRuntime}. */
+    default List<ReplicaExtension> extensions() {
+        return List.of();
+    }
+}

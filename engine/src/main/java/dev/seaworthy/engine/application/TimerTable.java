@@ -1,0 +1,62 @@
+package dev.seaworthy.engine.application;
+
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.session.SortedTree;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.Comparator;
+
+/** The pending timers of an application. Immutable. */
+public final class TimerTable {
+    /** @param deadlineNanos in cluster time */
+    public record Timer(long deadlineNanos, String id) {}
+
+    static final TimerTable EMPTY = new TimerTable(
+            SortedTree.empty(String::compareTo),
+            SortedTree.empty(Comparator.comparingLong(Timer::deadlineNanos).thenComparing(Timer::id)));
+
+    private final SortedTree<String, Timer> byId;
+    private final SortedTree<Timer, Timer> byDeadline;
+
+    private TimerTable(SortedTree<String, Timer> byId, SortedTree<Timer, Timer> byDeadline) {
+        this.byId = byId;
+        this.byDeadline = byDeadline;
+    }
+
+    /** The number of timers. */
+    public int size() {
+        return byId.size();
+    }
+
+    /** The timer that fires next; null if there is none. */
+    public Timer first() {
+        return size() == 0 ? null : byDeadline.first().value();
+    }
+
+    TimerTable with(Timer timer) {
+        TimerTable others = without(timer.id());
+        return new TimerTable(others.byId.with(timer.id(), timer), others.byDeadline.with(timer, timer));
+    }
+
+    TimerTable without(String id) {
+        Timer timer = byId.get(id);
+        return timer == null ? this : new TimerTable(byId.without(id), byDeadline.without(timer));
+    }
+
+    void writeTo(DataOutputStream out) throws IOException {
+        out.writeInt(size());
+        for (SortedTree.Entry<Timer, Timer> entry : byDeadline) {
+            out.writeLong(entry.value().deadlineNanos());
+            Encodable.writeString(out, entry.value().id());
+        }
+    }
+
+    static TimerTable read(DataInputStream in) throws IOException {
+        TimerTable table = EMPTY;
+        for (int count = in.readInt(); count > 0; count--) {
+            table = table.with(new Timer(in.readLong(), Encodable.readString(in)));
+        }
+        return table;
+    }
+}

@@ -1,0 +1,155 @@
+package dev.seaworthy.engine.durable;
+
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.host.ExtensionHost;
+import dev.seaworthy.engine.host.ExtensionMessage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Fills the incoming directory with the files of one manifest. Each block is first looked for there and in the member's
+ * own database, so an interrupted fetch resumes, with any leader and checkpoint, and unchanged data is not sent. Used
+ * on the replica's thread.
+ */
+final class BlockFetch {
+    /** Enough to overlap hashing with sending, and little enough to leave the connection to heartbeats. */
+    private static final int BLOCKS_IN_FLIGHT = 3;
+
+    /** What the member has at a block's place. Its database may change, so that content is kept. */
+    private record Local(byte[] incomingHash, byte[] currentHash, byte[] current) {}
+
+    private final ExtensionHost host;
+    private final DurablePorts ports;
+    private final JobLane transfers;
+    private final Member source;
+    private final Manifest manifest;
+    private final Map<Block, Local> requested = new LinkedHashMap<>();
+    private int item;
+    private long offset;
+
+    /** The blocks that are being looked for, requested or stored. */
+    private int inFlight;
+
+    private boolean cancelled;
+
+    BlockFetch(ExtensionHost host, DurablePorts ports, JobLane transfers, Member source, Manifest manifest) {
+        this.host = host;
+        this.ports = ports;
+        this.transfers = transfers;
+        this.source = source;
+        this.manifest = manifest;
+    }
+
+    void start() {
+        ports.observer().onFetching(manifest);
+        inFlight++;
+        transfers.run(
+                "receiving a checkpoint",
+                () -> ports.files().allocate(ports.files().incoming(), manifest.items()),
+                this::onStepDone);
+    }
+
+    Manifest manifest() {
+        return manifest;
+    }
+
+    boolean isComplete() {
+        return inFlight == 0;
+    }
+
+    /** Submits no more jobs. Those that were submitted precede the jobs of any later fetch. */
+    void cancel() {
+        cancelled = true;
+    }
+
+    private void onStepDone() {
+        inFlight--;
+        while (!cancelled
+                && inFlight < BLOCKS_IN_FLIGHT
+                && item < manifest.items().size()) {
+            long left = manifest.items().get(item).bytes() - offset;
+            if (left > 0) {
+                int bytes = (int)
+                        Math.min(left, Math.min(Block.BYTES_MAX, host.limits().chunkBytesMax()));
+                lookFor(new Block(manifest.id(), item, offset, bytes));
+                offset += bytes;
+            } else {
+                item++;
+                offset = 0;
+            }
+        }
+    }
+
+    private void lookFor(Block block) {
+        inFlight++;
+        transfers.call(
+                "receiving a checkpoint",
+                () -> {
+                    byte[] current = read(ports.files().current(), block);
+                    return new Local(Block.hash(read(ports.files().incoming(), block)), Block.hash(current), current);
+                },
+                local -> {
+                    requested.put(block, local);
+                    request(block, local);
+                });
+    }
+
+    private byte[] read(Path directory, Block block) throws IOException {
+        return ports.files().read(block.file(directory, manifest), block.offset(), block.bytes());
+    }
+
+    private void request(Block block, Local local) {
+        if (!cancelled) {
+            host.send(source, ExtensionMessage.BLOCK_REQUEST, block.with(local.incomingHash(), local.currentHash()));
+        }
+    }
+
+    void repeatRequests() {
+        requested.forEach((block, local) -> {
+            host.probe(DurableProbe.BLOCK_REQUEST_REPEATED);
+            request(block, local);
+        });
+    }
+
+    /** Returns whether the reply was awaited. */
+    boolean onReply(Block block, byte[] hash, byte[] sent) {
+        Local local = requested.remove(block);
+        if (local == null) {
+            return false;
+        }
+        ports.observer().onBlock(block.bytes(), sent.length == 0);
+        if (Arrays.equals(hash, local.incomingHash())) {
+            host.probe(DurableProbe.BLOCK_RESUMED);
+            onStepDone();
+        } else if (sent.length == 0) {
+            host.probe(DurableProbe.BLOCK_COPIED);
+            store(block, hash, local.current(), local);
+        } else {
+            store(block, hash, sent, local);
+        }
+        return true;
+    }
+
+    private void store(Block block, byte[] hash, byte[] content, Local local) {
+        transfers.call(
+                "receiving a checkpoint",
+                () -> {
+                    boolean sound = Arrays.equals(hash, Block.hash(content));
+                    if (sound) {
+                        ports.files().write(block.file(ports.files().incoming(), manifest), block.offset(), content);
+                    }
+                    return sound;
+                },
+                sound -> {
+                    if (sound) {
+                        onStepDone();
+                    } else {
+                        // A late reply to the hashes of an earlier fetch. The request is repeated.
+                        requested.put(block, local);
+                    }
+                });
+    }
+}

@@ -1,0 +1,154 @@
+package dev.seaworthy.engine.durable;
+
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.host.ExtensionHost;
+import dev.seaworthy.engine.host.ExtensionMessage;
+import dev.seaworthy.engine.host.ExternalState;
+import java.util.function.Consumer;
+
+/**
+ * Brings the database up to a received snapshot: asks the leader for a checkpoint, fetches it and installs it. Ends
+ * with the leader's term, after which the next leader sends its own snapshot. Used on the replica's thread.
+ */
+final class CheckpointReceiver {
+    /** Requests are repeated ever less often, because on a slow link each repetition adds to the delay. */
+    private static final int BACKOFF_TICKS_MAX = 8;
+
+    private enum Phase {
+        IDLE,
+        FETCHING,
+        /** Syncing or installing, which cannot be abandoned. */
+        FINISHING
+    }
+
+    private final ExtensionHost host;
+    private final DurablePorts ports;
+    private final DatabaseScheduler scheduler;
+    private final JobLane transfers;
+    private Phase phase = Phase.IDLE;
+    private long wantedIndex;
+    private Consumer<Boolean> listener;
+    private Member source;
+    private long term;
+
+    /** Null until a manifest has arrived. */
+    private BlockFetch fetch;
+
+    private long tickNanos = Long.MAX_VALUE;
+    private int ticksWithoutReply;
+
+    CheckpointReceiver(ExtensionHost host, DurablePorts ports, DatabaseScheduler scheduler, JobLane transfers) {
+        this.host = host;
+        this.ports = ports;
+        this.scheduler = scheduler;
+        this.transfers = transfers;
+    }
+
+    /** See {@link ExternalState#catchUp}. The core awaits one snapshot at a time. */
+    void catchUp(long index, Consumer<Boolean> done) {
+        assert phase == Phase.IDLE : "a second snapshot while " + phase;
+        wantedIndex = index;
+        listener = done;
+        source = host.core().leader();
+        term = host.core().term();
+        phase = Phase.FETCHING;
+        if (source == null || source.equals(host.core().self())) {
+            end(false);
+        } else if (scheduler.lastCommand() >= index || !host.core().bothHave(source, Capabilities.CHECKPOINTS)) {
+            // A leader without the state machine has applied no command for it.
+            finishWithoutCheckpoint();
+        } else {
+            tickNanos = host.now();
+        }
+    }
+
+    void onManifest(Member from, Manifest manifest) {
+        if (!isFetchingFrom(from) || manifest.id() <= knownId() || manifest.coveredIndex() < wantedIndex) {
+            return;
+        }
+        if (fetch != null) {
+            host.probe(DurableProbe.CHECKPOINT_REPLACED);
+            fetch.cancel();
+        }
+        if (manifest.lastCommand() <= scheduler.lastCommand()) {
+            finishWithoutCheckpoint();
+        } else {
+            ticksWithoutReply = 0;
+            fetch = new BlockFetch(host, ports, transfers, source, manifest);
+            fetch.start();
+        }
+    }
+
+    void onBlock(Member from, Block block, byte[] hash, byte[] content) {
+        if (isFetchingFrom(from) && fetch != null && fetch.onReply(block, hash, content)) {
+            ticksWithoutReply = 0;
+        }
+    }
+
+    void afterRun() {
+        if (phase == Phase.FETCHING && fetch != null && fetch.isComplete()) {
+            phase = Phase.FINISHING;
+            scheduler.install(fetch.manifest(), () -> end(true));
+        } else if (phase == Phase.FETCHING
+                && (host.core().term() != term || host.core().commitIndex() >= wantedIndex)) {
+            host.probe(DurableProbe.FETCH_ABANDONED);
+            end(false);
+        }
+        if (host.now() >= tickNanos) {
+            tick();
+        }
+    }
+
+    /** The request also tells the leader to keep its checkpoint and its log. */
+    private void tick() {
+        tickNanos = host.now() + host.limits().electionTimeoutMinNanos();
+        host.send(source, ExtensionMessage.MANIFEST_REQUEST, out -> {
+            out.writeLong(wantedIndex);
+            out.writeLong(knownId());
+        });
+        int ticks = ticksWithoutReply++;
+        if (fetch != null && ticks > 0 && (Integer.bitCount(ticks) == 1 || ticks % BACKOFF_TICKS_MAX == 0)) {
+            fetch.repeatRequests();
+        }
+    }
+
+    long nextDeadlineNanos() {
+        return tickNanos;
+    }
+
+    /** Frees the space of an abandoned fetch, which a member that follows the log again will not resume. */
+    void deleteLeftovers() {
+        if (phase == Phase.IDLE) {
+            transfers.run(
+                    "deleting an incomplete checkpoint",
+                    () -> ports.files().delete(ports.files().incoming()),
+                    () -> {});
+        }
+    }
+
+    private void finishWithoutCheckpoint() {
+        host.probe(DurableProbe.CHECKPOINT_NOT_NEEDED);
+        phase = Phase.FINISHING;
+        scheduler.sync(() -> end(true));
+    }
+
+    private void end(boolean complete) {
+        if (fetch != null) {
+            fetch.cancel();
+        }
+        fetch = null;
+        phase = Phase.IDLE;
+        tickNanos = Long.MAX_VALUE;
+        Consumer<Boolean> done = listener;
+        host.execute(() -> done.accept(complete));
+    }
+
+    private boolean isFetchingFrom(Member from) {
+        return phase == Phase.FETCHING && from.equals(source) && host.core().term() == term;
+    }
+
+    private long knownId() {
+        return fetch == null ? 0 : fetch.manifest().id();
+    }
+}

@@ -1,0 +1,161 @@
+package dev.seaworthy.engine.durable;
+
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.PeerStatus;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.host.ExtensionHost;
+import dev.seaworthy.engine.host.ExtensionMessage;
+import java.io.EOFException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Serves one checkpoint at a time from the leader. While members fetch it and catch up, the log is not compacted;
+ * otherwise they would need another checkpoint after each one. Used on the replica's thread.
+ */
+final class CheckpointSender implements CheckpointListener {
+    /** A member is given up after so many election timeouts in which it has neither asked nor come closer. */
+    private static final int IDLE_CHECKS_MAX = 8;
+
+    /** Further requests are dropped, and repeated by their members. */
+    private static final int WAITING_BLOCKS_MAX = 32;
+
+    private static final byte[] NOTHING = {};
+
+    private static final class Receiver {
+        private long wantedIndex;
+        private long smallestLag = Long.MAX_VALUE;
+        private int idleChecks;
+    }
+
+    private final ExtensionHost host;
+    private final StateFiles files;
+    private final DatabaseScheduler scheduler;
+    private final JobLane transfers;
+    private final Map<Member, Receiver> receivers = new LinkedHashMap<>();
+
+    /** Null if there is no complete checkpoint. */
+    private Manifest manifest;
+
+    private boolean creating;
+    private long retryNanos;
+    private long checkNanos = Long.MAX_VALUE;
+
+    CheckpointSender(ExtensionHost host, StateFiles files, DatabaseScheduler scheduler, JobLane transfers) {
+        this.host = host;
+        this.files = files;
+        this.scheduler = scheduler;
+        this.transfers = transfers;
+    }
+
+    /** Whether members will need the entries after the current snapshot. */
+    boolean needsLog() {
+        return !receivers.isEmpty() && (creating || manifest != null);
+    }
+
+    /** @param knownId the checkpoint whose manifest the member has; 0 for none */
+    void onManifestRequest(Member from, long wantedIndex, long knownId) {
+        if (!isLeader() || wantedIndex > host.replica().appliedIndex()) {
+            return;
+        }
+        Receiver receiver = new Receiver();
+        receiver.wantedIndex = wantedIndex;
+        receivers.put(from, receiver);
+        checkNanos = Math.min(checkNanos, host.now() + host.core().quorumTimeoutNanos());
+        if (manifest != null && manifest.coveredIndex() < wantedIndex) {
+            discard();
+        }
+        if (manifest == null && !creating && host.now() >= retryNanos) {
+            creating = true;
+            scheduler.checkpoint(this);
+        } else if (manifest != null && manifest.id() != knownId) {
+            host.send(from, ExtensionMessage.MANIFEST_REPLY, manifest);
+        }
+    }
+
+    @Override
+    public void onComplete(Manifest complete, Path directory) {
+        creating = false;
+        manifest = complete;
+        receivers.keySet().forEach(member -> host.send(member, ExtensionMessage.MANIFEST_REPLY, complete));
+    }
+
+    @Override
+    public void onFailure(Throwable cause) {
+        creating = false;
+        retryNanos = host.now() + IDLE_CHECKS_MAX * host.core().quorumTimeoutNanos();
+    }
+
+    void onBlockRequest(Member from, Block block, byte[] incomingHash, byte[] currentHash) {
+        if (manifest == null || !block.isIn(manifest) || transfers.size() >= WAITING_BLOCKS_MAX) {
+            return;
+        }
+        Path file = block.file(files.checkpoint(manifest.id()), manifest);
+        transfers.attempt(
+                "reading a checkpoint",
+                () -> {
+                    byte[] content = files.read(file, block.offset(), block.bytes());
+                    if (content.length < block.bytes()) {
+                        throw new EOFException(
+                                file.getFileName() + " has shrunk: the files of a checkpoint must not change");
+                    }
+                    byte[] hash = Block.hash(content);
+                    boolean known = Arrays.equals(hash, incomingHash) || Arrays.equals(hash, currentHash);
+                    return block.with(hash, known ? NOTHING : content);
+                },
+                reply -> host.send(from, ExtensionMessage.BLOCK_REPLY, reply),
+                cause -> {
+                    if (manifest != null && block.isIn(manifest)) {
+                        discard();
+                        onFailure(cause);
+                    }
+                });
+    }
+
+    void afterRun() {
+        if (!isLeader()) {
+            receivers.clear();
+        } else if (host.now() >= checkNanos) {
+            checkNanos = host.now() + host.core().quorumTimeoutNanos();
+            List<PeerStatus> peers = host.core().status().peers();
+            receivers
+                    .entrySet()
+                    .removeIf(entry -> peers.stream()
+                            .noneMatch(peer ->
+                                    peer.member().equals(entry.getKey()) && isCatchingUp(entry.getValue(), peer)));
+        }
+        if (receivers.isEmpty()) {
+            checkNanos = Long.MAX_VALUE;
+            discard();
+        }
+    }
+
+    private boolean isCatchingUp(Receiver receiver, PeerStatus peer) {
+        long lag = host.core().commitIndex() - peer.matchIndex();
+        receiver.idleChecks = lag < receiver.smallestLag ? 0 : receiver.idleChecks + 1;
+        receiver.smallestLag = Math.min(lag, receiver.smallestLag);
+        boolean hasCaughtUp = peer.matchIndex() >= receiver.wantedIndex && peer.caughtUp();
+        return !hasCaughtUp && receiver.idleChecks < IDLE_CHECKS_MAX;
+    }
+
+    long nextDeadlineNanos() {
+        return checkNanos;
+    }
+
+    private void discard() {
+        if (manifest != null) {
+            long id = manifest.id();
+            manifest = null;
+            // Behind the reads that are under way.
+            transfers.run("releasing a checkpoint", () -> {}, () -> scheduler.deleteCheckpoint(id));
+        }
+    }
+
+    /** Only a leader serves: it leads a term in one process, so the ids of its checkpoints are unique in that term. */
+    private boolean isLeader() {
+        return host.core().role() == RoleName.LEADER;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.seaworthy.engine.durable;
+
+import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.engine.session.SessionCommand;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * An open {@link DurableStateMachine} with the sessions, timers and events that its records hold. Synchronous, so tools
+ * can use it without a replica. For one thread at a time, except {@link #visibleIndex} and queries of the machine.
+ * After an exception it may only be closed.
+ */
+public final class Database {
+    private static final byte[] NOTHING = {};
+
+    private final DurableStateMachine machine;
+    private final CallJournal journal;
+    private final ApplicationStateMachine application;
+    private final int deltaRecordsMin;
+    private int nextSlot;
+    private long snapshotBytes;
+    private long deltaBytes;
+    private volatile long visibleIndex;
+
+    private Database(DurableStateMachine machine, ApplicationLimits applicationLimits, DurableLimits limits) {
+        this.machine = machine;
+        journal = new CallJournal(machine);
+        application = new ApplicationStateMachine(journal, applicationLimits);
+        deltaRecordsMin = limits.deltaRecordsMin();
+    }
+
+    /** Reads the records of a state machine that has just been opened. Closes it if that fails. */
+    public static Database open(DurableStateMachine machine, ApplicationLimits applicationLimits, DurableLimits limits)
+            throws Exception {
+        Objects.requireNonNull(machine, "the factory returned null instead of a DurableStateMachine");
+        try {
+            Database database = new Database(machine, applicationLimits, limits);
+            database.readRecords();
+            return database;
+        } catch (Exception e) {
+            try {
+                machine.close();
+            } catch (Exception alsoFailed) {
+                e.addSuppressed(alsoFailed);
+            }
+            throw e;
+        }
+    }
+
+    private void readRecords() throws Exception {
+        CommitRecord snapshot = CommitRecord.read(machine, 0);
+        if (snapshot != null) {
+            application.restore(new ByteArrayInputStream(snapshot.body()));
+            count(snapshot);
+        }
+        for (int slot = 1; slot <= CommitRecord.SLOT_MAX; slot++) {
+            CommitRecord delta = CommitRecord.read(machine, slot);
+            if (delta == null || delta.previousIndex() < lastCommand()) {
+                break;
+            } else if (delta.previousIndex() > lastCommand()) {
+                throw new IllegalStateException("the record in slot " + slot + " follows entry " + delta.previousIndex()
+                        + ", but the earlier ones end at entry " + lastCommand()
+                        + ": commit must replace the record of its slot, and transactions must survive in order");
+            }
+            replay(new DataInputStream(new ByteArrayInputStream(delta.body())));
+            count(delta);
+        }
+        visibleIndex = lastCommand();
+    }
+
+    private void replay(DataInputStream batch) throws IOException {
+        journal.replayFrom(batch);
+        while (batch.available() > 0) {
+            application.apply(batch.readLong(), batch.readLong(), Encodable.readBytes(batch));
+        }
+        journal.replayFrom(null);
+    }
+
+    private void count(CommitRecord record) {
+        nextSlot = record.slot() + 1;
+        snapshotBytes = record.slot() == 0 ? record.body().length : snapshotBytes;
+        deltaBytes = record.slot() == 0 ? 0 : deltaBytes + record.body().length;
+    }
+
+    /**
+     * Applies commands after {@link #lastCommand} in one transaction, and returns their results.
+     *
+     * @param batch at least one entry, each with an {@link ApplicationCommand} after the prefix
+     */
+    public List<byte[]> apply(List<LogEntry> batch, CommandPrefix prefix) throws Exception {
+        long previousIndex = lastCommand();
+        List<byte[]> results = new ArrayList<>(batch.size());
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        DataOutputStream delta = new DataOutputStream(body);
+        for (LogEntry entry : batch) {
+            byte[] command = prefix.remove(entry.payload());
+            results.add(application.apply(entry.index(), entry.timeNanos(), command));
+            delta.writeLong(entry.index());
+            delta.writeLong(entry.timeNanos());
+            Encodable.writeBytes(delta, withoutUserBytes(command));
+            journal.drainTo(delta);
+        }
+        // Snapshots thus take at most as many bytes as the deltas between them.
+        boolean isSnapshotDue = nextSlot > deltaRecordsMin && deltaBytes >= snapshotBytes;
+        int slot = isSnapshotDue || nextSlot > CommitRecord.SLOT_MAX ? 0 : nextSlot;
+        if (slot == 0) {
+            body.reset();
+            application.snapshot().writeTo(body);
+        }
+        CommitRecord record = new CommitRecord(slot, previousIndex, body.toByteArray());
+        visibleIndex = lastCommand();
+        machine.commit(slot, record.encode());
+        count(record);
+        return results;
+    }
+
+    /** A replay does not need the user's command, which can be large. */
+    private static byte[] withoutUserBytes(byte[] command) {
+        try {
+            if (ApplicationCommand.decode(command) instanceof ApplicationCommand.Submit submit
+                    && SessionCommand.decode(submit.sessionCommand()) instanceof SessionCommand.Execute execute) {
+                SessionCommand bare = new SessionCommand.Execute(
+                        execute.clientId(), execute.sequence(), execute.firstUnanswered(), NOTHING);
+                return new ApplicationCommand.Submit(submit.version(), bare.encode()).encode();
+            }
+            return command;
+        } catch (IllegalArgumentException malformed) {
+            return NOTHING;
+        }
+    }
+
+    /** The index of the last command; 0 if there is none. */
+    public long lastCommand() {
+        return application.lastApplied();
+    }
+
+    /** No query that has ended has seen a command after this index. */
+    long visibleIndex() {
+        return visibleIndex;
+    }
+
+    /** The sessions, timers, events and version, for inspection only. */
+    public ApplicationStateMachine application() {
+        return application;
+    }
+
+    /** The user's state machine: to query, sync, checkpoint and close it. */
+    public DurableStateMachine machine() {
+        return machine;
+    }
+}

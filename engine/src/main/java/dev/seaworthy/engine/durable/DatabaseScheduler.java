@@ -1,0 +1,197 @@
+package dev.seaworthy.engine.durable;
+
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.ExtensionHost;
+import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Decides when the database is called. Batches, syncs and the beginnings of checkpoints exclude each other; queries and
+ * the writers of checkpoints run beside them; an installation excludes everything. Used on the replica's thread.
+ */
+final class DatabaseScheduler {
+    private final ExtensionHost host;
+    private final DurablePorts ports;
+    private final DatabaseHandle database;
+    private final BatchApplier batches;
+    private final JobLane writes;
+    private final JobLane queries;
+    private final JobLane checkpoints;
+    private final SortedMap<Long, ReadOutcome.Listener> openQueries = new TreeMap<>();
+    private final ArrayDeque<CheckpointListener> wantedCheckpoints = new ArrayDeque<>();
+    private long lastQueryId;
+    private long lastCheckpointId;
+
+    /** From the request for an installation until its end. */
+    private boolean installing;
+
+    /** Starts that installation; null unless it waits for other jobs. */
+    private Runnable waitingInstall;
+
+    DatabaseScheduler(ExtensionHost host, DurablePorts ports, DatabaseHandle database, BatchApplier batches) {
+        this.host = host;
+        this.ports = ports;
+        this.database = database;
+        this.batches = batches;
+        writes = new JobLane(host, ports, StateWorkers.Lane.WRITE);
+        queries = new JobLane(host, ports, StateWorkers.Lane.QUERY);
+        checkpoints = new JobLane(host, ports, StateWorkers.Lane.CHECKPOINT);
+    }
+
+    long lastCommand() {
+        return batches.lastCommand();
+    }
+
+    /** Applies the next batch of these entries, if the database is free for it. */
+    void apply(Iterable<LogEntry> entries) {
+        // First, or under load the database would never be level with the replica.
+        startWaiting();
+        if (!installing && !batches.isApplying() && !batches.start(entries, writes)) {
+            host.probe(DurableProbe.COMMAND_WAITS_FOR_LOG);
+        }
+    }
+
+    /** Runs {@code then} when all commands that are committed now are durable. */
+    void sync(Runnable then) {
+        writes.run("syncing", () -> database.get().machine().sync(), () -> {
+            ports.observer().onSynced(lastCommand());
+            then.run();
+        });
+    }
+
+    int queryCount() {
+        return openQueries.size();
+    }
+
+    void query(byte[] query, ReadOutcome.Listener listener) {
+        long id = ++lastQueryId;
+        long appliedIndex = host.replica().appliedIndex();
+        openQueries.put(id, listener);
+        queries.attempt(
+                "answering a query",
+                () -> {
+                    byte[] answer = Objects.requireNonNull(
+                            database.get().machine().query(query),
+                            "query returned null: return an empty array instead");
+                    return new ReadOutcome.Answered(
+                            Math.max(appliedIndex, database.get().visibleIndex()), answer.clone());
+                },
+                answered -> openQueries.remove(id).onOutcome(answered),
+                cause -> openQueries
+                        .remove(id)
+                        .onOutcome(new ReadOutcome.Failed(Reason.QUERY_FAILED, HardState.NOBODY)));
+    }
+
+    /** Called when no job will complete any more. */
+    void failQueries() {
+        while (!openQueries.isEmpty()) {
+            openQueries
+                    .remove(openQueries.firstKey())
+                    .onOutcome(new ReadOutcome.Failed(Reason.HALTED, host.core().leaderId()));
+        }
+    }
+
+    void checkpoint(CheckpointListener listener) {
+        wantedCheckpoints.add(listener);
+        host.execute(this::startWaiting);
+    }
+
+    void deleteCheckpoint(long id) {
+        checkpoints.attempt(
+                "deleting a checkpoint",
+                () -> {
+                    ports.files().delete(ports.files().checkpoint(id));
+                    return id;
+                },
+                deleted -> {},
+                cause -> {});
+    }
+
+    /** Makes the database durable up to the incoming checkpoint, and then runs {@code then}. */
+    void install(Manifest manifest, Runnable then) {
+        installing = true;
+        queries.setPaused(true);
+        if (queries.isRunning() || checkpoints.isRunning()) {
+            host.probe(DurableProbe.INSTALL_WAITS_FOR_READERS);
+        }
+        Runnable resume = () -> {
+            installing = false;
+            queries.setPaused(false);
+            then.run();
+        };
+        waitingInstall = () -> {
+            if (lastCommand() >= manifest.lastCommand()) {
+                sync(resume);
+                return;
+            }
+            writes.run("installing a checkpoint", () -> database.install(manifest), () -> {
+                batches.refresh();
+                host.abandonProposals();
+                ports.observer().onInstalled(manifest);
+                resume.run();
+            });
+        };
+    }
+
+    /** Starts the installation or the checkpoints whose turn has come. */
+    void startWaiting() {
+        if (waitingInstall != null && !writes.isRunning() && !queries.isRunning() && !checkpoints.isRunning()) {
+            Runnable install = waitingInstall;
+            waitingInstall = null;
+            install.run();
+        }
+        while (!wantedCheckpoints.isEmpty() && isLevelWithReplica()) {
+            beginCheckpoint(wantedCheckpoints.remove());
+        }
+    }
+
+    private boolean isLevelWithReplica() {
+        return !installing
+                && !batches.isApplying()
+                && !host.isLoading()
+                && lastCommand() <= host.replica().appliedIndex();
+    }
+
+    private void beginCheckpoint(CheckpointListener listener) {
+        long id = ++lastCheckpointId;
+        long lastCommand = lastCommand();
+        long coveredIndex = host.replica().appliedIndex();
+        Path directory = ports.files().checkpoint(id);
+        Consumer<Throwable> onFailure = cause -> {
+            deleteCheckpoint(id);
+            listener.onFailure(cause);
+        };
+        Consumer<DurableStateMachine.CheckpointWriter> write = writer -> checkpoints.attempt(
+                "writing a checkpoint",
+                () -> {
+                    writer.write();
+                    return new Manifest(
+                            id, lastCommand, coveredIndex, ports.files().list(directory));
+                },
+                manifest -> {
+                    ports.observer().onCheckpoint(manifest);
+                    listener.onComplete(manifest, directory);
+                },
+                onFailure);
+        listener.onBegin();
+        writes.attempt(
+                "beginning a checkpoint",
+                () -> {
+                    ports.files().allocate(directory, List.of());
+                    return Objects.requireNonNull(
+                            database.get().machine().checkpoint(directory),
+                            "checkpoint returned null: return CheckpointWriter.DONE instead");
+                },
+                write,
+                onFailure);
+    }
+}

@@ -1,0 +1,162 @@
+package dev.seaworthy.engine.durable;
+
+import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.application.ApplicationView;
+import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.application.HostedApplication;
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.host.ReplicaExtension;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * A {@link DurableStateMachine} as its replica sees it. Its {@linkplain #extensions extension} runs commands and
+ * queries on other threads; this state machine only hands out their results. A snapshot is
+ * {@link ApplicationStateMachine#DURABLE_FORMAT} and {@link #lastApplied} as 64 bits.
+ *
+ * <p>Called on the replica's thread, except {@link #open} and {@link #close}.
+ */
+public final class DurableApplication implements HostedApplication {
+    private static final byte[] NO_RESULT = {};
+
+    private final DatabaseHandle database;
+    private final BatchApplier batches;
+    private final DurableExtension extension;
+    private final ApplicationLimits applicationLimits;
+    private final int supportedVersion;
+    private long lastApplied;
+
+    private DurableApplication(
+            DurablePorts ports, DatabaseHandle database, CommandPrefix prefix, DurableLimits limits) {
+        this.database = database;
+        batches = new BatchApplier(database, prefix, limits, ports.observer());
+        extension = new DurableExtension(ports, database, batches, prefix, limits);
+        applicationLimits = database.get().application().limits();
+        supportedVersion = database.get().application().supportedVersion();
+    }
+
+    /**
+     * Opens the database on the calling thread. No other process may be using its files.
+     *
+     * @throws IllegalArgumentException if it cannot be opened, with the cause
+     */
+    public static DurableApplication open(
+            DurablePorts ports, CommandPrefix prefix, ApplicationLimits applicationLimits, DurableLimits limits) {
+        DatabaseHandle database = new DatabaseHandle(ports, applicationLimits, limits);
+        try {
+            database.open();
+        } catch (Exception e) {
+            throw new IllegalArgumentException("the durable state machine cannot be opened: " + e, e);
+        }
+        return new DurableApplication(ports, database, prefix, limits);
+    }
+
+    /** Returns the result of the command's batch; an empty array if the database already had the command. */
+    @Override
+    public byte[] apply(long index, long timeNanos, byte[] command) {
+        if (index > batches.lastCommand()) {
+            throw new IllegalStateException(
+                    "the replica was created without the extensions of its durable state machine");
+        }
+        lastApplied = index;
+        byte[] result = batches.takeResult(index);
+        if (result == null) {
+            extension.host().probe(DurableProbe.COMMAND_SKIPPED);
+        }
+        return result == null ? NO_RESULT : result;
+    }
+
+    @Override
+    public byte[] query(byte[] query) {
+        throw new UnsupportedOperationException("the extension answers the queries of a durable state machine");
+    }
+
+    @Override
+    public SnapshotView snapshot() {
+        byte[] bytes = ByteBuffer.allocate(1 + Long.BYTES)
+                .put(ApplicationStateMachine.DURABLE_FORMAT)
+                .putLong(lastApplied)
+                .array();
+        return out -> out.write(bytes);
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+        if (in.read() != ApplicationStateMachine.DURABLE_FORMAT) {
+            throw new IllegalArgumentException("the cluster's state machine is in memory, but this member's is a"
+                    + " DurableStateMachine: move the data to a new cluster instead");
+        }
+        long index = new DataInputStream(in).readLong();
+        if (index > batches.lastCommand()) {
+            throw new IllegalArgumentException(
+                    "the durable state machine ends at entry " + batches.lastCommand() + ", but was synced up to entry "
+                            + index
+                            + ": sync must make every commit and its record durable. If it does, files"
+                            + " were lost, so replace this member");
+        }
+        lastApplied = index;
+    }
+
+    /** The last command that the replica has reached. The database may be ahead. */
+    @Override
+    public long lastApplied() {
+        return lastApplied;
+    }
+
+    @Override
+    public boolean sharesArrays() {
+        return true;
+    }
+
+    /** The view after the database's last batch. */
+    @Override
+    public ApplicationView view() {
+        return batches.view();
+    }
+
+    @Override
+    public int supportedVersion() {
+        return supportedVersion;
+    }
+
+    @Override
+    public ApplicationLimits limits() {
+        return applicationLimits;
+    }
+
+    @Override
+    public int capabilities() {
+        return Capabilities.APPLICATION_VERSIONS | Capabilities.CHECKPOINTS;
+    }
+
+    @Override
+    public List<ReplicaExtension> extensions() {
+        return List.of(extension);
+    }
+
+    /** Takes a checkpoint between two batches. The replica must have started. */
+    public void checkpoint(CheckpointListener listener) {
+        extension.scheduler().checkpoint(listener);
+    }
+
+    /** Deletes a checkpoint in the background. */
+    public void deleteCheckpoint(Manifest manifest) {
+        extension.scheduler().deleteCheckpoint(manifest.id());
+    }
+
+    /** The open database, for inspection while no job runs; null after a failed installation. */
+    public Database database() {
+        return database.get();
+    }
+
+    /** Closes the database. The replica must have stopped, and all jobs ended. May be repeated. */
+    public void close() throws Exception {
+        database.close();
+    }
+}

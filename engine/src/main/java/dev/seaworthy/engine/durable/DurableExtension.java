@@ -1,0 +1,152 @@
+package dev.seaworthy.engine.durable;
+
+import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.ExtensionHost;
+import dev.seaworthy.engine.host.ExtensionMessage;
+import dev.seaworthy.engine.host.ExternalState;
+import dev.seaworthy.engine.host.ReadOutcome;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/** Connects a database to the loop of its replica. */
+final class DurableExtension implements ExternalState {
+    private final DurablePorts ports;
+    private final DatabaseHandle database;
+    private final BatchApplier batches;
+    private final CommandPrefix prefix;
+    private final DurableLimits limits;
+
+    // Null until the start.
+    private ExtensionHost host;
+    private DatabaseScheduler scheduler;
+    private CheckpointSender sender;
+    private CheckpointReceiver receiver;
+
+    /** Saves the replica's snapshot; null unless that waits for members to catch up. */
+    private Runnable postponedSave;
+
+    DurableExtension(
+            DurablePorts ports,
+            DatabaseHandle database,
+            BatchApplier batches,
+            CommandPrefix prefix,
+            DurableLimits limits) {
+        this.ports = ports;
+        this.database = database;
+        this.batches = batches;
+        this.prefix = prefix;
+        this.limits = limits;
+    }
+
+    @Override
+    public void start(ExtensionHost started) {
+        host = started;
+        scheduler = new DatabaseScheduler(host, ports, database, batches);
+        JobLane transfers = new JobLane(host, ports, StateWorkers.Lane.TRANSFER);
+        sender = new CheckpointSender(host, ports.files(), scheduler, transfers);
+        receiver = new CheckpointReceiver(host, ports, scheduler, transfers);
+    }
+
+    ExtensionHost host() {
+        return host;
+    }
+
+    DatabaseScheduler scheduler() {
+        return scheduler;
+    }
+
+    @Override
+    public boolean prepare(LogEntry next, Iterable<LogEntry> entries) {
+        if (!batches.lacks(next)) {
+            return true;
+        }
+        scheduler.apply(entries);
+        return false;
+    }
+
+    @Override
+    public boolean query(byte[] query, ReadOutcome.Listener listener) {
+        if (!prefix.matches(query)) {
+            return false;
+        }
+        if (scheduler.queryCount() < limits.waitingQueriesMax()) {
+            scheduler.query(prefix.remove(query), listener);
+        } else {
+            listener.onOutcome(
+                    new ReadOutcome.Failed(Reason.OVERLOADED, host.core().leaderId()));
+        }
+        return true;
+    }
+
+    @Override
+    public boolean isBacklogged() {
+        return host.core().lastEntry().index() - host.replica().appliedIndex() >= limits.backlogEntriesMax();
+    }
+
+    @Override
+    public void beforeSnapshot(Runnable save) {
+        receiver.deleteLeftovers();
+        scheduler.sync(() -> {
+            postponedSave = save;
+            if (sender.needsLog()) {
+                host.probe(DurableProbe.COMPACTION_POSTPONED);
+            }
+        });
+    }
+
+    @Override
+    public void catchUp(SnapshotMeta snapshot, Consumer<Boolean> listener) {
+        receiver.catchUp(snapshot.last().index(), listener);
+    }
+
+    @Override
+    public void onMessage(Member from, ExtensionMessage type, DataInputStream in) throws IOException {
+        switch (type) {
+            case MANIFEST_REQUEST -> sender.onManifestRequest(from, in.readLong(), in.readLong());
+            case MANIFEST_REPLY -> receiver.onManifest(from, Manifest.read(in));
+            case BLOCK_REQUEST ->
+                sender.onBlockRequest(from, Block.read(in), Encodable.readBytes(in), Encodable.readBytes(in));
+            case BLOCK_REPLY ->
+                receiver.onBlock(from, Block.read(in), Encodable.readBytes(in), Encodable.readBytes(in));
+            case VERSION_REQUEST, VERSION_REPLY -> {}
+        }
+    }
+
+    @Override
+    public void afterRun() {
+        sender.afterRun();
+        receiver.afterRun();
+        scheduler.startWaiting();
+        if (postponedSave != null && !sender.needsLog()) {
+            postponedSave.run();
+            postponedSave = null;
+        }
+        long lastIndex = host.core().lastEntry().index();
+        if (host.core().role() == RoleName.LEADER && batches.lastCommand() > lastIndex) {
+            // §5.4: a leader has all committed entries. It would otherwise skip new commands.
+            host.replica()
+                    .stateMachineFailed("the durable state machine has applied entry " + batches.lastCommand()
+                            + ", but the cluster's log ends at " + lastIndex
+                            + ": its files belong to another cluster, so replace this member");
+        }
+    }
+
+    @Override
+    public long nextDeadlineNanos() {
+        return Math.min(sender.nextDeadlineNanos(), receiver.nextDeadlineNanos());
+    }
+
+    @Override
+    public void stop() {
+        if (scheduler != null) {
+            scheduler.failQueries();
+        }
+    }
+}

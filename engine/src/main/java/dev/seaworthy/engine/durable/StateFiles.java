@@ -1,0 +1,38 @@
+package dev.seaworthy.engine.durable;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The directories of a durable state machine. All methods may block, and are called by several threads. */
+public interface StateFiles {
+    /** Called first: completes an interrupted {@link #install}, and deletes the checkpoints of earlier processes. */
+    void recover() throws IOException;
+
+    /** The directory of the database. */
+    Path current();
+
+    /** The directory of the checkpoint that is being received. It survives restarts. */
+    Path incoming();
+
+    /** The directory of one of this member's own checkpoints. */
+    Path checkpoint(long id);
+
+    /** Everything below a directory, in order of names. */
+    List<Manifest.Item> list(Path directory) throws IOException;
+
+    /** Leaves exactly these items in a directory, which it creates. Files are created empty, or cut to their size. */
+    void allocate(Path directory, List<Manifest.Item> items) throws IOException;
+
+    /** Reads part of a file. Returns fewer bytes if the file is shorter, and none if it does not exist. */
+    byte[] read(Path file, long offset, int bytes) throws IOException;
+
+    /** Overwrites part of a file. */
+    void write(Path file, long offset, byte[] content) throws IOException;
+
+    /** Replaces the current directory by the incoming one, atomically and durably. */
+    void install() throws IOException;
+
+    /** Deletes a directory with everything in it, if it exists. */
+    void delete(Path directory) throws IOException;
+}

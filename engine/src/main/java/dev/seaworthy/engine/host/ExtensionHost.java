@@ -1,0 +1,120 @@
+package dev.seaworthy.engine.host;
+
+import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.wire.FrameException;
+import dev.seaworthy.engine.wire.ServiceFrame;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** What a replica offers to its {@link ReplicaExtension}s. Not thread safe, and not part of the supported API. */
+public final class ExtensionHost {
+
+    private static final List<ExtensionMessage> TYPES = List.of(ExtensionMessage.values());
+
+    private final Replica replica;
+    private final Ports ports;
+    private final Limits limits;
+    private final EffectRunner.Parts parts;
+
+    ExtensionHost(Replica replica, Ports ports, Limits limits, EffectRunner.Parts parts) {
+        this.replica = replica;
+        this.ports = ports;
+        this.limits = limits;
+        this.parts = parts;
+    }
+
+    /** The replica, to inspect it and to queue inputs. */
+    public Replica replica() {
+        return replica;
+    }
+
+    /** The consensus core, for inspection only. */
+    public RaftCore core() {
+        return replica.core();
+    }
+
+    public Limits limits() {
+        return limits;
+    }
+
+    /** The time of the current or last run, in nanoseconds on the replica's clock. */
+    public long now() {
+        return replica.nowNanos();
+    }
+
+    /** Whether this replica leads, and has applied all entries of earlier terms. */
+    public boolean isReadyLeader() {
+        return core().role() == RoleName.LEADER && parts.applier().appliedTerm() == core().term();
+    }
+
+    /** The cluster time that this replica, if it leads, would give an entry now. */
+    public long clusterNanos() {
+        return replica.clusterNanos();
+    }
+
+    /** The cluster time of the log's last entry, from which the next leader would continue. */
+    public long lastEntryNanos() {
+        return parts.log().lastTimeNanos();
+    }
+
+    /** Whether the state machine must not be used, because it has yet to load a snapshot. */
+    public boolean isLoading() {
+        return parts.applier().isLoading();
+    }
+
+    /** Reports the proposals of an ended leadership as unknown, because their results will not be computed here. */
+    public void abandonProposals() {
+        parts.waiting().onLeadershipLost();
+    }
+
+    /** Queues a task for the next run. It is dropped if the replica has halted. */
+    public void execute(Runnable task) {
+        replica.execute(task);
+    }
+
+    /** Reports a rare situation to the observer. */
+    public void probe(Enum<?> probe) {
+        ports.observer().onProbe(probe);
+    }
+
+    /** Sends a message, which may be lost. The member must have announced a capability for its type. */
+    public void send(Member to, ExtensionMessage type, Encodable body) {
+        byte[] bytes = Encodable.toBytes(out -> {
+            out.writeByte(type.ordinal());
+            body.writeTo(out);
+        });
+        ServiceFrame frame = new ServiceFrame(core().self(), to, core().term(), ByteBuffer.wrap(bytes), true);
+        ports.transport().send(to, frame.encode(replica.capabilities()));
+    }
+
+    /** Passes a frame to the extensions. Returns false if it is damaged. */
+    boolean deliver(ByteBuffer bytes, List<ReplicaExtension> extensions) {
+        try {
+            ServiceFrame frame = ServiceFrame.decode(bytes);
+            byte[] body = new byte[frame.body().remaining()];
+            frame.body().get(body);
+            int type = body.length == 0 ? -1 : body[0];
+            if (type < 0 || type >= TYPES.size()) {
+                return false;
+            }
+            if (frame.to().equals(core().self()) && frame.term() == core().term() && !core().isHalted()) {
+                for (ReplicaExtension extension : extensions) {
+                    extension.onMessage(
+                            frame.from(),
+                            TYPES.get(type),
+                            new DataInputStream(new ByteArrayInputStream(body, 1, body.length - 1)));
+                }
+            }
+            return true;
+        } catch (FrameException | IOException | IllegalArgumentException malformed) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.seaworthy.engine.host;
+
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
+import java.util.function.Consumer;
+
+/**
+ * An extension that keeps part of the state outside the {@link StateMachine} and its snapshots, and works on it in the
+ * background. A replica has at most one. Not part of the supported API.
+ */
+public interface ExternalState extends ReplicaExtension {
+    /**
+     * Starts the work for the next committed entry, if there is any. Repeated in every run until it returns true.
+     *
+     * @param entries the entry and those after it, as far as they are committed, durable in the log and in memory
+     * @return whether the state machine can now apply the entry
+     */
+    boolean prepare(LogEntry next, Iterable<LogEntry> entries);
+
+    /** Takes over a query if it is for this state, and later calls the listener once. Returns false otherwise. */
+    boolean query(byte[] query, ReadOutcome.Listener listener);
+
+    /** Whether so many entries wait to be applied that a leader must refuse proposals. */
+    boolean isBacklogged();
+
+    /** Runs {@code save} when the log may be compacted up to the applied index. */
+    void beforeSnapshot(Runnable save);
+
+    /**
+     * Makes this state durable up to the end of a snapshot that the leader has sent.
+     *
+     * @param listener gets false if that was abandoned, so that the snapshot must not be installed
+     */
+    void catchUp(SnapshotMeta snapshot, Consumer<Boolean> listener);
+}

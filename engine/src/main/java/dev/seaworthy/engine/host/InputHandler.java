@@ -1,0 +1,165 @@
+package dev.seaworthy.engine.host;
+
+import dev.seaworthy.engine.core.Admission;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.wire.Frame;
+import dev.seaworthy.engine.wire.FrameCodec;
+import dev.seaworthy.engine.wire.FrameException;
+import dev.seaworthy.engine.wire.ServiceFrame;
+import java.util.function.Consumer;
+
+/** Passes the inputs of a replica to its core. Not thread safe. */
+final class InputHandler implements Input.Handler {
+    private final Replica replica;
+    private final RaftCore core;
+    private final Ports ports;
+    private final Limits limits;
+    private final EffectRunner effects;
+    private final EffectRunner.Parts parts;
+    private final PendingOperations waiting;
+    private long refusedFrames;
+
+    InputHandler(Replica replica, Ports ports, Limits limits, EffectRunner effects, EffectRunner.Parts parts) {
+        this.replica = replica;
+        this.ports = ports;
+        this.limits = limits;
+        this.effects = effects;
+        this.parts = parts;
+        core = replica.core();
+        waiting = parts.waiting();
+    }
+
+    /** Number of frames refused as malformed. */
+    long refusedFrames() {
+        return refusedFrames;
+    }
+
+    @Override
+    public void onFrame(Input.Frame input) {
+        if (ServiceFrame.isForExtension(input.bytes())) {
+            refusedFrames += replica.deliverToExtensions(input.bytes()) ? 0 : 1;
+            return;
+        }
+        Frame frame;
+        try {
+            frame = FrameCodec.decode(input.bytes());
+        } catch (FrameException e) {
+            // A damaged frame is treated as lost.
+            refusedFrames++;
+            return;
+        }
+        Message message = frame.message();
+        ports.observer().onReceived(message);
+        effects.onMessage(message);
+        core.onMessage(replica.nowNanos(), message, frame.capabilities());
+        replica.carryOut();
+        effects.onInputHandled();
+    }
+
+    @Override
+    public void onProposal(Input.Proposal input) {
+        if (core.role() == RoleName.LEADER && parts.applier().external().isBacklogged()) {
+            ports.observer().onRefused(Reason.OVERLOADED);
+            input.listener().onOutcome(new ProposalOutcome.Refused(Reason.OVERLOADED, core.leaderId()));
+            return;
+        }
+        Admission admission = core.onPropose(replica.nowNanos(), input.command().length);
+        if (admission.isAccepted()) {
+            waiting.proposals().add(new EntryId(core.term(), admission.number()), input.listener());
+            effects.onProposal(input.command());
+            replica.carryOut();
+            effects.onInputHandled();
+        } else {
+            ports.observer().onRefused(admission.refusal());
+            Reason reason = admission.refusal();
+            String detail = sizeDetail(reason, input.command().length);
+            input.listener().onOutcome(new ProposalOutcome.Refused(reason, core.leaderId(), detail));
+        }
+    }
+
+    private String sizeDetail(Reason reason, int bytes) {
+        return reason == Reason.PAYLOAD_TOO_LARGE
+                ? "it has " + bytes + " bytes, and the limit, Limits.entryBytesMax, is " + limits.entryBytesMax()
+                : "";
+    }
+
+    @Override
+    public void onRead(Input.Read input) {
+        waiting.reads().arrived(input.read());
+    }
+
+    @Override
+    public void onReadAt(Input.ReadAt input) {
+        waiting.reads().arrivedAt(input.read(), input.minIndex());
+    }
+
+    @Override
+    public void onChange(Input.Change input) {
+        parts.changes().add(replica.nowNanos(), input.change(), input.listener());
+    }
+
+    @Override
+    public void onTransfer(Input.Transfer input) {
+        Admission admission = core.onTransfer(replica.nowNanos(), input.nodeId());
+        if (admission.isAccepted()) {
+            waiting.transfer(input.listener());
+        } else {
+            ports.observer().onRefused(admission.refusal());
+            input.listener().onOutcome(new TransferOutcome.Failed(admission.refusal(), core.leaderId()));
+        }
+    }
+
+    @Override
+    public void onPersisted(Input.Persisted input) {
+        core.onPersisted(replica.nowNanos(), input.ioSeq());
+        if (!core.isHalted()) {
+            parts.outbox().persisted(input.ioSeq());
+            waiting.snapshots().onPersisted(input.ioSeq());
+        }
+    }
+
+    @Override
+    public void onFailed(Input.Failed input) {
+        core.onFailure(replica.nowNanos(), input.code(), input.evidence());
+    }
+
+    @Override
+    public void onDisk(Input.Disk input) {
+        ports.observer().onDiskCondition(input.condition());
+        core.onDiskCondition(replica.nowNanos(), input.condition());
+    }
+
+    @Override
+    public void onEntriesRead(Input.EntriesRead input) {
+        parts.logReads().onAnswer(input.entries());
+    }
+
+    @Override
+    public void onChunkRead(Input.ChunkRead input) {
+        parts.catchUp().chunkRead(input.content());
+    }
+
+    @Override
+    public void onSnapshotSaved(Input.SnapshotSaved input) {
+        parts.applier().snapshotSaved(input.snapshot());
+        core.onSnapshotSaved(replica.nowNanos(), input.snapshot());
+    }
+
+    @Override
+    public void onSnapshotReceived(Input.SnapshotReceived input) {
+        Consumer<Boolean> finish = usable -> {
+            core.onSnapshotReceived(replica.nowNanos(), input.snapshot(), usable);
+            replica.carryOut();
+        };
+        if (input.sound()) {
+            parts.applier().external().catchUp(input.snapshot(), finish);
+        } else {
+            finish.accept(false);
+        }
+    }
+}

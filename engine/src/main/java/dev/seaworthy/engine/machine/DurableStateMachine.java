@@ -1,0 +1,71 @@
+package dev.seaworthy.engine.machine;
+
+import java.nio.file.Path;
+
+/**
+ * A state machine that keeps its state in an embedded database, which may be larger than the heap.
+ *
+ * <p>Commands come in batches, and each batch is one transaction: some calls of {@link #apply} and {@link #onTimer},
+ * then {@link #commit}. They must see the earlier changes of their batch, because members divide the log into different
+ * batches. A command is applied only when it is committed and durable in this member's log. A restart replays the
+ * commands after the last transaction that the database has kept.
+ *
+ * <p>{@link #query} is called by several threads at once, also during a batch, and must see exactly the committed
+ * transactions. All other methods are called one at a time, and not on the replica's thread, so they may block. If one
+ * of them throws, except {@link #checkpoint}, the member halts without committing the batch.
+ */
+public interface DurableStateMachine extends CommandHandler {
+    /** Opens the database: when a member starts, and when it installs a checkpoint. */
+    @FunctionalInterface
+    interface Factory {
+        /**
+         * Returns a new instance. The previous one has been closed.
+         *
+         * @param directory the place for all files of the state. It exists, and is empty, or as a previous instance has
+         *     left it, or a copy of a {@linkplain DurableStateMachine#checkpoint checkpoint}. Its path may differ
+         *     between calls
+         */
+        DurableStateMachine open(Path directory) throws Exception;
+    }
+
+    /** The part of a checkpoint that takes long. */
+    @FunctionalInterface
+    interface CheckpointWriter {
+        /** For a checkpoint that is already complete. */
+        CheckpointWriter DONE = () -> {};
+
+        /** Completes the checkpoint and releases what it holds. Called once, concurrently with later batches. */
+        void write() throws Exception;
+    }
+
+    /**
+     * Ends a batch: stores a record <b>in the same transaction</b> as the batch's changes, and commits that. Records
+     * hold the applied index, the clients' sessions, timers and events. The transaction need not be durable yet.
+     *
+     * @param slot the record's key, from 0 to 65,535; the record replaces an earlier one in that slot
+     * @param record opaque bytes; usually few, but sometimes as many as all sessions, timers and events take
+     */
+    void commit(int slot, byte[] record) throws Exception;
+
+    /** Returns the record that was last committed in a slot, or null if there is none. Called after opening. */
+    byte[] readRecord(int slot) throws Exception;
+
+    /**
+     * Makes all committed transactions survive a power failure. When this returns, the member deletes their commands
+     * from its log.
+     */
+    void sync() throws Exception;
+
+    /**
+     * Begins a copy of the state and its records, for another member or a backup. Called between batches; the copy must
+     * include no later one. Pin the state here, with hard links, a snapshot or a read transaction, and copy it in the
+     * writer. An exception of either fails only this checkpoint.
+     *
+     * @param directory exists and is empty. {@link Factory#open} must be able to open it once the writer has ended. Its
+     *     files need no sync, and must not change afterwards
+     */
+    CheckpointWriter checkpoint(Path directory) throws Exception;
+
+    /** Discards an uncommitted batch, and closes the database. No query or checkpoint is in progress. */
+    void close() throws Exception;
+}

@@ -1,0 +1,178 @@
+package dev.seaworthy.storage.state;
+
+import dev.seaworthy.engine.durable.Manifest;
+import dev.seaworthy.engine.durable.StateFiles;
+import dev.seaworthy.storage.Directories;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The {@link StateFiles} in one folder:
+ *
+ * <pre>
+ *   current/         the database
+ *   incoming/        a checkpoint that is being received; not synced, because every block is verified on resuming
+ *   installing/      a complete and durable checkpoint that is about to replace the database
+ *   checkpoints/ID/  this member's own checkpoints; not synced, and deleted at the next start
+ * </pre>
+ *
+ * <p>The rename of {@code incoming} to {@code installing} commits an installation. Thread-safe.
+ */
+public final class StateDirectory implements StateFiles {
+    /** The name of the folder in a data directory. */
+    public static final String NAME = "state";
+
+    /** Makes the content of a file, or the names in a directory, durable. */
+    @FunctionalInterface
+    public interface Syncer {
+        void sync(Path path) throws IOException;
+    }
+
+    private final Path root;
+    private final Syncer syncer;
+
+    /** Uses a folder, which {@link #recover} creates if need be. */
+    public StateDirectory(Path root) {
+        this(root, Directories::sync);
+    }
+
+    /** The same with other syncs, from which the simulator learns what a power failure leaves. */
+    public StateDirectory(Path root, Syncer syncer) {
+        this.root = root.toAbsolutePath();
+        this.syncer = syncer;
+    }
+
+    @Override
+    public void recover() throws IOException {
+        if (Files.exists(installing())) {
+            completeInstall();
+        }
+        delete(checkpoints());
+        Files.createDirectories(current());
+        syncer.sync(root);
+        syncer.sync(root.getParent());
+    }
+
+    @Override
+    public Path current() {
+        return root.resolve("current");
+    }
+
+    @Override
+    public Path incoming() {
+        return root.resolve("incoming");
+    }
+
+    @Override
+    public Path checkpoint(long id) {
+        return checkpoints().resolve(Long.toString(id));
+    }
+
+    private Path checkpoints() {
+        return root.resolve("checkpoints");
+    }
+
+    private Path installing() {
+        return root.resolve("installing");
+    }
+
+    @Override
+    public List<Manifest.Item> list(Path directory) throws IOException {
+        List<Manifest.Item> items = new ArrayList<>();
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path path : paths.skip(1).sorted().toList()) {
+                String name = directory
+                        .relativize(path)
+                        .toString()
+                        .replace(path.getFileSystem().getSeparator(), "/");
+                items.add(
+                        new Manifest.Item(name, Files.isDirectory(path) ? Manifest.Item.DIRECTORY : Files.size(path)));
+            }
+        }
+        return items;
+    }
+
+    @Override
+    public void allocate(Path directory, List<Manifest.Item> items) throws IOException {
+        Files.createDirectories(directory);
+        Map<String, Boolean> wantsDirectory = new HashMap<>();
+        items.forEach(item -> wantsDirectory.put(item.name(), isDirectory(item)));
+        for (Manifest.Item old : list(directory)) {
+            if (!Objects.equals(wantsDirectory.get(old.name()), isDirectory(old))) {
+                delete(directory.resolve(old.name()));
+            }
+        }
+        for (Manifest.Item item : items) {
+            Path path = directory.resolve(item.name());
+            if (isDirectory(item)) {
+                Files.createDirectories(path);
+                continue;
+            }
+            try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                file.truncate(item.bytes());
+            }
+        }
+    }
+
+    private static boolean isDirectory(Manifest.Item item) {
+        return item.bytes() == Manifest.Item.DIRECTORY;
+    }
+
+    @Override
+    public byte[] read(Path path, long offset, int bytes) throws IOException {
+        if (!Files.isRegularFile(path)) {
+            return new byte[0];
+        }
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
+            byte[] content = new byte[(int) Math.max(0, Math.min(bytes, file.size() - offset))];
+            int read = Channels.newInputStream(file.position(offset)).readNBytes(content, 0, content.length);
+            return read == content.length ? content : Arrays.copyOf(content, read);
+        } catch (NoSuchFileException deletedByTheDatabase) {
+            return new byte[0];
+        }
+    }
+
+    @Override
+    public void write(Path path, long offset, byte[] content) throws IOException {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
+            Channels.newOutputStream(file.position(offset)).write(content);
+        }
+    }
+
+    @Override
+    public void install() throws IOException {
+        for (Manifest.Item item : list(incoming())) {
+            syncer.sync(incoming().resolve(item.name()));
+        }
+        syncer.sync(incoming());
+        Files.move(incoming(), installing(), StandardCopyOption.ATOMIC_MOVE);
+        completeInstall();
+    }
+
+    private void completeInstall() throws IOException {
+        // The rename must be durable before the old state is deleted, also if an earlier process has made it.
+        syncer.sync(root);
+        delete(current());
+        syncer.sync(root);
+        Files.move(installing(), current(), StandardCopyOption.ATOMIC_MOVE);
+        syncer.sync(root);
+    }
+
+    @Override
+    public void delete(Path directory) throws IOException {
+        Directories.delete(directory);
+    }
+}
