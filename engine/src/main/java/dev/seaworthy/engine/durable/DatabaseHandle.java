@@ -1,7 +1,11 @@
 package dev.seaworthy.engine.durable;
 
 import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /** The member's one open database, which an installation replaces. All methods may block. */
 final class DatabaseHandle {
@@ -11,6 +15,26 @@ final class DatabaseHandle {
 
     /** Null while it is closed. */
     private volatile Database database;
+    /** The checkpoints that may not have been written yet. Changed only by jobs of the write lane, and by closing. */
+    private final List<BegunCheckpoint> checkpoints = new ArrayList<>();
+
+    private static final class BegunCheckpoint implements DurableStateMachine.CheckpointWriter {
+        private final DurableStateMachine.CheckpointWriter writer;
+        private volatile boolean called;
+
+        BegunCheckpoint(DurableStateMachine.CheckpointWriter writer) {
+            this.writer =
+                    Objects.requireNonNull(writer, "checkpoint returned null: return CheckpointWriter.DONE instead");
+        }
+
+        @Override
+        public void write() throws Exception {
+            if (!called) {
+                called = true;
+                writer.write();
+            }
+        }
+    }
 
     DatabaseHandle(DurablePorts ports, ApplicationLimits applicationLimits, DurableLimits limits) {
         this.ports = ports;
@@ -61,11 +85,31 @@ final class DatabaseHandle {
         }
     }
 
+    DurableStateMachine.CheckpointWriter beginCheckpoint(Path directory) throws Exception {
+        BegunCheckpoint begun = new BegunCheckpoint(database.machine().checkpoint(directory));
+        checkpoints.removeIf(earlier -> earlier.called);
+        checkpoints.add(begun);
+        return begun;
+    }
+
+    /** The replica can stop before it calls a writer, and only that call releases what the checkpoint has pinned. */
+    private void releaseCheckpoints() {
+        for (BegunCheckpoint checkpoint : checkpoints) {
+            try {
+                checkpoint.write();
+            } catch (Exception unwanted) {
+                // The checkpoint has no receiver any more.
+            }
+        }
+        checkpoints.clear();
+    }
+
     /** May be repeated. */
     void close() throws Exception {
         Database open = database;
         database = null;
         if (open != null) {
+            releaseCheckpoints();
             open.machine().close();
         }
     }

@@ -187,9 +187,7 @@ final class DatabaseScheduler {
                 "beginning a checkpoint",
                 () -> {
                     ports.files().allocate(directory, List.of());
-                    return Objects.requireNonNull(
-                            database.get().machine().checkpoint(directory),
-                            "checkpoint returned null: return CheckpointWriter.DONE instead");
+                    return database.beginCheckpoint(directory);
                 },
                 write,
                 onFailure);
