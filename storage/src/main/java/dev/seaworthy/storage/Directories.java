@@ -125,7 +125,7 @@ public final class Directories {
     }
 
     /** Copies the regular files and directories of a tree, as far as they are wanted. */
-    static void copy(Path from, Path to, Predicate<Path> wanted) throws IOException {
+    public static void copy(Path from, Path to, Predicate<Path> wanted) throws IOException {
         for (Path file : files(from, wanted)) {
             Path target = to.resolve(from.relativize(file).toString());
             if (Files.isDirectory(file)) {

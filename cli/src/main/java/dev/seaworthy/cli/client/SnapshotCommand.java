@@ -19,9 +19,13 @@ import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.backup.CheckpointArchive;
 import dev.seaworthy.service.backup.Standby;
 import dev.seaworthy.storage.Directories;
+import io.grpc.Status;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -75,10 +79,7 @@ public final class SnapshotCommand implements Runnable {
         return create(
                 file,
                 part -> options.run(client -> {
-                    // A member of an etcd sends what it has, however far it is behind. This read lets it catch up.
-                    long acknowledged = client.callIdempotent(KVGrpc.getRangeMethod(), ANY_KEY)
-                            .getHeader()
-                            .getRevision();
+                    long acknowledged = currentRevision(client);
                     if (!StateTransfer.download(client, part)) {
                         return invalidSnapshot(StateTransfer.WRONG_CHECKSUM);
                     }
@@ -94,6 +95,21 @@ public final class SnapshotCommand implements Runnable {
                         return failed(e);
                     }
                 }));
+    }
+
+    /** A member of an etcd sends what it has, however far it is behind. This read lets it catch up. */
+    private static long currentRevision(KvClient client) {
+        try {
+            return client.callIdempotent(KVGrpc.getRangeMethod(), ANY_KEY)
+                    .getHeader()
+                    .getRevision();
+        } catch (KvClientException e) {
+            if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
+                // A RaftServer without the store, which catches up by itself.
+                return 0;
+            }
+            throw e;
+        }
     }
 
     @Command(
@@ -146,6 +162,7 @@ public final class SnapshotCommand implements Runnable {
     private int print(Path name, Backup.Summary summary, boolean json) {
         Backup backup = summary.backup();
         StateSummary state = summary.state();
+        long bytes = backup.stateBytes() + backup.checkpointBytes();
         PrintWriter out = spec.commandLine().getOut();
         ObjectNode found = Json.object()
                 .put("file", name.toString())
@@ -157,13 +174,13 @@ public final class SnapshotCommand implements Runnable {
                 .put("compactedRevision", state.compactedRevision())
                 .put("keys", state.keys())
                 .put("stateMachine", state.hasApplicationState())
-                .put("bytes", backup.stateBytes());
+                .put("bytes", bytes);
         if (json) {
             Json.print(out, found);
         } else {
             out.println(name + ": valid; " + NumberFormats.count(state.keys(), "key") + " at revision "
                     + state.revision() + (state.hasApplicationState() ? " and a state machine, " : ", ")
-                    + backup.stateBytes() + " bytes, "
+                    + bytes + " bytes, "
                     + (backup.clusterId() == 0
                             ? "from etcd"
                             : "up to entry " + backup.last().index() + " of cluster " + backup.clusterId()));
@@ -312,7 +329,13 @@ public final class SnapshotCommand implements Runnable {
             return ExitCode.FOUND;
         }
         bump.applyTo(state);
-        StateTransfer.createCluster(folder, peers, clients, Standby.end(state, backup.last()), state)
+        StateTransfer.createCluster(
+                        folder,
+                        peers,
+                        clients,
+                        Standby.end(state, backup.last()),
+                        state,
+                        target -> CheckpointArchive.extract(file, backup, target))
                 .forEach(spec.commandLine().getOut()::println);
         StateTransfer.warnOfLargeValues(
                 state, "seaworthy snapshot", spec.commandLine().getErr());

@@ -103,6 +103,17 @@ final class StateTransfer {
      */
     static List<String> createCluster(
             Path folder, AddressMap peers, AddressMap clients, EntryId last, CompositeStateMachine state) {
+        return createCluster(folder, peers, clients, last, state, MemberData.DatabaseSource.NONE);
+    }
+
+    /** The same for a state that may have a durable state machine. Every member gets a copy of its database. */
+    static List<String> createCluster(
+            Path folder,
+            AddressMap peers,
+            AddressMap clients,
+            EntryId last,
+            CompositeStateMachine state,
+            MemberData.DatabaseSource database) {
         InitialState.removeMembers(state);
         EntryId start = InitialState.enableLeases(state, last);
         long clusterId = ClusterInitializer.randomId(new SecureRandom());
@@ -113,7 +124,7 @@ final class StateTransfer {
                 clients,
                 (directory, cluster, self, initial) -> new MemberData(
                                 new StoreIdentity(cluster, self), initial, start, state)
-                        .writeTo(directory, LogStoreKind.LEVELDB));
+                        .writeTo(directory, LogStoreKind.LEVELDB, database));
         return peers.byNode().keySet().stream()
                 .map(node -> "seaworthy node --config "
                         + ClusterInitializer.nodeFolder(folder, node).resolve(NodeConfigFile.NAME))

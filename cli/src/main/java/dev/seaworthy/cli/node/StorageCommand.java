@@ -3,6 +3,8 @@ package dev.seaworthy.cli.node;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.service.ops.DiskUsage;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Inspection;
@@ -10,6 +12,7 @@ import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.state.StateDirectory;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -93,11 +96,18 @@ public final class StorageCommand implements Runnable {
         try {
             Inspection found = inspector.apply(directory);
             String logStore = DataDirectory.logStoreOf(directory).word();
+            long stateBytes = DiskUsage.bytes(directory.resolve(StateDirectory.NAME));
             if (json) {
-                Json.print(out, StorageReport.toJson(found).put("logStore", logStore));
+                Json.print(
+                        out,
+                        StorageReport.toJson(found).put("logStore", logStore).put("durableStateBytes", stateBytes));
             } else {
                 StorageReport.print(out, found);
                 out.println("  log store " + logStore);
+                if (stateBytes > 0) {
+                    out.println("  durable state machine of " + NumberFormats.count(stateBytes)
+                            + " bytes, which was not examined");
+                }
             }
             return found.isDamaged() ? ExitCode.FOUND : ExitCode.CLEAN;
         } catch (AmnesiaException e) {

@@ -79,11 +79,23 @@ public final class DurableApplication implements HostedApplication {
 
     @Override
     public SnapshotView snapshot() {
-        byte[] bytes = ByteBuffer.allocate(1 + Long.BYTES)
-                .put(ApplicationStateMachine.DURABLE_FORMAT)
-                .putLong(lastApplied)
-                .array();
+        byte[] bytes = encodeSnapshot(lastApplied);
         return out -> out.write(bytes);
+    }
+
+    /** Returns the snapshot that requires a database with the commands up to this index. */
+    public static byte[] encodeSnapshot(long index) {
+        return ByteBuffer.allocate(1 + Long.BYTES)
+                .put(ApplicationStateMachine.DURABLE_FORMAT)
+                .putLong(index)
+                .array();
+    }
+
+    /** The inverse of {@link #encodeSnapshot}; 0 for any other bytes. */
+    public static long decodeSnapshot(byte[] bytes) {
+        return bytes.length == 1 + Long.BYTES && bytes[0] == ApplicationStateMachine.DURABLE_FORMAT
+                ? ByteBuffer.wrap(bytes).getLong(1)
+                : 0;
     }
 
     @Override

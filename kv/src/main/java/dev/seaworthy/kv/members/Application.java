@@ -5,6 +5,7 @@ import static dev.seaworthy.kv.members.ChunkedOutputStream.PIECE_BYTES;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.application.HostedApplication;
+import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import java.io.IOException;
@@ -49,6 +50,14 @@ final class Application {
 
     boolean hasState() {
         return machine == null ? !pieces.isEmpty() : machine.lastApplied() > 0;
+    }
+
+    long databaseIndex() {
+        return pieces.isEmpty() ? 0 : DurableApplication.decodeSnapshot(pieces.get(0));
+    }
+
+    void setDatabaseIndex(long index) {
+        pieces = List.of(DurableApplication.encodeSnapshot(index));
     }
 
     SnapshotView snapshot() {

@@ -308,6 +308,21 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
         return application.hasState();
     }
 
+    /**
+     * For tools, which create this object without an application: the last command that the database of a durable
+     * application must have; 0 if this state needs no database.
+     */
+    public long databaseIndex() {
+        return application.databaseIndex();
+    }
+
+    /** Likewise for tools: makes this state continue after the index and cluster time of a database's last command. */
+    public void continueAfterDatabase(long index, long databaseNanos) {
+        application.setDatabaseIndex(index);
+        lastApplied = Math.max(lastApplied, index);
+        timeNanos = Math.max(timeNanos, databaseNanos);
+    }
+
     public KvStateMachine store() {
         return store;
     }

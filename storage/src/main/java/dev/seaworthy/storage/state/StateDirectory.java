@@ -66,6 +66,16 @@ public final class StateDirectory implements StateFiles {
         syncer.sync(root.getParent());
     }
 
+    /** Deletes this member's own checkpoints. None may be in use. */
+    public void deleteCheckpoints() throws IOException {
+        delete(checkpoints());
+    }
+
+    /** The directory that {@link #recover} would make the current one. Changes nothing; it may not exist. */
+    public Path latest() {
+        return Files.exists(installing()) ? installing() : current();
+    }
+
     @Override
     public Path current() {
         return root.resolve("current");

@@ -69,6 +69,8 @@ public enum Cause {
     CAPABILITY_MISSING,
     BAD_TRANSFEREE,
     TRANSFER_TIMED_OUT,
+    /** A durable state machine could not write the checkpoint for a backup. */
+    CHECKPOINT_FAILED,
 
     // The rest is described at the constants of KvReply.Reason with the same names.
     MALFORMED,

@@ -2,8 +2,11 @@ package dev.seaworthy.server.api;
 
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.kv.StoreView;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** Requests that concern the member that receives them. */
 public sealed interface MaintenanceRequest<R> extends Request<R> {
@@ -44,6 +47,21 @@ public sealed interface MaintenanceRequest<R> extends Request<R> {
      * @param store the store in it
      * @param hasApplication whether a state machine runs beside the store
      * @param isNewCluster whether the cluster was created with automatic compaction as its default
+     * @param checkpoint the files of a durable state machine at the same entry, until the call is closed
      */
-    record Captured(EntryId last, SnapshotView view, StoreView store, boolean hasApplication, boolean isNewCluster) {}
+    record Captured(
+            EntryId last,
+            SnapshotView view,
+            StoreView store,
+            boolean hasApplication,
+            boolean isNewCluster,
+            Optional<Checkpoint> checkpoint) {
+        /** This state together with the files of its durable state machine. */
+        public Captured with(Checkpoint files) {
+            return new Captured(last, view, store, hasApplication, isNewCluster, Optional.of(files));
+        }
+    }
+
+    /** A complete checkpoint of a durable state machine. */
+    record Checkpoint(Manifest manifest, Path directory) {}
 }

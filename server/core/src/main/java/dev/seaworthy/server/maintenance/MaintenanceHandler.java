@@ -1,7 +1,6 @@
 package dev.seaworthy.server.maintenance;
 
 import dev.seaworthy.engine.core.DiskCondition;
-import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.TransferOutcome;
 import dev.seaworthy.server.access.AccessRules;
@@ -9,18 +8,18 @@ import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.ActiveCall;
-import dev.seaworthy.server.compaction.NewClusterMarker;
 import dev.seaworthy.server.read.ReplicaRead;
-import dev.seaworthy.server.state.ServedStore;
 import dev.seaworthy.server.state.ServerContext;
 
 /** Serves the {@link MaintenanceRequest}s. */
 public final class MaintenanceHandler {
     private final ServerContext server;
+    private final BackupCapture backups;
 
     /** Creates a handler. */
     public MaintenanceHandler(ServerContext server) {
         this.server = server;
+        backups = new BackupCapture(server);
     }
 
     /** Reads the status. */
@@ -98,23 +97,9 @@ public final class MaintenanceHandler {
                                         : new Outcome.Rejected<>(Cause.STOPPED))));
     }
 
-    /** Captures the state for a backup. Captured states occupy memory, so only a few may exist. */
+    /** Captures the state for a backup. */
     public void capture(MaintenanceRequest.Capture request, ActiveCall<MaintenanceRequest.Captured> call) {
-        whenCurrent(call, () -> {
-            if (server.store().backupCount() >= server.limits().responses().backupsMax()) {
-                call.reject(Cause.TOO_MANY_REQUESTS);
-                return;
-            }
-            call.onClose(server.store().beginBackup());
-            EntryId last = server.replica().lastApplied();
-            ServedStore store = server.store();
-            call.end(server.done(new MaintenanceRequest.Captured(
-                    last,
-                    store.snapshot(),
-                    store.view(),
-                    store.hasApplication() || store.hasApplicationState(),
-                    NewClusterMarker.isIn(store.directory()))));
-        });
+        whenCurrent(call, () -> backups.capture(call));
     }
 
     private void whenCurrent(ActiveCall<?> call, Runnable ifRoot) {

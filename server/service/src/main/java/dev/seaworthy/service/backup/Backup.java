@@ -34,9 +34,10 @@ import java.security.NoSuchAlgorithmException;
  * {@link #read} also reads etcd's own snapshots, and {@link #convert} makes one kind of file from the other.
  *
  * <pre>
- *   head      64 bytes, big-endian: "SEASAVE" and the format's version, 1, as a byte; then as 64 bits each: cluster id,
- *             id of the node that wrote it, term and index of the last entry in it, size of the state, two zeros
+ *   head      64 bytes, big-endian: "SEASAVE" and the format's version as a byte; then as 64 bits each: cluster id,
+ *             id of the node that wrote it, term and index of the last entry in it, sizes of state and files, a zero
  *   state     the snapshot of a {@link CompositeStateMachine}
+ *   files     a {@link CheckpointArchive} in version 2, which only a durable state machine needs; none in version 1
  *   zeros     up to a multiple of 512 bytes
  *   checksum  SHA-256 of everything before
  * </pre>
@@ -45,12 +46,19 @@ import java.security.NoSuchAlgorithmException;
  * @param nodeId the node that wrote it; 0 if that was etcd
  * @param last the index of the last entry applied to the state, and that entry's term or a later one
  * @param stateBytes the size of the state
+ * @param checkpointBytes the size of the files of a durable state machine; 0 if there is none
  */
-public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes) {
+public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes, long checkpointBytes) {
     private static final long MAGIC = 0x5345_4153_4156_4501L;
+    private static final long MAGIC_WITH_CHECKPOINT = MAGIC + 1;
     static final int HEAD_BYTES = 8 * Long.BYTES;
     static final int BLOCK_BYTES = 512;
     public static final int CHECKSUM_BYTES = 32;
+
+    /** The head of a backup without a durable state machine. */
+    public Backup(long clusterId, long nodeId, EntryId last, long stateBytes) {
+        this(clusterId, nodeId, last, stateBytes, 0);
+    }
 
     /** The size of the stream. */
     public long bytes() {
@@ -58,7 +66,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes)
     }
 
     private long contentBytes() {
-        return (HEAD_BYTES + stateBytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
+        return (HEAD_BYTES + stateBytes + checkpointBytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
     }
 
     /** Computes the serialized size of a state. */
@@ -71,21 +79,23 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes)
     /**
      * Writes the stream.
      *
+     * @param state writes the state, and then the files if there are any
      * @throws IOException if writing to {@code out} fails
      */
     public void writeTo(OutputStream out, SnapshotView state) throws IOException {
         MessageDigest digest = sha256();
         DigestOutputStream summed = new DigestOutputStream(out, digest);
         summed.write(ByteBuffer.allocate(HEAD_BYTES)
-                .putLong(MAGIC)
+                .putLong(checkpointBytes == 0 ? MAGIC : MAGIC_WITH_CHECKPOINT)
                 .putLong(clusterId)
                 .putLong(nodeId)
                 .putLong(last.term())
                 .putLong(last.index())
                 .putLong(stateBytes)
+                .putLong(checkpointBytes)
                 .array());
         state.writeTo(summed);
-        summed.write(new byte[(int) (contentBytes() - HEAD_BYTES - stateBytes)]);
+        summed.write(new byte[(int) (contentBytes() - HEAD_BYTES - stateBytes - checkpointBytes)]);
         out.write(digest.digest());
         out.flush();
     }
@@ -118,6 +128,9 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes)
                     restored.restore(in);
                     if (restored.lastApplied() > backup.last.index()) {
                         throw new IllegalArgumentException("its head and its state do not go together");
+                    }
+                    if (restored.databaseIndex() != CheckpointArchive.lastCommand(file, backup)) {
+                        throw new IllegalArgumentException("its state and its checkpoint end at different entries");
                     }
                     return backup;
                 },
@@ -173,13 +186,17 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes)
             if (!isOurs(magic)) {
                 return etcds.decode();
             }
-            if (magic != MAGIC) {
+            if (magic != MAGIC && magic != MAGIC_WITH_CHECKPOINT) {
                 throw new IOException("it has format " + (magic & 0xFF) + ", which needs a later release");
             }
-            Backup backup =
-                    new Backup(in.readLong(), in.readLong(), new EntryId(in.readLong(), in.readLong()), in.readLong());
-            in.skipNBytes(2 * Long.BYTES);
-            if (backup.stateBytes < 0 || backup.bytes() != Files.size(file)) {
+            Backup backup = new Backup(
+                    in.readLong(),
+                    in.readLong(),
+                    new EntryId(in.readLong(), in.readLong()),
+                    in.readLong(),
+                    in.readLong());
+            in.skipNBytes(Long.BYTES);
+            if (backup.stateBytes < 0 || backup.checkpointBytes < 0 || backup.bytes() != Files.size(file)) {
                 throw new IOException("it has " + Files.size(file) + " bytes, and its head says " + backup.bytes());
             }
             return ours.decode(backup, new Limited(in, backup.stateBytes));

@@ -1,13 +1,10 @@
 package dev.seaworthy.service.backup;
 
 import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.Entries;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
-import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.storage.DataDirectory;
@@ -15,8 +12,8 @@ import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,8 +30,16 @@ public record MemberData(
         StoreIdentity identity, Configuration configuration, EntryId last, CompositeStateMachine state) {
     private static final String DRAFT = ".draft";
 
-    /** The log may be larger than the heap. */
-    private static final long REPLAY_BATCH_BYTES = 1 << 20;
+    /** Provides the database of a durable state machine. */
+    public interface DatabaseSource {
+        /** For a state that needs no database. */
+        DatabaseSource NONE = directory -> {
+            throw new IOException("the database of the durable state machine is missing");
+        };
+
+        /** Creates this directory with the database's files, which need no sync. */
+        void createAt(Path directory) throws IOException;
+    }
 
     /**
      * Creates the member's data directory. It appears complete or not at all, even after a crash.
@@ -42,6 +47,11 @@ public record MemberData(
      * @throws StoreException if the directory exists or cannot be written
      */
     public void writeTo(Path data, LogStoreKind logStore) {
+        writeTo(data, logStore, DatabaseSource.NONE);
+    }
+
+    /** The same for a state that may {@linkplain CompositeStateMachine#databaseIndex need a database}. */
+    public void writeTo(Path data, LogStoreKind logStore, DatabaseSource database) {
         if (Files.exists(data)) {
             throw new StoreException("no data directory is made at " + data + ", because something is there already");
         }
@@ -62,6 +72,12 @@ public record MemberData(
                                 new LogStart(snapshot, last),
                                 List.of()));
             }
+            if (state.databaseIndex() > 0) {
+                StateDirectory files = new StateDirectory(draft.resolve(StateDirectory.NAME));
+                files.recover();
+                database.createAt(files.incoming());
+                files.install();
+            }
             Directories.rename(draft, data);
         } catch (IOException e) {
             throw new StoreException("no data directory could be made at " + data, e);
@@ -78,41 +94,13 @@ public record MemberData(
      */
     public static EntryId replay(Path data, CompositeStateMachine state) {
         try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data), 0)) {
-            Restored restored = directory.log().restored();
-            EntryId last = restored.base();
-            if (restored.start() != null) {
-                SnapshotMeta snapshot = restored.start().snapshot();
-                try (InputStream in = directory.snapshots().open(snapshot)) {
-                    state.restore(in);
-                }
-                last = snapshot.last();
+            LogReplay log = new LogReplay(directory, state);
+            while (log.hasNext()) {
+                log.nextCommands().forEach(entry -> state.apply(entry.index(), entry.timeNanos(), entry.payload()));
             }
-            Entries log = restored.log();
-            long base = restored.base().index();
-            while (last.index() < restored.lastIndex()) {
-                long end = last.index();
-                for (long bytes = 0; end < restored.lastIndex() && bytes < REPLAY_BATCH_BYTES; end++) {
-                    bytes += log.bytes((int) (end - base));
-                }
-                for (LogEntry entry : directory.log().read(last.index() + 1, end)) {
-                    last = new EntryId(entry.term(), entry.index());
-                    apply(entry, state);
-                }
-            }
-            return last;
+            return log.last();
         } catch (IOException | IllegalArgumentException e) {
             throw new StoreException("the state in " + data + " cannot be read: " + e.getMessage(), e);
-        }
-    }
-
-    private static void apply(LogEntry entry, CompositeStateMachine state) {
-        switch (entry.kind()) {
-            case COMMAND -> {
-                byte[] unused = state.apply(entry.index(), entry.timeNanos(), entry.payload());
-            }
-            case NOOP, CONFIGURATION -> {
-                // These entries do not concern the state machine.
-            }
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.BackupOrigin;
+import dev.seaworthy.service.backup.CheckpointArchive;
 import dev.seaworthy.service.backup.EtcdBackup;
 import dev.seaworthy.service.call.GrpcCall;
 import dev.seaworthy.service.protocol.CallResults;
@@ -64,9 +65,18 @@ final class BackupStream {
 
     private void sendNative(MaintenanceRequest.Captured captured, ResponseHeader header) throws IOException {
         long stateBytes = Backup.sizeOf(captured.view());
-        Backup backup = new Backup(header.getClusterId(), header.getMemberId(), captured.last(), stateBytes);
+        long checkpointBytes = captured.checkpoint()
+                .map(it -> CheckpointArchive.sizeOf(it.manifest()))
+                .orElse(0L);
+        Backup backup =
+                new Backup(header.getClusterId(), header.getMemberId(), captured.last(), stateBytes, checkpointBytes);
         blobs.begin(header, version, backup.bytes());
-        backup.writeTo(blobs, captured.view());
+        backup.writeTo(blobs, out -> {
+            captured.view().writeTo(out);
+            if (captured.checkpoint().isPresent()) {
+                CheckpointArchive.write(captured.checkpoint().get(), out);
+            }
+        });
     }
 
     private void sendForEtcd(MaintenanceRequest.Captured captured, ResponseHeader header) throws IOException {

@@ -200,6 +200,9 @@ public final class EtcdErrors {
             case NO_STATE_MACHINE -> NO_STATE_MACHINE;
             case QUERY_FAILED ->
                 Status.INVALID_ARGUMENT.withDescription(Reason.QUERY_FAILED.sentence() + ": see the node's log");
+            case CHECKPOINT_FAILED ->
+                Status.FAILED_PRECONDITION.withDescription(
+                        "the durable state machine could not write a checkpoint: see the node's log");
             case TTL_TOO_LARGE -> TTL_TOO_LARGE;
             case SESSION_EXPIRED -> SESSION_EXPIRED;
             case NOT_ELECTED -> NOT_ELECTED;
