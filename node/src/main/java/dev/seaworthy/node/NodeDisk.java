@@ -13,6 +13,7 @@ import dev.seaworthy.storage.thread.ReplicaInbox;
 import dev.seaworthy.storage.thread.ReplicaStorage;
 import dev.seaworthy.storage.thread.StorageStatistics;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,11 +38,11 @@ final class NodeDisk implements AutoCloseable {
     NodeDisk(RaftNodeBuilder wanted, ReplicaInbox inbox) {
         long loadedBytesMax =
                 Math.min(wanted.logCacheBytesMax, Runtime.getRuntime().maxMemory() / LOADED_HEAP_DIVISOR);
-        directory = DataDirectory.open(
-                wanted.directory,
-                new StoreIdentity(wanted.clusterId, wanted.member),
-                loadedBytesMax,
-                task -> new Thread(task, "seaworthy-verify-" + wanted.member.nodeId()).start());
+        StoreIdentity identity = new StoreIdentity(wanted.clusterId, wanted.member);
+        Executor verifier = task -> new Thread(task, "seaworthy-verify-" + wanted.member.nodeId()).start();
+        directory = wanted.directoryLock == null
+                ? DataDirectory.open(wanted.directory, identity, loadedBytesMax, verifier)
+                : DataDirectory.open(wanted.directoryLock, identity, loadedBytesMax, verifier);
         LOG.info("node {}: opened {}, {}", wanted.member.nodeId(), wanted.directory, describe(directory.verdict()));
         restored = directory.log().restored();
         storage = new ReplicaStorage(directory, inbox, wanted.storage, wanted.syncs);

@@ -10,6 +10,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.node.transport.TransportOptions;
 import dev.seaworthy.node.transport.TransportSecurity;
+import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.thread.StorageLimits;
 import dev.seaworthy.storage.thread.SyncObserver;
 import java.io.IOException;
@@ -59,6 +60,7 @@ public final class RaftNodeBuilder {
     Duration closeTimeout = Duration.ofSeconds(2);
     Executor callbacks;
     ServiceChannel service;
+    DirectoryLock directoryLock;
     Executor announcer = Runnable::run;
     NodeListener listener = NodeListener.NONE;
     ReplicaObserver observer = ReplicaObserver.NONE;
@@ -289,6 +291,12 @@ public final class RaftNodeBuilder {
      */
     public RaftNodeBuilder service(ServiceChannel channel) {
         service = Objects.requireNonNull(channel, "channel");
+        return this;
+    }
+
+    /** Shares the directory's lock with a caller that holds it already. Internal: not part of the supported API. */
+    public RaftNodeBuilder directoryLock(DirectoryLock lock) {
+        directoryLock = Objects.requireNonNull(lock, "lock");
         return this;
     }
 

@@ -1,6 +1,7 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -56,6 +57,11 @@ final class UsedStateMachines {
         StateMachine machine = wanted.stateMachine;
         while (machine instanceof SessionedStateMachine sessioned) {
             machine = sessioned.inner();
+        }
+        if (machine instanceof InMemoryStateMachine) {
+            throw new IllegalArgumentException(machine.getClass().getName()
+                    + " is an InMemoryStateMachine, but a RaftNode has no timers, events or versions:"
+                    + " run it with RaftServer.builder(), or implement only StateMachine");
         }
         synchronized (USES) {
             USES.removeIf(use -> use.machine.get() == null);

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *   mark-a, mark-b                marks of the last acknowledged batches
  *   log/ or segments/             the log, depending on its {@link LogStoreKind}
  *   snapshots/                    one file per snapshot
+ *   state/                        the database of a durable state machine, if there is one
  *   native/                       LevelDB's native library, unpacked
  *   initialising                  exists only during initialization
  *   formation/                    exists only until the cluster has formed, {@link FormationDirectory}
@@ -183,7 +184,12 @@ public final class DataDirectory implements AutoCloseable {
     /** The same, with options for either kind of log store; the directory says which it has. */
     public static DataDirectory open(
             Path path, StoreIdentity expected, MarkSync markSync, LevelDbOptions levelDb, SegmentOptions segments) {
-        return open(path, expected, markSync, kind -> new LogFolder(path, kind, levelDb, segments), Long.MAX_VALUE);
+        return open(
+                lock(path, expected),
+                expected,
+                markSync,
+                kind -> new LogFolder(path, kind, levelDb, segments),
+                Long.MAX_VALUE);
     }
 
     /**
@@ -193,11 +199,15 @@ public final class DataDirectory implements AutoCloseable {
      * @param loadedBytesMax the memory for the entries of {@link DurableLogStore#restored}
      */
     public static DataDirectory open(Path path, StoreIdentity expected, long loadedBytesMax) {
+        return open(lock(path, expected), expected, loadedBytesMax);
+    }
+
+    private static DataDirectory open(DirectoryLock lock, StoreIdentity expected, long loadedBytesMax) {
         return open(
-                path,
+                lock,
                 expected,
                 MarkSync.LATER,
-                kind -> new LogFolder(path, kind, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT),
+                kind -> new LogFolder(lock.directory(), kind, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT),
                 loadedBytesMax);
     }
 
@@ -208,13 +218,24 @@ public final class DataDirectory implements AutoCloseable {
      * @param background runs one task, which only reads and has ended when this method returns or throws
      */
     public static DataDirectory open(Path path, StoreIdentity expected, long loadedBytesMax, Executor background) {
-        // Needs no lock: a published snapshot never changes, and its name contains its digest.
+        try (DirectoryLock lock = lock(path, expected)) {
+            return open(lock, expected, loadedBytesMax, background);
+        }
+    }
+
+    /**
+     * The same for a caller that holds the lock, and still has to close it. Internal: not part of the supported API.
+     */
+    public static DataDirectory open(
+            DirectoryLock lock, StoreIdentity expected, long loadedBytesMax, Executor background) {
+        Path path = lock.directory();
+        requireIdentity(path, expected);
         SnapshotArchive view = new SnapshotArchive(FileBlobStore.view(path.resolve(SNAPSHOTS)));
         CompletableFuture<SnapshotMeta> verified = CompletableFuture.supplyAsync(view::verifyNewest, background)
                 // If the snapshot is needed, opening it reports the failure.
                 .exceptionally(failure -> null);
         try {
-            DataDirectory opened = open(path, expected, loadedBytesMax);
+            DataDirectory opened = open(lock.share(), expected, loadedBytesMax);
             opened.snapshots.setVerified(verified.join());
             return opened;
         } finally {
@@ -224,18 +245,27 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static DataDirectory open(
-            Path path,
-            StoreIdentity expected,
-            MarkSync markSync,
-            Function<LogStoreKind, LogFolder> folders,
-            long loadedBytesMax) {
+    private static DirectoryLock lock(Path path, StoreIdentity expected) {
+        requireIdentity(path, expected);
+        return DirectoryLock.acquire(path);
+    }
+
+    private static void requireIdentity(Path path, StoreIdentity expected) {
         StoreIdentity identity = identityOf(path);
         if (!identity.equals(expected)) {
             throw new StoreException("the data directory " + path + " belongs to " + identity.describe()
                     + ", and not to " + expected.describe() + ": correct the configuration, or name another directory");
         }
-        DirectoryLock lock = DirectoryLock.acquire(path);
+    }
+
+    /** Takes ownership of the lock. */
+    private static DataDirectory open(
+            DirectoryLock lock,
+            StoreIdentity identity,
+            MarkSync markSync,
+            Function<LogStoreKind, LogFolder> folders,
+            long loadedBytesMax) {
+        Path path = lock.directory();
         try {
             Files.deleteIfExists(path.resolve(INITIALISING));
             FormationDirectory.deleteState(path);

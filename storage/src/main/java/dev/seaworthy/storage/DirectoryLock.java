@@ -7,9 +7,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** The exclusive lock on a data directory: an operating system lock on a file, released when the process ends. */
-final class DirectoryLock implements AutoCloseable {
+/**
+ * The exclusive lock on a data directory: an operating system lock on a file, released when the process ends. Not part
+ * of the supported API. Thread-safe.
+ */
+public final class DirectoryLock implements AutoCloseable {
     static final String FILE = "lock";
 
     /**
@@ -21,8 +26,13 @@ final class DirectoryLock implements AutoCloseable {
     private final Path directory;
     private final Path held;
     private final FileChannel channel;
+    /** How many of the instances that share the channel are open. */
+    private final AtomicInteger holders;
 
-    private DirectoryLock(Path directory, Path held, FileChannel channel) {
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    private DirectoryLock(Path directory, Path held, FileChannel channel, AtomicInteger holders) {
+        this.holders = holders;
         this.directory = directory;
         this.held = held;
         this.channel = channel;
@@ -33,7 +43,7 @@ final class DirectoryLock implements AutoCloseable {
      *
      * @throws DirectoryInUseException if it is already held, in this process or another
      */
-    static DirectoryLock acquire(Path directory) {
+    public static DirectoryLock acquire(Path directory) {
         return acquire(directory, StandardOpenOption.CREATE);
     }
 
@@ -65,7 +75,7 @@ final class DirectoryLock implements AutoCloseable {
             if (!locked) {
                 throw inUse(directory, "another process");
             }
-            return new DirectoryLock(directory, held, channel);
+            return new DirectoryLock(directory, held, channel, new AtomicInteger(1));
         } catch (IOException e) {
             throw new StoreException(directory.resolve(FILE) + " could not be locked", e);
         } finally {
@@ -76,6 +86,12 @@ final class DirectoryLock implements AutoCloseable {
         }
     }
 
+    /** Returns another instance for this open lock, which is released when both are closed. */
+    DirectoryLock share() {
+        holders.incrementAndGet();
+        return new DirectoryLock(directory, held, channel, holders);
+    }
+
     /** The locked directory. */
     Path directory() {
         return directory;
@@ -84,8 +100,10 @@ final class DirectoryLock implements AutoCloseable {
     /** Releases the lock. The operating system does the same when the process ends. */
     @Override
     public void close() {
-        close(channel);
-        HELD.remove(held);
+        if (!closed.getAndSet(true) && holders.decrementAndGet() == 0) {
+            close(channel);
+            HELD.remove(held);
+        }
     }
 
     private static void close(FileChannel channel) {

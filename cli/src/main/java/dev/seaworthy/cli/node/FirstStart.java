@@ -1,17 +1,13 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
-import dev.seaworthy.node.formation.ClusterExistsException;
-import dev.seaworthy.node.formation.ClusterFormation;
-import dev.seaworthy.node.formation.ClusterJoin;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
-import dev.seaworthy.service.backup.InitialState;
+import dev.seaworthy.service.backup.MemberBootstrap;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
-import java.util.Optional;
 
 /**
  * The start of a node on an empty directory: forms or joins the cluster, and creates the same data as {@code init}.
@@ -40,11 +36,11 @@ record FirstStart(FormationOptions options, HostPort address, boolean existing) 
         Thread hook = new Thread(onSignal, "seaworthy-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            if (existing) {
-                join(options.data() + " holds no data");
-            } else {
-                formOrJoin();
-            }
+            new MemberBootstrap(options, address, existing, LogStoreKind.LEVELDB)
+                    .run()
+                    .ifPresent(refusal -> {
+                        throw new BadInputException(refusal.situation() + ". " + explain(refusal.reason()) + MANUAL);
+                    });
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);
         } catch (IOException | IllegalArgumentException e) {
@@ -55,24 +51,6 @@ record FirstStart(FormationOptions options, HostPort address, boolean existing) 
             } catch (IllegalStateException shuttingDown) {
                 // The hook ends the process.
             }
-        }
-    }
-
-    private void formOrJoin() throws IOException, InterruptedException {
-        try {
-            ClusterFormation.run(
-                    options,
-                    (data, identity, initial) -> InitialState.format(data, identity, initial, LogStoreKind.LEVELDB));
-        } catch (ClusterExistsException e) {
-            // The pods of a StatefulSet share their flags, so a replacement cannot be started with others.
-            join(e.getMessage());
-        }
-    }
-
-    private void join(String situation) throws IOException, InterruptedException {
-        Optional<JoinReply.Refused> refusal = ClusterJoin.run(options, address);
-        if (refusal.isPresent()) {
-            throw new BadInputException(situation + ". " + explain(refusal.get()) + MANUAL);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.service.KvServer;
 import dev.seaworthy.service.ServiceOptions;
 import dev.seaworthy.service.ServiceTuning;
+import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -109,9 +110,13 @@ public final class NodeCommand implements Callable<Integer> {
 
     private static KvServer start(ServiceOptions options, ServiceTuning tuning, String stateMachine) {
         try {
-            return stateMachine == null
-                    ? KvServer.start(options, tuning)
-                    : KvServer.start(options, tuning, () -> StateMachineClass.instantiate(stateMachine));
+            UserMachine machine = StateMachineClass.instantiate(stateMachine);
+            if (machine instanceof UserMachine.Durable durable) {
+                return KvServer.startDurable(options, tuning, durable.factory());
+            }
+            return machine instanceof UserMachine.InMemory inMemory
+                    ? KvServer.start(options, tuning, inMemory::machine)
+                    : KvServer.start(options, tuning);
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);
         } catch (IOException | IllegalArgumentException e) {

@@ -160,7 +160,8 @@ final class NodeOptions {
             names = "--state-machine",
             paramLabel = "CLASS",
             description =
-                    "Your own state machine, to run beside the store: a class on SEAWORTHY_CLASSPATH with a public "
+                    "Your own state machine, to run beside the store: a StateMachine or DurableStateMachine.Factory "
+                            + "on SEAWORTHY_CLASSPATH with a public "
                             + "constructor without parameters. Must be the same on all members; default: none.")
     String stateMachine;
 

@@ -8,6 +8,8 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.application.UserMachine;
+import dev.seaworthy.service.backup.DurableReplay;
 import dev.seaworthy.service.backup.InitialState;
 import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.storage.DataDirectory;
@@ -166,13 +168,25 @@ public final class RecoverCommand implements Callable<Integer> {
         err.println("  --confirm \"" + CONFIRMATION + "\"");
     }
 
-    private CompositeStateMachine emptyState() {
+    private static CompositeStateMachine emptyState(UserMachine machine) {
         return new CompositeStateMachine(
-                records -> {}, stateMachine == null ? null : StateMachineClass.instantiate(stateMachine));
+                records -> {}, machine instanceof UserMachine.InMemory inMemory ? inMemory.machine() : null);
+    }
+
+    private static EntryId replay(Path data, UserMachine machine, CompositeStateMachine state, Path databaseCopy)
+            throws IOException {
+        if (machine instanceof UserMachine.Durable durable) {
+            return DurableReplay.replay(data, state, durable.factory(), databaseCopy);
+        }
+        EntryId last = MemberData.replay(data, state);
+        if (state.databaseIndex() > 0 || (!state.hasApplicationState() && DurableReplay.hasDatabase(data))) {
+            throw new BadInputException(data + " has a durable state machine: name its factory with --state-machine");
+        }
+        return last;
     }
 
     private CompositeStateMachine replayed(Path data) throws IOException {
-        CompositeStateMachine state = emptyState();
+        CompositeStateMachine state = emptyState(StateMachineClass.instantiate(stateMachine));
         EntryId unused = MemberData.replay(data, state);
         FileOwner.of(data).give(data);
         return state;
@@ -185,8 +199,7 @@ public final class RecoverCommand implements Callable<Integer> {
      */
     private CompositeStateMachine prepare(Path data, StoreIdentity before, DataReplacement replacement)
             throws IOException {
-        SecureRandom random = new SecureRandom();
-        Member self = new Member(before.member().nodeId(), ClusterInitializer.randomId(random));
+
         Path keptConfig = keptConfig();
         // A recovery that was interrupted before its first move has left the directory empty.
         Path kept = replacement.kept();
@@ -195,8 +208,22 @@ public final class RecoverCommand implements Callable<Integer> {
         if (!acceptDamage) {
             requireUndamaged(data);
         }
-        CompositeStateMachine state = emptyState();
-        EntryId last = MemberData.replay(data, state);
+        Path databaseCopy = replacement.made().resolveSibling(replacement.made().getFileName() + ".state");
+        Directories.delete(databaseCopy);
+        try {
+            CompositeStateMachine state = createData(data, before, replacement, databaseCopy);
+            Directories.replace(keptConfig, Files.readAllBytes(config));
+            return state;
+        } finally {
+            Directories.delete(databaseCopy);
+        }
+    }
+
+    private CompositeStateMachine createData(
+            Path data, StoreIdentity before, DataReplacement replacement, Path databaseCopy) throws IOException {
+        UserMachine machine = StateMachineClass.instantiate(stateMachine);
+        CompositeStateMachine state = emptyState(machine);
+        EntryId last = replay(data, machine, state, databaseCopy);
         if (last.index() == 0 || InitialState.isUnused(state, last)) {
             throw new BadInputException("cannot create a cluster from " + data + ": it has no entries");
         }
@@ -204,10 +231,13 @@ public final class RecoverCommand implements Callable<Integer> {
         InitialState.removeMembers(state);
         // Of an earlier call that came no further: the node may have run since.
         Directories.delete(replacement.made());
+        SecureRandom random = new SecureRandom();
+        Member self = new Member(before.member().nodeId(), ClusterInitializer.randomId(random));
         Configuration alone = Configuration.ofVoters(List.of(self));
         StoreIdentity identity = new StoreIdentity(ClusterInitializer.randomId(random), self);
-        new MemberData(identity, alone, last, state).writeTo(replacement.made(), DataDirectory.logStoreOf(data));
-        Directories.replace(keptConfig, Files.readAllBytes(config));
+        new MemberData(identity, alone, last, state)
+                .writeTo(
+                        replacement.made(), DataDirectory.logStoreOf(data), target -> Files.move(databaseCopy, target));
         return state;
     }
 
@@ -263,7 +293,7 @@ public final class RecoverCommand implements Callable<Integer> {
         out.println("Node " + identity.member().nodeId() + " is a cluster of its own now, number "
                 + identity.clusterId() + ", with "
                 + NumberFormats.count(state.store().size(), "key") + " at revision "
-                + state.store().revision() + ".");
+                + state.store().revision() + (state.hasApplicationState() ? " and a state machine." : "."));
         out.println("The previous data and configuration are kept in " + replacement.kept() + " and " + keptConfig()
                 + "; never start them again.");
         out.println("  seaworthy node --config " + config);

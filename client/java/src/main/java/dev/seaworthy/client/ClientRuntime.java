@@ -42,6 +42,13 @@ final class ClientRuntime {
         loop = new ClientLoop(members);
     }
 
+    /** Uses one channel, and closes it at the end. */
+    ClientRuntime(MemberChannel member, Function<RequestOutcome.Failure, Exception> toException) {
+        members.add(member);
+        this.toException = toException;
+        loop = new ClientLoop(members);
+    }
+
     ClientLoop loop() {
         return loop;
     }

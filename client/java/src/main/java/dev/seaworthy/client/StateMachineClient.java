@@ -26,8 +26,12 @@ public final class StateMachineClient implements AutoCloseable {
      * @throws IllegalArgumentException if a host name, the certificates or the key are malformed
      */
     public StateMachineClient(ConnectOptions options) {
-        defaultTimeout = options.timeout();
-        runtime = new ClientRuntime(options, StateMachineException::new);
+        this(new ClientRuntime(options, StateMachineException::new), options.timeout());
+    }
+
+    StateMachineClient(ClientRuntime runtime, Duration defaultTimeout) {
+        this.runtime = runtime;
+        this.defaultTimeout = defaultTimeout;
     }
 
     /**

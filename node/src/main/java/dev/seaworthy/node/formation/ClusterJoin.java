@@ -8,6 +8,7 @@ import dev.seaworthy.node.transport.FormationTransport;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
 import dev.seaworthy.storage.FormationDirectory;
+import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -36,6 +37,12 @@ public final class ClusterJoin {
      */
     public static Optional<JoinReply.Refused> run(FormationOptions options, HostPort address)
             throws IOException, InterruptedException {
+        return run(options, address, LogStoreKind.LEVELDB);
+    }
+
+    /** The same, with the log in this kind of store instead of LevelDB. */
+    public static Optional<JoinReply.Refused> run(FormationOptions options, HostPort address, LogStoreKind logStore)
+            throws IOException, InterruptedException {
         try (FormationTransport transport = new FormationTransport(
                         FormationTransport.UNKNOWN_NODE,
                         options.listen(),
@@ -54,7 +61,8 @@ public final class ClusterJoin {
             JoinReply decision = awaitDecision(transport, peers, address, diskId);
             if (decision instanceof JoinReply.Admitted admitted) {
                 Member self = new Member(admitted.nodeId(), diskId);
-                directory.complete(path -> RaftNode.format(path, admitted.clusterId(), self, Configuration.NONE));
+                directory.complete(
+                        path -> RaftNode.format(path, admitted.clusterId(), self, Configuration.NONE, logStore));
                 LOG.info("node {}: joined cluster {}", self.nodeId(), admitted.clusterId());
                 return Optional.empty();
             }

@@ -1,9 +1,11 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.port.QuotaUsage;
 import dev.seaworthy.server.port.ServerObserver;
@@ -12,6 +14,7 @@ import dev.seaworthy.service.ops.QuotaMessages;
 import dev.seaworthy.service.protocol.EtcdErrors;
 import dev.seaworthy.service.watch.WatchDispatcher;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,15 +29,19 @@ final class CoreEvents implements ServerObserver {
     private final WatchDispatcher watches;
     private final MemberAddresses addresses;
     private final Set<String> loggedCompactionReasons = new HashSet<>();
+    private final Optional<LeadershipListener> leadership;
+    private final Runnable measureApplication;
     private volatile StoreView view;
     private boolean warnedOfMove;
 
-    CoreEvents(long nodeId, StoreView first, Meters meters, WatchDispatcher watches, MemberAddresses addresses) {
-        this.nodeId = nodeId;
-        this.meters = meters;
+    CoreEvents(CoreRuntime.Environment member, CompositeStateMachine machine, WatchDispatcher watches) {
+        nodeId = member.identity().member().nodeId();
+        meters = member.meters();
         this.watches = watches;
-        this.addresses = addresses;
-        view = first;
+        addresses = member.addresses();
+        leadership = member.setup().leadership();
+        measureApplication = machine.hasApplication() ? meters.application(machine.application()) : () -> {};
+        view = machine.store().view();
     }
 
     /** The store after the last command applied. May be called by any thread. */
@@ -45,6 +52,7 @@ final class CoreEvents implements ServerObserver {
     @Override
     public void onStoreChanged(StoreView before, StoreView now) {
         view = now;
+        measureApplication.run();
         watches.onStoreChanged(before, now);
     }
 
@@ -56,6 +64,16 @@ final class CoreEvents implements ServerObserver {
     @Override
     public void onLeaseCommand(LeaseCommand command, KvReply.LeaseReply reply) {
         meters.recordLeaseCommand(command, reply);
+    }
+
+    @Override
+    public void onLeadershipGained(long term) {
+        leadership.ifPresent(listener -> listener.onLeadershipGained(term));
+    }
+
+    @Override
+    public void onLeadershipLost(long term) {
+        leadership.ifPresent(listener -> listener.onLeadershipLost(term));
     }
 
     @Override

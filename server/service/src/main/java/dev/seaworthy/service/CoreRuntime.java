@@ -43,7 +43,8 @@ final class CoreRuntime implements AutoCloseable {
             MemberAddresses addresses,
             Optional<ClientTls> tls,
             ServerThreads threads,
-            Meters meters) {}
+            Meters meters,
+            ServerSetup setup) {}
 
     /** @param application null if there is none */
     CoreRuntime(ServiceOptions options, ServiceTuning tuning, StateMachine application, Environment member) {
@@ -56,7 +57,7 @@ final class CoreRuntime implements AutoCloseable {
                 tuning.api().maxRequestBytes(),
                 tuning.api().watchProgressNotifyInterval().toNanos());
         watches = new WatchDispatcher(empty, threads.watchers(), watchLimits, member.meters());
-        events = new CoreEvents(member.identity().member().nodeId(), empty, member.meters(), watches, addresses);
+        events = new CoreEvents(member, machine, watches);
         relays = new RelayChannels(
                 clusterId,
                 addresses::clientAddress,

@@ -2,12 +2,20 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.etcd.KVGrpc;
+import dev.seaworthy.etcd.LeaseGrpc;
+import dev.seaworthy.etcd.WatchGrpc;
+import dev.seaworthy.etcd.election.ElectionGrpc;
+import dev.seaworthy.etcd.lock.LockGrpc;
 import dev.seaworthy.kv.HashAt;
 import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.RaftNodeBuilder;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.application.DurableRuntime;
+import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.call.CallInterceptor;
 import dev.seaworthy.service.call.UnaryCalls;
 import dev.seaworthy.service.grpc.GrpcServices;
@@ -20,6 +28,7 @@ import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.ClientTls;
 import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
+import dev.seaworthy.service.net.InProcessEndpoint;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.MonitoredMember;
 import dev.seaworthy.service.ops.OpsPages;
@@ -28,11 +37,13 @@ import dev.seaworthy.service.watch.WatchService;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.StoreIdentity;
 import io.grpc.BindableService;
+import io.grpc.ManagedChannel;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -40,8 +51,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,12 +63,20 @@ import org.slf4j.LoggerFactory;
  * A member of a replicated key-value store. It listens for the other members, and for clients, to which it offers
  * etcd's services and {@code grpc.health.v1}.
  *
+ * <p>For your own state machine, use {@link RaftServer}.
+ *
  * <p>An instance is running once {@link #start} returns it. Thread-safe.
  */
 public final class KvServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
     private static final long DRAIN_MILLIS = 1_000;
     private static final long OUTCOMES_MILLIS = 200;
+    private static final Set<String> STORE_SERVICES = Set.of(
+            KVGrpc.SERVICE_NAME,
+            WatchGrpc.SERVICE_NAME,
+            LeaseGrpc.SERVICE_NAME,
+            LockGrpc.SERVICE_NAME,
+            ElectionGrpc.SERVICE_NAME);
 
     private final HealthTracker health;
     private final RaftNode node;
@@ -65,6 +86,8 @@ public final class KvServer implements AutoCloseable {
     private final OpsPages ops;
     /** Closes everything opened so far, the newest first. */
     private final Deque<Runnable> ends = new ArrayDeque<>();
+    /** Null unless the member serves its own process. */
+    private ManagedChannel inProcessChannel;
 
     /**
      * Opens the data directory, joins the cluster, and serves clients.
@@ -100,10 +123,32 @@ public final class KvServer implements AutoCloseable {
     }
 
     /**
+     * Like {@link #start(ServiceOptions, ServiceTuning, Supplier)}, with a state machine that keeps its state on disk.
+     *
+     * @throws IllegalArgumentException if its database cannot be opened, or does not fit the log
+     */
+    public static KvServer startDurable(
+            ServiceOptions options, ServiceTuning tuning, DurableStateMachine.Factory factory) throws IOException {
+        return new KvServer(
+                options,
+                tuning,
+                ServerSetup.ofStore(
+                        new UserMachine.Durable(Objects.requireNonNull(factory, "factory")), Capabilities.NONE));
+    }
+
+    /**
      * @param application null if there is none
      * @param withheld the capabilities not to announce, so that tests can mix releases
      */
     KvServer(ServiceOptions options, ServiceTuning tuning, StateMachine application, int withheld) throws IOException {
+        this(
+                options,
+                tuning,
+                ServerSetup.ofStore(
+                        application == null ? UserMachine.NONE : new UserMachine.InMemory(application), withheld));
+    }
+
+    KvServer(ServiceOptions options, ServiceTuning tuning, ServerSetup setup) throws IOException {
         ApiOptions api = tuning.api();
         api.requireHeap(Runtime.getRuntime().maxMemory());
         StoreIdentity identity = DataDirectory.identityOf(options.data());
@@ -123,11 +168,14 @@ public final class KvServer implements AutoCloseable {
                             endpoints.restrictions(),
                             threads.files()))
                     : Optional.empty();
-            CoreRuntime.Environment member = new CoreRuntime.Environment(identity, addresses, tls, threads, meters);
+            CoreRuntime.Environment member =
+                    new CoreRuntime.Environment(identity, addresses, tls, threads, meters, setup);
+            RaftNodeBuilder builder = RaftNode.builder();
+            StateMachine application = openApplication(options.data(), member, builder);
             core = new CoreRuntime(options, tuning, application, member);
             ends.push(core::close);
             ops = ops(options, tls, meters, self);
-            node = node(options, tuning, member, withheld);
+            node = node(options, tuning, member, builder);
             ends.push(node::stopNow);
 
             ends.push(listeners::shutdownNow);
@@ -144,6 +192,23 @@ public final class KvServer implements AutoCloseable {
         clientAddresses().forEach(address -> LOG.info("node {} serves clients at {}", self, address));
     }
 
+    /** Returns the user's state machine, or null if there is none. */
+    private StateMachine openApplication(Path data, CoreRuntime.Environment member, RaftNodeBuilder builder) {
+        UserMachine machine = member.setup().machine();
+        if (machine instanceof UserMachine.Durable durable) {
+            DurableRuntime runtime = new DurableRuntime(
+                    member.identity().member().nodeId(),
+                    data,
+                    durable.factory(),
+                    member.meters(),
+                    done -> core.calls().execute(done));
+            ends.push(runtime::close);
+            builder.directoryLock(runtime.lock());
+            return runtime.application();
+        }
+        return machine instanceof UserMachine.InMemory inMemory ? inMemory.machine() : null;
+    }
+
     private List<BindableService> services(ServiceOptions options, ApiOptions api, Headers headers) {
         UnaryCalls calls = new UnaryCalls(headers, threads.queries());
         List<BindableService> services =
@@ -158,6 +223,9 @@ public final class KvServer implements AutoCloseable {
         long clusterId = member.identity().clusterId();
         Meters meters = member.meters();
         List<BindableService> services = services(options, api, new Headers(clusterId, nodeId(), health::term));
+        Set<String> disabled = member.setup().has(ServerSetup.Feature.STORE) ? Set.of() : STORE_SERVICES;
+        services.removeIf(service ->
+                disabled.contains(service.bindService().getServiceDescriptor().getName()));
         ClientEndpoints endpoints = options.effectiveClientEndpoints();
         CallInterceptor calls = new CallInterceptor(
                 core.calls(), clusterId, endpoints.certificates() != ClientCertificates.REQUIRED_WITHOUT_USER);
@@ -167,6 +235,12 @@ public final class KvServer implements AutoCloseable {
                 meters.calls(services.stream()
                         .map(service -> service.bindService().getServiceDescriptor())
                         .toList()));
+        if (member.setup().has(ServerSetup.Feature.IN_PROCESS)) {
+            serveInProcess(services, calls);
+        }
+        if (!member.setup().has(ServerSetup.Feature.CLIENT_PORT)) {
+            return;
+        }
         HttpGateway http = new HttpGateway(
                 ops,
                 services.stream()
@@ -185,11 +259,30 @@ public final class KvServer implements AutoCloseable {
                             limit,
                             http)
                     .addTransportFilter(calls)
-                    .fallbackHandlerRegistry(new UnimplementedMethods());
+                    .fallbackHandlerRegistry(new UnimplementedMethods(disabled));
             interceptors.forEach(builder::intercept);
             services.forEach(service -> builder.addService(unreadable.refusedBy(service)));
             listeners.start(builder.build(), listener.address());
         }
+    }
+
+    private void serveInProcess(List<BindableService> services, CallInterceptor calls) throws IOException {
+        InProcessEndpoint endpoint = new InProcessEndpoint(nodeId());
+        ends.push(endpoint::close);
+        inProcessChannel = endpoint.start(builder -> {
+            builder.addTransportFilter(calls.inProcess()).intercept(calls);
+            services.forEach(builder::addService);
+        });
+        ends.push(inProcessChannel::shutdownNow);
+    }
+
+    ManagedChannel inProcessChannel() {
+        return inProcessChannel;
+    }
+
+    /** See {@link HealthTracker#whenHalted}. */
+    void whenHalted(Consumer<NodeHalt> listener) {
+        health.whenHalted(listener);
     }
 
     private OpsPages ops(ServiceOptions options, Optional<ClientTls> tls, Meters meters, long self) throws IOException {
@@ -208,11 +301,12 @@ public final class KvServer implements AutoCloseable {
         return opened;
     }
 
-    private RaftNode node(ServiceOptions options, ServiceTuning tuning, CoreRuntime.Environment member, int withheld)
+    private RaftNode node(
+            ServiceOptions options, ServiceTuning tuning, CoreRuntime.Environment member, RaftNodeBuilder builder)
             throws IOException {
         StoreIdentity identity = member.identity();
         Meters meters = member.meters();
-        RaftNodeBuilder builder = core.runOn(RaftNode.builder(), meters, withheld)
+        core.runOn(builder, meters, member.setup().withheld())
                 .identity(identity.clusterId(), identity.member())
                 .directory(options.data())
                 .observer(meters.replica())
@@ -234,6 +328,7 @@ public final class KvServer implements AutoCloseable {
         } else if (options.plaintextAnywhere()) {
             builder.plaintextOnAnyNetwork();
         }
+        member.setup().node().accept(builder);
         return builder.start();
     }
 

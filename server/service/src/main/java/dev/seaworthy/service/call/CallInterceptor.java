@@ -1,6 +1,7 @@
 package dev.seaworthy.service.call;
 
 import dev.seaworthy.client.LoginInterceptor;
+import dev.seaworthy.kv.User;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.service.http.IncrementalResponse;
 import dev.seaworthy.service.protocol.CallResults;
@@ -66,6 +67,20 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
     public Attributes transportReady(Attributes attributes) {
         String name = certificatesNameUsers ? commonName(attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION)) : "";
         Credentials certificate = name.isEmpty() ? Credentials.NONE : new Credentials.Certificate(name);
+        return withConnection(attributes, certificate);
+    }
+
+    /** The transport filter for connections from the member's own process, which owns the data and so acts as root. */
+    public ServerTransportFilter inProcess() {
+        return new ServerTransportFilter() {
+            @Override
+            public Attributes transportReady(Attributes attributes) {
+                return withConnection(attributes, new Credentials.Certificate(User.ROOT));
+            }
+        };
+    }
+
+    private Attributes withConnection(Attributes attributes, Credentials certificate) {
         return attributes.toBuilder()
                 .set(CONNECTION, new Connection(connections.incrementAndGet(), certificate))
                 .build();

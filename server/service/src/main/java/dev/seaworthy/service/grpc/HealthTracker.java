@@ -20,6 +20,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
@@ -34,6 +35,7 @@ public final class HealthTracker implements NodeListener {
 
     private final HealthStatusManager health = new HealthStatusManager();
     private final CountDownLatch halted = new CountDownLatch(1);
+    private final CompletableFuture<NodeHalt> haltStage = new CompletableFuture<>();
     private final Consumer<Configuration> configurations;
 
     private volatile long term;
@@ -109,6 +111,12 @@ public final class HealthTracker implements NodeListener {
         halt = evidence;
         publish();
         halted.countDown();
+        haltStage.complete(evidence);
+    }
+
+    /** Calls a listener, which must not block, when the replica halts, or at once if it has halted. */
+    public void whenHalted(Consumer<NodeHalt> listener) {
+        CompletableFuture<Void> unused = haltStage.thenAccept(listener);
     }
 
     /** Waits until the replica halts, and returns the reason. */

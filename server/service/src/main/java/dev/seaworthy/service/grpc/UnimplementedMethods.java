@@ -20,10 +20,25 @@ public final class UnimplementedMethods extends HandlerRegistry {
     private static final Status REFUSAL =
             Status.UNIMPLEMENTED.withDescription("seaworthy: this method of the service is not there");
 
+    private static final Status NO_STORE = Status.UNIMPLEMENTED.withDescription(
+            "seaworthy: this RaftServer does not serve the key-value store: build it with keyValueStore");
+
+    private final Set<String> disabled;
+
+    /** For a member that serves the store. */
+    public UnimplementedMethods() {
+        this(Set.of());
+    }
+
+    /** @param disabled the names of the store's services, if the member does not offer them */
+    public UnimplementedMethods(Set<String> disabled) {
+        this.disabled = disabled;
+    }
+
     @Override
     public ServerMethodDefinition<?, ?> lookupMethod(String method, String authority) {
         String service = MethodDescriptor.extractFullServiceName(method);
-        if (service == null || !SERVICES.contains(service)) {
+        if (service == null || !(SERVICES.contains(service) || disabled.contains(service))) {
             // gRPC itself answers calls to unknown services.
             return null;
         }
@@ -35,7 +50,7 @@ public final class UnimplementedMethods extends HandlerRegistry {
                 .setResponseMarshaller(Bytes.AS_THEY_ARE)
                 .build();
         return ServerMethodDefinition.create(any, (call, headers) -> {
-            call.close(REFUSAL, new Metadata());
+            call.close(disabled.contains(service) ? NO_STORE : REFUSAL, new Metadata());
             return new IgnoringListener();
         });
     }

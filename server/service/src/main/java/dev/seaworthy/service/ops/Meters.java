@@ -1,5 +1,7 @@
 package dev.seaworthy.service.ops;
 
+import dev.seaworthy.engine.application.ApplicationView;
+import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.StateMachine;
@@ -9,9 +11,12 @@ import dev.seaworthy.storage.thread.SyncObserver;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServiceDescriptor;
 import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 
 /**
  * Metrics that are recorded as events happen. Each member has its own, because one process may run several.
@@ -85,7 +90,16 @@ public final class Meters {
                 .register(registry);
     }
 
-    private Counter counter(String name, String help, String... labels) {
+    /** Adds a gauge whose value any thread may ask for. */
+    void gauge(String name, String help, LongSupplier value) {
+        GaugeWithCallback.builder()
+                .name(name)
+                .help(help)
+                .callback(result -> result.call((double) value.getAsLong()))
+                .register(registry);
+    }
+
+    Counter counter(String name, String help, String... labels) {
         return Counter.builder()
                 .name(name)
                 .help(help)
@@ -97,6 +111,25 @@ public final class Meters {
     /** Observes a replica; use for one replica only. */
     public ReplicaObserver replica() {
         return new CommitTimer(System::nanoTime, commits::observe, leaders::inc);
+    }
+
+    /** Adds the metrics of a user's state machine, and returns the action that updates them on the replica's thread. */
+    public Runnable application(HostedApplication application) {
+        AtomicReference<ApplicationView> view = new AtomicReference<>(application.view());
+        int supported = application.supportedVersion();
+        gauge(
+                "seaworthy_application_supported_version",
+                "Newest version that this member's code supports.",
+                () -> supported);
+        gauge(
+                "seaworthy_application_cluster_version",
+                "Version of the state machine that the cluster runs.",
+                () -> view.get().version());
+        gauge(
+                "seaworthy_application_timers",
+                "Timers that are scheduled.",
+                () -> view.get().timers().size());
+        return () -> view.setRelease(application.view());
     }
 
     /** Observes a log. */

@@ -1,0 +1,232 @@
+package dev.seaworthy.cli.embedded;
+
+import static dev.seaworthy.cli.embedded.CounterLogic.await;
+import static dev.seaworthy.cli.embedded.CounterLogic.bytes;
+import static dev.seaworthy.cli.embedded.CounterLogic.metric;
+import static dev.seaworthy.cli.embedded.CounterLogic.number;
+import static dev.seaworthy.cli.embedded.CounterLogic.propose;
+import static dev.seaworthy.cli.embedded.CounterLogic.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.etcd.MaintenanceGrpc;
+import dev.seaworthy.etcd.SnapshotRequest;
+import dev.seaworthy.node.NodeHalt;
+import dev.seaworthy.service.EmbeddedCluster;
+import dev.seaworthy.service.RaftServer;
+import dev.seaworthy.service.RaftServerBuilder;
+import dev.seaworthy.service.net.GrpcEndpoints;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.DirectoryInUseException;
+import dev.seaworthy.storage.DirectoryLock;
+import io.grpc.ManagedChannel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("e2e")
+@Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class DurableServerTest {
+    @TempDir
+    Path home;
+
+    private EmbeddedCluster cluster() throws IOException {
+        return EmbeddedCluster.start(
+                home,
+                3,
+                (id, server) -> server.durableStateMachine(LevelDbCounter::new)
+                        .snapshotEntries(50)
+                        .requestTimeout(Duration.ofMinutes(1)));
+    }
+
+    private RaftServerBuilder alone(DurableStateMachine.Factory factory) {
+        return RaftServer.builder()
+                .directory(home)
+                .nodeId(1)
+                .members("1=127.0.0.1:0")
+                .durableStateMachine(factory);
+    }
+
+    private static List<CompletableFuture<byte[]>> add(RaftServer server, int count) {
+        return IntStream.range(0, count)
+                .parallel()
+                .mapToObj(i -> server.propose(bytes("add")))
+                .toList();
+    }
+
+    @Test
+    void commandsAreExecutedExactlyOnceWhenTheLeaderFailsAfterCommittingThem() throws Exception {
+        AtomicLong failing = new AtomicLong();
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(
+                home,
+                3,
+                (id, server) -> server.requestTimeout(Duration.ofMinutes(1))
+                        .durableStateMachine(directory -> new LevelDbCounter(directory) {
+                            @Override
+                            public void commit(int slot, byte[] record) throws IOException {
+                                super.commit(slot, record);
+                                if (value > 200 && failing.compareAndSet(id, 0)) {
+                                    throw new IOException("the disk has failed");
+                                }
+                            }
+                        }))) {
+            await(() -> {
+                failing.set(cluster.server(1).leaderId());
+                return failing.get() != 0;
+            });
+            long leader = failing.get();
+
+            List<Long> results = add(cluster.server(leader % 3 + 1), 600).stream()
+                    .map(it -> number(it.join()))
+                    .sorted()
+                    .toList();
+
+            assertEquals(LongStream.rangeClosed(1, 600).boxed().toList(), results);
+            assertTrue(cluster.server(leader).awaitHalt().evidence().contains("the disk has failed"));
+            assertEquals(600, read(cluster.restart(leader)));
+        }
+    }
+
+    @Test
+    void memberThatHasLostItsDiskIsRefusedAndItsReplacementGetsACheckpoint() throws Exception {
+        try (EmbeddedCluster cluster = cluster()) {
+            RaftServer first = cluster.server(1);
+            add(first, 300).forEach(CompletableFuture::join);
+            propose(first, "tomorrow");
+            cluster.servers().forEach(server -> server.takeSnapshot().join());
+            cluster.stop(3);
+            Directories.delete(cluster.directory(3));
+
+            String refusal = assertThrows(IllegalStateException.class, () -> cluster.restart(3))
+                    .getMessage();
+            assertTrue(refusal.contains("removeMember"), refusal);
+            first.removeMember(3).join();
+            RaftServer added = cluster.addMember();
+
+            assertEquals(301, propose(added, "add"));
+            assertEquals(301, read(added));
+            assertEquals(1, metric(added, "durable_checkpoints_installed"));
+            assertEquals(1, metric(added, "application_timers"));
+            await(() -> first.members().join().stream().allMatch(RaftServer.MemberInfo::voter));
+            assertEquals(
+                    List.of(1L, 2L, 4L),
+                    first.members().join().stream()
+                            .map(RaftServer.MemberInfo::nodeId)
+                            .toList());
+            assertEquals(301, read(cluster.restart(4)));
+        }
+    }
+
+    @Test
+    void restartAppliesNoCommandAgainAndAFailedQueryHaltsNothing() throws Exception {
+        try (RaftServer server = alone(LevelDbCounter::new).start()) {
+            add(server, 100).forEach(CompletableFuture::join);
+            propose(server, "soon");
+            await(() -> read(server) == 1100);
+        }
+        try (RaftServer server = alone(LevelDbCounter::new).start()) {
+            Throwable failure = assertThrows(CompletionException.class, server.read(bytes("bad"))::join)
+                    .getCause();
+            assertEquals(StateMachineException.Kind.REFUSED, ((StateMachineException) failure).kind());
+            assertEquals(1100, number(server.readLocal(new byte[0]).join()));
+            assertEquals(1, metric(server, "durable_failures"));
+            // The end of the first session may be new.
+            assertTrue(metric(server, "durable_commands") <= 1);
+        }
+    }
+
+    @Test
+    void databaseIsOpenOnlyWhileTheDirectoryIsLocked() throws Exception {
+        List<String> calls = new CopyOnWriteArrayList<>();
+        DurableStateMachine.Factory recording = directory -> {
+            calls.add("open " + isLocked());
+            return new LevelDbCounter(directory) {
+                @Override
+                public void close() throws IOException {
+                    super.close();
+                    calls.add("close " + isLocked());
+                }
+            };
+        };
+        assertThrows(IllegalArgumentException.class, alone(directory -> null)::start);
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThrows(IOException.class, alone(recording).clientAddress("127.0.0.1:" + taken.getLocalPort())::start);
+        }
+        CompletableFuture<NodeHalt> halted = new CompletableFuture<>();
+        try (RaftServer server = alone(recording).haltListener(halted::complete).start()) {
+            assertThrows(DirectoryInUseException.class, alone(recording)::start);
+            assertThrows(CompletionException.class, () -> propose(server, "bad"));
+            assertTrue(halted.get().evidence().contains("no command bad"));
+
+            assertEquals(List.of("open true", "close true", "open true", "close true"), calls);
+            assertFalse(isLocked());
+        }
+    }
+
+    @Test
+    void checkpointThatBeginsWhileTheServerStopsIsReleasedBeforeTheDatabaseCloses() throws Exception {
+        BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+        Semaphore stopped = new Semaphore(0);
+        RaftServer server = alone(directory -> new LevelDbCounter(directory) {
+                    @Override
+                    public CheckpointWriter checkpoint(Path target) {
+                        calls.add("begin");
+                        stopped.acquireUninterruptibly();
+                        return () -> calls.add("write");
+                    }
+
+                    @Override
+                    public void close() throws IOException {
+                        super.close();
+                        calls.add("close");
+                    }
+                })
+                .clientAddress("127.0.0.1:0")
+                .start();
+        propose(server, "add");
+        ManagedChannel channel = GrpcEndpoints.connect(server.clientAddress().orElseThrow(), Optional.empty());
+        CompletableFuture<Void> backup = CompletableFuture.runAsync(() -> MaintenanceGrpc.newBlockingStub(channel)
+                        .snapshot(SnapshotRequest.getDefaultInstance())
+                        .forEachRemaining(blob -> {}))
+                .whenComplete((none, failure) -> stopped.release());
+        assertEquals("begin", calls.take());
+
+        server.close();
+        channel.shutdownNow();
+
+        assertThrows(CompletionException.class, backup::join);
+        assertEquals(List.of("write", "close"), List.copyOf(calls));
+        assertFalse(Files.exists(home.resolve("state/checkpoints")));
+    }
+
+    private boolean isLocked() {
+        try {
+            DirectoryLock.acquire(home).close();
+            return false;
+        } catch (DirectoryInUseException e) {
+            return true;
+        }
+    }
+}

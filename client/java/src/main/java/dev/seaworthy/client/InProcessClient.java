@@ -1,0 +1,33 @@
+package dev.seaworthy.client;
+
+import com.google.protobuf.Message;
+import dev.seaworthy.retry.RetryPolicy;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The client with which a server calls itself. Public for the service, not for applications. Thread-safe. */
+public final class InProcessClient {
+    private final ClientRuntime runtime;
+    private final Duration timeout;
+    private final StateMachineClient stateMachine;
+
+    /** @param timeout for each request, including retries */
+    public InProcessClient(MemberChannel member, Duration timeout) {
+        this.timeout = timeout;
+        runtime = new ClientRuntime(member, StateMachineException::new);
+        stateMachine = new StateMachineClient(runtime, timeout);
+    }
+
+    /** The calls of the state machine. Closing it closes this client and its channel. */
+    public StateMachineClient stateMachine() {
+        return stateMachine;
+    }
+
+    /** Calls any other unary method. The future fails with a {@link StateMachineException}. */
+    public <Q extends Message, R, T> CompletableFuture<T> call(
+            MethodDescriptor<Q, R> method, Q request, RetryPolicy policy, Function<R, T> decode) {
+        return runtime.call(method, request, policy, timeout, decode);
+    }
+}

@@ -1,0 +1,235 @@
+package dev.seaworthy.service;
+
+import dev.seaworthy.client.InProcessClient;
+import dev.seaworthy.client.MemberChannel;
+import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.engine.machine.LeadershipListener;
+import dev.seaworthy.etcd.ClusterGrpc;
+import dev.seaworthy.etcd.MaintenanceGrpc;
+import dev.seaworthy.etcd.MemberAddRequest;
+import dev.seaworthy.etcd.MemberListRequest;
+import dev.seaworthy.etcd.MemberRemoveRequest;
+import dev.seaworthy.etcd.TakeSnapshotRequest;
+import dev.seaworthy.etcd.TakeSnapshotResponse;
+import dev.seaworthy.node.NodeHalt;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.retry.RetryPolicy;
+import dev.seaworthy.service.application.LeadershipNotifier;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One member of a cluster that replicates your state machine. Start it with {@link #builder}, or in a test with
+ * {@link EmbeddedCluster}.
+ *
+ * <p>Requests work on any member, and need no user if authentication is enabled. They wait for a leader and are retried
+ * until the {@linkplain RaftServerBuilder#requestTimeout timeout}. Every future is completed, with its value or with a
+ * {@link StateMachineException} that says whether the request may have been executed. Callbacks run on a pool of this
+ * server and may wait for other futures, but the state machine must not wait for one. Arrays are copied, and the limits
+ * are those of a {@link StateMachineClient}.
+ *
+ * <p>Thread-safe.
+ */
+public final class RaftServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftServer.class);
+
+    private final KvServer server;
+    private final LeadershipNotifier leadership;
+    private final InProcessClient client;
+    private final boolean encrypted;
+    private final Optional<HostPort> clientAddress;
+    private final Object closeLock = new Object();
+    private boolean closed;
+
+    /**
+     * A member of the cluster.
+     *
+     * @param peerAddress where the other members reach it; empty if this member does not know that
+     * @param voter false while it is a learner
+     */
+    public record MemberInfo(long nodeId, Optional<HostPort> peerAddress, boolean voter) {}
+
+    RaftServer(KvServer server, LeadershipNotifier leadership, Duration requestTimeout, boolean encrypted) {
+        this.server = server;
+        this.leadership = leadership;
+        this.encrypted = encrypted;
+        clientAddress = server.clientAddresses().stream().findFirst();
+        client = new InProcessClient(
+                new MemberChannel("node " + server.nodeId(), server.inProcessChannel()), requestTimeout);
+    }
+
+    /** Returns a builder, which configures and starts a server. */
+    public static RaftServerBuilder builder() {
+        return new RaftServerBuilder();
+    }
+
+    void closeOnHalt(Consumer<NodeHalt> listener) {
+        server.whenHalted(halt -> {
+            Thread thread = new Thread(() -> onHalt(halt, listener), "seaworthy-halt-" + nodeId());
+            // The JVM must not exit before the listener has run.
+            thread.setDaemon(false);
+            thread.start();
+        });
+    }
+
+    private void onHalt(NodeHalt halt, Consumer<NodeHalt> listener) {
+        close();
+        try {
+            listener.accept(halt);
+        } catch (RuntimeException e) {
+            LOG.error("node {}: the halt listener has thrown an exception", nodeId(), e);
+        }
+    }
+
+    /**
+     * Executes a command: exactly once if the future succeeds, and at most once if it fails. Commands that are pending
+     * together may be executed in any order.
+     *
+     * @return the state machine's result
+     */
+    public CompletableFuture<byte[]> propose(byte[] command) {
+        return client.stateMachine().execute(command);
+    }
+
+    /** Queries this member's state machine linearizably: it reflects every command that was answered before. */
+    public CompletableFuture<byte[]> read(byte[] query) {
+        return client.stateMachine().query(query);
+    }
+
+    /**
+     * Queries this member's state machine as it is, which may be stale. Needs no leader once the member has caught up
+     * after its start.
+     */
+    public CompletableFuture<byte[]> readLocal(byte[] query) {
+        return client.stateMachine().queryNearest(query);
+    }
+
+    /**
+     * Like {@link RaftServerBuilder#leadershipListener}, for a listener that needs this server. If the member leads
+     * already, the listener is called for that term.
+     */
+    public void addLeadershipListener(LeadershipListener listener) {
+        leadership.add(Objects.requireNonNull(listener, "listener"));
+    }
+
+    /** Lists the members linearizably. */
+    public CompletableFuture<List<MemberInfo>> members() {
+        return client.call(
+                ClusterGrpc.getMemberListMethod(),
+                MemberListRequest.newBuilder().setLinearizable(true).build(),
+                RetryPolicy.READ,
+                list -> list.getMembersList().stream()
+                        .map(it -> new MemberInfo(
+                                it.getID(),
+                                Optional.ofNullable(MemberUrls.first(it.getPeerURLsList())),
+                                !it.getIsLearner()))
+                        .toList());
+    }
+
+    /**
+     * Adds a member, which is then started with {@link RaftServerBuilder#join}. It is a learner until it has caught up,
+     * and then becomes a voter.
+     *
+     * @param peerAddress where the other members will reach it, as {@code host:port}
+     * @return its node id
+     * @throws IllegalArgumentException if the address is malformed
+     */
+    public CompletableFuture<Long> addMember(String peerAddress) {
+        MemberAddRequest request = MemberAddRequest.newBuilder()
+                .addPeerURLs(MemberUrls.of(HostPort.parse(peerAddress), encrypted))
+                .build();
+        return client.call(
+                ClusterGrpc.getMemberAddMethod(),
+                request,
+                RetryPolicy.WRITE,
+                added -> added.getMember().getID());
+    }
+
+    /** Removes a member. Close its server afterwards; its data cannot be used again. */
+    public CompletableFuture<Void> removeMember(long nodeId) {
+        MemberRemoveRequest request =
+                MemberRemoveRequest.newBuilder().setID(nodeId).build();
+        return client.call(ClusterGrpc.getMemberRemoveMethod(), request, RetryPolicy.WRITE, removed -> null);
+    }
+
+    /**
+     * Takes a snapshot, or syncs a durable state machine, and compacts this member's log. This shortens the next start,
+     * and may take longer than the request timeout.
+     *
+     * @return the last log index that a restart need not apply again
+     */
+    public CompletableFuture<Long> takeSnapshot() {
+        return client.call(
+                MaintenanceGrpc.getTakeSnapshotMethod(),
+                TakeSnapshotRequest.getDefaultInstance(),
+                RetryPolicy.STREAM,
+                TakeSnapshotResponse::getIndex);
+    }
+
+    /** This member's node id. */
+    public long nodeId() {
+        return server.nodeId();
+    }
+
+    /** The leader as far as this member knows, or 0 if it knows none. */
+    public long leaderId() {
+        return server.leaderId();
+    }
+
+    /** Where this member listens for the other members. */
+    public HostPort peerAddress() {
+        return server.peerAddress();
+    }
+
+    /** Where this member listens for clients, with the actual port; empty if it does not. */
+    public Optional<HostPort> clientAddress() {
+        return clientAddress;
+    }
+
+    /** Where this member serves metrics and health probes, with the actual port; empty if it does not. */
+    public Optional<HostPort> metricsAddress() {
+        return server.opsAddress();
+    }
+
+    /** This member's metrics, without those of the JVM, for your Prometheus registry; one member per registry. */
+    public MultiCollector metrics() {
+        return server.metrics();
+    }
+
+    /**
+     * Blocks until the member has {@linkplain RaftServerBuilder#haltListener halted} and closed itself. An orderly
+     * {@link #close} is not a halt.
+     *
+     * @throws InterruptedException if the calling thread is interrupted while it waits
+     */
+    public NodeHalt awaitHalt() throws InterruptedException {
+        NodeHalt halt = server.awaitHalt();
+        close();
+        return halt;
+    }
+
+    /**
+     * Fails this server's pending requests, transfers the leadership, closes a durable state machine and releases the
+     * directory. May be repeated, and called by a listener or a callback, but not by the state machine.
+     */
+    @Override
+    public void close() {
+        synchronized (closeLock) {
+            if (!closed) {
+                closed = true;
+                client.stateMachine().close();
+                server.close();
+            }
+        }
+        // Outside the lock, because a listener may be waiting for it.
+        leadership.close();
+    }
+}

@@ -1,0 +1,401 @@
+package dev.seaworthy.service;
+
+import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.CoreOptions;
+import dev.seaworthy.engine.formation.MemberList;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.engine.machine.LeadershipListener;
+import dev.seaworthy.node.NodeHalt;
+import dev.seaworthy.node.formation.FormationOptions;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.JoinReply;
+import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.application.LeadershipNotifier;
+import dev.seaworthy.service.application.UserMachine;
+import dev.seaworthy.service.backup.MemberBootstrap;
+import dev.seaworthy.service.ops.OpsOptions;
+import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.FormationDirectory;
+import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.StoreException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.lang.ref.WeakReference;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Configures and starts a {@link RaftServer}. The directory, the node id, the members and a state machine are required.
+ * Addresses are {@code host:port}. A method throws {@link IllegalArgumentException} if its value is malformed or out of
+ * range. Not thread-safe.
+ */
+public final class RaftServerBuilder {
+    /** A state machine that is given to a second server would apply the log to a state that includes it already. */
+    private static final List<WeakReference<StateMachine>> USED = new ArrayList<>();
+
+    private final List<LeadershipListener> leadershipListeners = new ArrayList<>();
+    private final Set<ServerSetup.Feature> features = EnumSet.of(ServerSetup.Feature.IN_PROCESS);
+    private Path directory;
+    private long nodeId;
+    private SortedMap<Long, HostPort> members = new TreeMap<>();
+    private boolean joinOnly;
+    private UserMachine machine = UserMachine.NONE;
+    private HostPort clientAddress = HostPort.anyLoopback();
+    private Optional<String> bindHost = Optional.empty();
+    private Optional<TlsFiles> tls = Optional.empty();
+    private boolean clientsWithoutCertificate;
+    private boolean plaintextAnywhere;
+    private Optional<OpsOptions> metrics = Optional.empty();
+    private LogStoreKind logStore = LogStoreKind.LEVELDB;
+    private ServiceTuning tuning = ServiceTuning.DEFAULT;
+    private int electionPriority;
+    private Duration requestTimeout = Duration.ofSeconds(10);
+    private Consumer<NodeHalt> haltListener = halt -> {};
+
+    RaftServerBuilder() {}
+
+    /** The member's data directory. If it is empty or missing, {@link #start} creates the data. */
+    public RaftServerBuilder directory(Path path) {
+        directory = Objects.requireNonNull(path, "path");
+        return this;
+    }
+
+    /** This member's id among the {@link #members(String) members}; at least 1. */
+    public RaftServerBuilder nodeId(long id) {
+        require(id > 0, "node ids begin at 1, not at " + id);
+        nodeId = id;
+        return this;
+    }
+
+    /**
+     * The addresses at which the members reach each other, by node id, including this one's:
+     * {@code 1=host:port,2=host:port}. All members of a new cluster need the same list. Later, the membership is that
+     * in the log, whatever this list says.
+     */
+    public RaftServerBuilder members(String addresses) {
+        members(ServiceOptions.addresses(addresses));
+        return this;
+    }
+
+    /** The same as a map. */
+    public RaftServerBuilder members(Map<Long, HostPort> addresses) {
+        addresses.forEach((id, address) -> {
+            require(id > 0, "node ids begin at 1, not at " + id);
+            require(
+                    address.port() != 0 || addresses.size() == 1,
+                    "the other members cannot reach node " + id
+                            + " at port 0: choose a port, or use EmbeddedCluster in a test");
+        });
+        require(
+                Set.copyOf(addresses.values()).size() == addresses.size(),
+                "each member needs an address of its own: " + addresses);
+        members = new TreeMap<>(addresses);
+        return this;
+    }
+
+    /**
+     * Never forms a new cluster. With an empty directory, the server asks the other members to admit it, which they do
+     * after {@link RaftServer#addMember}. Has no effect if the directory has data.
+     */
+    public RaftServerBuilder join() {
+        joinOnly = true;
+        return this;
+    }
+
+    /**
+     * A state machine whose state is in memory; an {@link InMemoryStateMachine} gets timers, events and versions. Every
+     * start needs a new, empty object, which is rebuilt from snapshot and log.
+     */
+    public RaftServerBuilder stateMachine(StateMachine empty) {
+        require(!(machine instanceof UserMachine.Durable), "call either stateMachine or durableStateMachine, not both");
+        machine = new UserMachine.InMemory(Objects.requireNonNull(empty, "empty"));
+        return this;
+    }
+
+    /** A state machine whose state is in a database, inside the data directory. The server opens and closes it. */
+    public RaftServerBuilder durableStateMachine(DurableStateMachine.Factory factory) {
+        require(
+                !(machine instanceof UserMachine.InMemory),
+                "call either stateMachine or durableStateMachine, not both");
+        machine = new UserMachine.Durable(Objects.requireNonNull(factory, "factory"));
+        return this;
+    }
+
+    /**
+     * Serves {@link StateMachineClient}s and the {@code seaworthy} command, and thus backups, at this address. Port 0
+     * means any free one. By default, only this process can send requests.
+     */
+    public RaftServerBuilder clientAddress(String address) {
+        clientAddress = HostPort.parse(address);
+        features.add(ServerSetup.Feature.CLIENT_PORT);
+        return this;
+    }
+
+    /**
+     * The interface to listen on for members and clients, such as 0.0.0.0; by default, the hosts of this member's
+     * addresses.
+     */
+    public RaftServerBuilder bindHost(String host) {
+        bindHost = Optional.of(new HostPort(host, 0).host());
+        return this;
+    }
+
+    /** Enables mutual TLS for members and clients. Without it, only the loopback interface is allowed. */
+    public RaftServerBuilder tls(TlsFiles files) {
+        require(files.hasCertificate(), "a member needs a certificate and a key, not only the authorities");
+        tls = Optional.of(files);
+        return this;
+    }
+
+    /** With {@link #tls}, admits clients without a certificate. Enable authentication, so that they have to log in. */
+    public RaftServerBuilder clientsWithoutCertificate() {
+        clientsWithoutCertificate = true;
+        return this;
+    }
+
+    /** Allows plaintext beyond the loopback interface. Anyone who reaches a port can then read and change the state. */
+    public RaftServerBuilder plaintextOnAnyNetwork() {
+        plaintextAnywhere = true;
+        return this;
+    }
+
+    /**
+     * Serves metrics and health probes over HTTP at this address, with {@link #tls} if that is set. See also
+     * {@link RaftServer#metrics}.
+     */
+    public RaftServerBuilder metricsAddress(String address) {
+        metrics = Optional.of(new OpsOptions(HostPort.parse(address), false));
+        return this;
+    }
+
+    /** The store for the log of a new directory; LevelDB by default. An existing directory keeps its store. */
+    public RaftServerBuilder logStore(LogStoreKind kind) {
+        logStore = Objects.requireNonNull(kind, "kind");
+        return this;
+    }
+
+    /**
+     * The shortest silence after which a follower suspects its leader; 500 ms by default, and at least 10 ms. Should be
+     * the same on all members.
+     */
+    public RaftServerBuilder electionTimeout(Duration timeout) {
+        tuning = new ServiceTuning(
+                Map.of(), Map.of(), tuning.snapshotEntries(), timeout, tuning.snapshotsByCost(), tuning.api());
+        return this;
+    }
+
+    /**
+     * Makes this member less likely to lead: it waits so many further election timeouts before it campaigns. From 0,
+     * the default, to {@link CoreOptions#PRIORITY_MAX}.
+     */
+    public RaftServerBuilder electionPriority(int priority) {
+        require(
+                priority >= 0 && priority <= CoreOptions.PRIORITY_MAX,
+                "an election priority is from 0 to " + CoreOptions.PRIORITY_MAX + ", not " + priority);
+        electionPriority = priority;
+        return this;
+    }
+
+    /**
+     * Takes a snapshot, or syncs a durable state machine, and compacts the log whenever so many entries have been
+     * applied. By default, the distance depends on the sizes of the state and the log.
+     */
+    public RaftServerBuilder snapshotEntries(int entries) {
+        tuning = new ServiceTuning(Map.of(), Map.of(), entries, tuning.electionTimeout(), false, tuning.api());
+        return this;
+    }
+
+    /** How long a request of the {@link RaftServer} may take, including retries; 10 s by default. */
+    public RaftServerBuilder requestTimeout(Duration timeout) {
+        require(timeout.compareTo(Duration.ZERO) > 0, "the request timeout must be positive, not " + timeout);
+        requestTimeout = timeout;
+        return this;
+    }
+
+    /**
+     * Adds a listener, which may be called before {@link #start} returns. All listeners are called in order on one
+     * thread, so one that blocks delays later calls, but not the member. Exceptions are logged.
+     */
+    public RaftServerBuilder leadershipListener(LeadershipListener listener) {
+        leadershipListeners.add(Objects.requireNonNull(listener, "listener"));
+        return this;
+    }
+
+    /**
+     * Called once if the member halts, for example because its disk has failed or the state machine has thrown. The
+     * server has then closed itself. The listener has a thread of its own, and may end the process.
+     */
+    public RaftServerBuilder haltListener(Consumer<NodeHalt> listener) {
+        haltListener = Objects.requireNonNull(listener, "listener");
+        return this;
+    }
+
+    /**
+     * Also serves the key-value store, with etcd's API, at the {@link #clientAddress}. Start from
+     * {@link ApiOptions#DEFAULT}.
+     */
+    public RaftServerBuilder keyValueStore(ApiOptions options) {
+        tuning = tuning.withApi(options);
+        features.add(ServerSetup.Feature.STORE);
+        return this;
+    }
+
+    /**
+     * Starts the member, without waiting for a leader.
+     *
+     * <p>If the directory is empty, this first blocks, without a timeout, until <b>all</b> members have started and
+     * formed the cluster, or until a running cluster has decided on this one. Members in one process therefore have to
+     * be started concurrently, as {@link EmbeddedCluster} does.
+     *
+     * @throws IllegalArgumentException if an option is missing, or does not fit the others or the data
+     * @throws IllegalStateException if a running cluster refuses this member: it was not added, or has lost its data
+     * @throws InterruptedIOException if the thread is interrupted while it waits; the next start continues
+     * @throws IOException if the server cannot listen, or cannot use the certificates
+     * @throws StoreException if the directory is in use or damaged, or holds something else
+     */
+    public RaftServer start() throws IOException {
+        validate();
+        if (machine instanceof UserMachine.InMemory inMemory) {
+            claim(inMemory.machine());
+        }
+        if (FormationDirectory.isUnformed(directory)) {
+            createData();
+        }
+        long owner = DataDirectory.identityOf(directory).member().nodeId();
+        require(
+                owner == nodeId,
+                directory + " belongs to node " + owner + ", not to node " + nodeId
+                        + ": correct nodeId and members, or name another directory");
+
+        LeadershipNotifier leadership = new LeadershipNotifier(nodeId);
+        try {
+            ServerSetup setup = new ServerSetup(
+                    machine,
+                    Set.copyOf(features),
+                    Optional.of(leadership),
+                    node -> node.electionPriority(electionPriority),
+                    Capabilities.NONE);
+            RaftServer server =
+                    new RaftServer(new KvServer(options(), tuning, setup), leadership, requestTimeout, tls.isPresent());
+            leadershipListeners.forEach(leadership::add);
+            server.closeOnHalt(haltListener);
+            return server;
+        } catch (IOException | RuntimeException | Error e) {
+            leadership.close();
+            throw e;
+        }
+    }
+
+    private void validate() {
+        require(directory != null, "a server needs its data directory: call directory(path)");
+        require(nodeId != 0, "a server needs its id: call nodeId(id)");
+        require(
+                members.containsKey(nodeId),
+                "a server needs the members' addresses, including its own: call members(\"" + nodeId
+                        + "=host:port,...\")");
+        require(
+                !machine.equals(UserMachine.NONE),
+                "a server needs a state machine: call stateMachine or durableStateMachine");
+        require(
+                features.contains(ServerSetup.Feature.CLIENT_PORT) || !features.contains(ServerSetup.Feature.STORE),
+                "keyValueStore needs a port: call clientAddress");
+        require(
+                clientAddress.port() == 0 || !clientAddress.equals(members.get(nodeId)),
+                "members use " + clientAddress + " already: give clientAddress another port");
+        require(tls.isPresent() || !clientsWithoutCertificate, "clientsWithoutCertificate needs TLS: call tls(files)");
+        if (tls.isEmpty() && !plaintextAnywhere) {
+            requireLoopback(bound(members.get(nodeId)));
+            requireLoopback(bound(clientAddress));
+        }
+    }
+
+    /** The listeners enforce this, too, but cannot name the options. */
+    private static void requireLoopback(HostPort address) {
+        InetSocketAddress resolved = new InetSocketAddress(address.host(), address.port());
+        require(
+                resolved.isUnresolved() || resolved.getAddress().isLoopbackAddress(),
+                address + " is not on the loopback interface: call tls(files), or plaintextOnAnyNetwork()");
+    }
+
+    private static void claim(StateMachine machine) {
+        synchronized (USED) {
+            USED.removeIf(used -> used.refersTo(null));
+            require(
+                    USED.stream().noneMatch(used -> used.refersTo(machine)),
+                    "this state machine was given to a server before: call stateMachine with a new"
+                            + " object for every start");
+            USED.add(new WeakReference<>(machine));
+        }
+    }
+
+    private void createData() throws IOException {
+        require(
+                !joinOnly || members.size() > 1,
+                directory
+                        + " holds no data, and there is no member to join: list one in members, or omit"
+                        + " join() for a new cluster");
+        HostPort own = members.get(nodeId);
+        FormationOptions options = new FormationOptions(
+                directory, MemberList.of(nodeId, members, ""), bound(own), members, tls, plaintextAnywhere);
+        try {
+            new MemberBootstrap(options, own, joinOnly, logStore).run().ifPresent(refusal -> {
+                throw new IllegalStateException(refusal.situation() + ". " + explain(refusal.reason(), own));
+            });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(
+                    "node " + nodeId + " was interrupted while it waited for the other members");
+        }
+    }
+
+    private static String explain(JoinReply.Refused refusal, HostPort own) {
+        String add = "addMember(\"" + own + "\") on a running member, and start this one with the new id and join()";
+        return switch (refusal) {
+            case NOT_ADDED -> "The cluster has no member at this address. Call " + add;
+            case HAS_RUN ->
+                "If the data is lost, the member cannot rejoin under its old id. Call removeMember for it and " + add;
+            case NOT_CERTIFIED ->
+                "Its certificate needs URI:seaworthy:node:ID, with the id that addMember has returned";
+        };
+    }
+
+    private ServiceOptions options() {
+        Map<Long, HostPort> advertised = clientAddress.port() == 0 ? Map.of() : Map.of(nodeId, clientAddress);
+        return new ServiceOptions(
+                directory,
+                bound(members.get(nodeId)),
+                bound(clientAddress),
+                members,
+                advertised,
+                tls,
+                plaintextAnywhere,
+                ServiceOptions.REQUEST_TIMEOUT,
+                "embedded",
+                metrics,
+                clientsWithoutCertificate);
+    }
+
+    private HostPort bound(HostPort address) {
+        return new HostPort(bindHost.orElse(address.host()), address.port());
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+}

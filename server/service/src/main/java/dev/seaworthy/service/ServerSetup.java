@@ -1,0 +1,43 @@
+package dev.seaworthy.service;
+
+import dev.seaworthy.engine.machine.LeadershipListener;
+import dev.seaworthy.node.RaftNodeBuilder;
+import dev.seaworthy.service.application.UserMachine;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * What a member needs besides its {@link ServiceOptions} and {@link ServiceTuning}.
+ *
+ * @param leadership called on the replica's thread
+ * @param node sets further options of the node
+ * @param withheld the capabilities not to announce, so that tests can mix releases
+ */
+record ServerSetup(
+        UserMachine machine,
+        Set<Feature> features,
+        Optional<LeadershipListener> leadership,
+        Consumer<RaftNodeBuilder> node,
+        int withheld) {
+    /** The optional parts of a member. */
+    enum Feature {
+        /** Listens for clients. */
+        CLIENT_PORT,
+        /** Offers them keys, watches, leases, locks and elections. */
+        STORE,
+        /** Serves its own process. */
+        IN_PROCESS
+    }
+
+    /** The setup of a {@link KvServer}. */
+    static ServerSetup ofStore(UserMachine machine, int withheld) {
+        return new ServerSetup(
+                machine, EnumSet.of(Feature.CLIENT_PORT, Feature.STORE), Optional.empty(), node -> {}, withheld);
+    }
+
+    boolean has(Feature feature) {
+        return features.contains(feature);
+    }
+}

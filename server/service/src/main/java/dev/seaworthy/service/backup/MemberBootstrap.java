@@ -1,0 +1,45 @@
+package dev.seaworthy.service.backup;
+
+import dev.seaworthy.node.formation.ClusterExistsException;
+import dev.seaworthy.node.formation.ClusterFormation;
+import dev.seaworthy.node.formation.ClusterJoin;
+import dev.seaworthy.node.formation.FormationOptions;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.JoinReply;
+import dev.seaworthy.storage.LogStoreKind;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Creates the data of a member whose directory is empty, by forming a cluster or by joining a running one.
+ *
+ * @param address the member's advertised peer address
+ * @param joinOnly whether it must not form a cluster
+ */
+public record MemberBootstrap(FormationOptions options, HostPort address, boolean joinOnly, LogStoreKind logStore) {
+    /**
+     * A running cluster has refused the member.
+     *
+     * @param situation why the member has asked to join, as a sentence without its period
+     */
+    public record Refusal(String situation, JoinReply.Refused reason) {}
+
+    /** Blocks until the member has its data or is refused. Throws what {@link ClusterJoin#run} does. */
+    public Optional<Refusal> run() throws IOException, InterruptedException {
+        if (joinOnly) {
+            return join(options.data() + " holds no data");
+        }
+        try {
+            ClusterFormation.run(
+                    options, (data, identity, initial) -> InitialState.format(data, identity, initial, logStore));
+            return Optional.empty();
+        } catch (ClusterExistsException e) {
+            // The pods of a StatefulSet share their flags, so a replacement cannot be started with others.
+            return join(e.getMessage());
+        }
+    }
+
+    private Optional<Refusal> join(String situation) throws IOException, InterruptedException {
+        return ClusterJoin.run(options, address, logStore).map(reason -> new Refusal(situation, reason));
+    }
+}
