@@ -34,7 +34,7 @@ public final class StoreBench implements Callable<Integer> {
             split = " ",
             paramLabel = "OPTIONS",
             description = "Options of the nodes' JVMs; default: ${DEFAULT-VALUE}.",
-            defaultValue = "-XX:+UseG1GC -Xmx2g")
+            defaultValue = "-XX:+UseG1GC -XX:MaxGCPauseMillis=25 -Xmx1g")
     private List<String> jvm;
 
     @Option(

@@ -1,17 +1,21 @@
 package dev.seaworthy.bench.node;
 
+import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RequestOp;
 import dev.seaworthy.etcd.TxnRequest;
+import dev.seaworthy.etcd.TxnResponse;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchGrpc;
 import dev.seaworthy.etcd.WatchRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
+import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
@@ -19,6 +23,7 @@ import java.util.function.IntFunction;
 final class StoreLoad {
     static final ByteString VALUE = ByteString.copyFromUtf8("v".repeat(100));
     private static final int PUTS_PER_TRANSACTION = 100;
+    private static final int TRANSACTIONS_IN_FLIGHT = 16;
     private static final long WATCH_TIMEOUT_MINUTES = 10;
 
     private StoreLoad() {}
@@ -43,16 +48,20 @@ final class StoreLoad {
 
     /** Sends the puts with numbers {@code from} to {@code to}, exclusive. Returns the last revision. */
     static long put(Channel channel, IntFunction<PutRequest.Builder> put, int from, int to) {
+        ArrayDeque<Future<TxnResponse>> pending = new ArrayDeque<>();
         long revision = 0;
         for (int first = from; first < to; first += PUTS_PER_TRANSACTION) {
             TxnRequest.Builder transaction = TxnRequest.newBuilder();
             for (int i = first; i < Math.min(to, first + PUTS_PER_TRANSACTION); i++) {
                 transaction.addSuccess(RequestOp.newBuilder().setRequestPut(put.apply(i)));
             }
-            revision = KVGrpc.newBlockingStub(channel)
-                    .txn(transaction.build())
-                    .getHeader()
-                    .getRevision();
+            pending.add(KVGrpc.newFutureStub(channel).txn(transaction.build()));
+            int pendingMax = first + PUTS_PER_TRANSACTION < to ? TRANSACTIONS_IN_FLIGHT : 0;
+            while (pending.size() > pendingMax) {
+                revision = Math.max(
+                        revision,
+                        Futures.getUnchecked(pending.remove()).getHeader().getRevision());
+            }
         }
         return revision;
     }
