@@ -29,6 +29,9 @@ final class MonitoredMachine implements StateMachine, IncrementalWork, Digested 
     /** The property that a state machine which shares arrays leaves the bytes of its commands as they are. */
     static final String SHARED_ARRAYS = "SharedArrays";
 
+    /** The property that a query leaves the state as it is. */
+    static final String READ_ONLY_QUERY = "ReadOnlyQuery";
+
     private final StateMachine inner;
     private final IncrementalWork work;
     private final Digested digested;
@@ -100,6 +103,25 @@ final class MonitoredMachine implements StateMachine, IncrementalWork, Digested 
 
     @Override
     public byte[] query(byte[] query) {
+        // The description is a snapshot, which a state without a digest of its own needs anyway.
+        StateDescription described = digested == null ? describe() : null;
+        StateDigest before = digested == null ? null : digested.digest();
+        byte[] answer = answerQuery(query);
+        if (digested != null
+                ? !before.equals(digested.digest())
+                : !Arrays.equals(described.content(), describe().content())) {
+            sink.report(
+                    READ_ONLY_QUERY,
+                    "QUERY_CHANGED_STATE",
+                    "a query changed the state of ",
+                    place,
+                    ", which only apply may do, because queries are not replicated",
+                    described == null ? "" : describe().insteadOf(described));
+        }
+        return answer;
+    }
+
+    private byte[] answerQuery(byte[] query) {
         try {
             return answer(inner.query(query), "query");
         } catch (Exception | StackOverflowError e) {

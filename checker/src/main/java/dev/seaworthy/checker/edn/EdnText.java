@@ -35,6 +35,8 @@ public final class EdnText {
             text.append("nil");
         } else if (value instanceof String string) {
             string(text, string);
+        } else if (value instanceof Record && !(value instanceof Keyword)) {
+            string(text, value.toString());
         } else if (value instanceof List<?> list) {
             text.append('[');
             for (int i = 0; i < list.size(); i++) {

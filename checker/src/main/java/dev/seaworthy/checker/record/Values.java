@@ -2,6 +2,7 @@ package dev.seaworthy.checker.record;
 
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.edn.Unordered;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -17,7 +18,8 @@ public final class Values {
     /**
      * Converts a value to the types that histories support. Whole numbers become {@link Long}, floating-point numbers
      * {@link Double}, characters strings, and enums keywords. Collections and arrays become lists, and equal sets equal
-     * lists. An {@link Optional} becomes its value or null.
+     * lists. An {@link Optional} becomes its value or null. A record stays as it is, so it must be immutable, and have
+     * no array, which {@code equals} compares by identity.
      *
      * @throws IllegalArgumentException if the type is not supported
      */
@@ -54,8 +56,19 @@ public final class Values {
         if (value instanceof Object[] array) {
             return list(Arrays.asList(array));
         }
+        if (value instanceof Record) {
+            for (RecordComponent component : value.getClass().getRecordComponents()) {
+                if (component.getType().isArray()) {
+                    throw new IllegalArgumentException("the component " + component.getName() + " of "
+                            + value.getClass().getSimpleName()
+                            + " is an array, which equals compares by identity: use a string or a list");
+                }
+            }
+            return value;
+        }
         throw new IllegalArgumentException(
-                "histories hold numbers, strings, booleans, enums and lists of these, not a " + value.getClass());
+                "histories hold numbers, strings, booleans, enums, records and lists of these, not a "
+                        + value.getClass());
     }
 
     private static List<Object> list(Collection<?> values) {

@@ -29,6 +29,13 @@ final class ApplyOracle {
     private final EntryTree tree;
     private final CommitOracle commits;
     private final long[] applied;
+
+    /** By node, the index of the snapshot from which its state stems; 0 if it has applied every entry. */
+    private final long[] restoredIndexes;
+
+    /** By index, the same for the node that applied it first. */
+    private long[] firstRestoredIndexes = new long[INITIAL_CAPACITY];
+
     private byte[][] results = new byte[INITIAL_CAPACITY][];
     private long[] digestsHigh = new long[INITIAL_CAPACITY];
     private long[] digestsLow = new long[INITIAL_CAPACITY];
@@ -39,11 +46,13 @@ final class ApplyOracle {
         this.tree = ghost.tree();
         this.commits = commits;
         applied = new long[ghost.nodes() + 1];
+        restoredIndexes = new long[ghost.nodes() + 1];
     }
 
     /** The node's state machine is new; if there is a snapshot, it is yet to be restored. */
     void started(int node) {
         applied[node] = 0;
+        restoredIndexes[node] = 0;
     }
 
     /** The index of the last entry that the node's state machine has applied. */
@@ -65,6 +74,7 @@ final class ApplyOracle {
                     index(applied[node]));
         }
         applied[node] = index;
+        restoredIndexes[node] = index;
         compareState(node, index, digestHigh, digestLow, "restored a snapshot of index " + index);
     }
 
@@ -144,6 +154,7 @@ final class ApplyOracle {
         reserve(index);
         if (firstAppliedBy[index] == 0) {
             firstAppliedBy[index] = node;
+            firstRestoredIndexes[index] = restoredIndexes[node];
             results[index] = result;
             digestsHigh[index] = digestHigh;
             digestsLow[index] = digestLow;
@@ -188,7 +199,21 @@ final class ApplyOracle {
         return false;
     }
 
+    /** Equal snapshots can hide a field that they omit, so a restore on one side only is the first suspect. */
     private Sentence differs(int node, int index) {
+        long own = restoredIndexes[node];
+        long other = firstRestoredIndexes[index];
+        return own == other
+                ? sameEntries(node, index)
+                : Sentence.of(
+                        node(own > other ? node : firstAppliedBy[index]),
+                        " was restored from the snapshot of ",
+                        index(Math.max(own, other)),
+                        ", so snapshot or restore may omit a field: ",
+                        sameEntries(node, index));
+    }
+
+    private Sentence sameEntries(int node, int index) {
         int first = firstAppliedBy[index];
         return node == first
                 ? Sentence.of(node(node), " applied the entries up to ", index(index), " again, and this time it")
@@ -219,6 +244,7 @@ final class ApplyOracle {
             digestsHigh = Arrays.copyOf(digestsHigh, capacity);
             digestsLow = Arrays.copyOf(digestsLow, capacity);
             firstAppliedBy = Arrays.copyOf(firstAppliedBy, capacity);
+            firstRestoredIndexes = Arrays.copyOf(firstRestoredIndexes, firstAppliedBy.length);
         }
     }
 }

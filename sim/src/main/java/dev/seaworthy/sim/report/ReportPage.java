@@ -9,6 +9,7 @@ import dev.seaworthy.sim.event.RunEnded;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.Trigger;
 import dev.seaworthy.sim.shrink.FaultNecessity;
+import dev.seaworthy.sim.story.RecentCalls;
 import dev.seaworthy.sim.story.Story;
 import dev.seaworthy.sim.story.TracedRun;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Renders a run as one self-contained HTML file. The verdict, the story and the faults are plain text; scripts draw the
@@ -39,9 +41,22 @@ public final class ReportPage {
      * @param model the model that judges the answers to clients
      */
     public static String of(Recording recording, RunFindings findings, Model<?> model) {
+        return of(recording, findings, model, false);
+    }
+
+    /** The page of a run of a user's state machine, which lists the last calls before the steps of the protocol. */
+    public static String withCallsFirst(Recording recording, RunFindings findings, Model<?> model) {
+        return of(recording, findings, model, true);
+    }
+
+    private static String of(Recording recording, RunFindings findings, Model<?> model, boolean listsCalls) {
         Optional<HistoryConflict> conflict =
                 findings.violation().isPresent() ? HistoryConflict.in(recording, model) : Optional.empty();
-        return page(recording, conflict, findings.violation().isPresent() ? timed(recording, findings) : findings);
+        return page(
+                recording,
+                conflict,
+                findings.violation().isPresent() ? timed(recording, findings) : findings,
+                listsCalls);
     }
 
     /** Sets the time of a crash, which the run does not know, to that of the last event. */
@@ -61,7 +76,8 @@ public final class ReportPage {
                 findings.taken());
     }
 
-    private static String page(Recording recording, Optional<HistoryConflict> conflict, RunFindings findings) {
+    private static String page(
+            Recording recording, Optional<HistoryConflict> conflict, RunFindings findings, boolean listsCalls) {
         TracedRun run = new TracedRun(findings.violation(), recording.run());
         List<Story.Step> steps = Story.steps(run);
         String style = PageTemplate.resource(ReportPage.class, "report.css");
@@ -75,6 +91,7 @@ public final class ReportPage {
         parts.put("verdict", verdict(findings, recording));
         parts.put("headline", PageTemplate.escape(VerdictFacts.headline(recording, findings)));
         parts.put("facts", VerdictFacts.rows(recording, findings, conflict));
+        parts.put("calls", calls(listsCalls ? RecentCalls.of(run) : List.of()));
         parts.put("story", story(steps, findings));
         parts.put("faults", faults(findings));
         parts.put("taken", removedFaults(findings));
@@ -126,6 +143,17 @@ public final class ReportPage {
         return violation.property().equals(CrashViolation.PROPERTY)
                 ? "the run crashed"
                 : violation.property() + " is violated";
+    }
+
+    private static String calls(List<String> calls) {
+        return calls.isEmpty()
+                ? ""
+                : calls.stream()
+                        .map(call -> "<li>" + PageTemplate.escape(call) + "</li>\n")
+                        .collect(Collectors.joining(
+                                "",
+                                "<section class=\"calls\" aria-label=\"The last calls\"><h2>The last calls</h2><ul>\n",
+                                "</ul></section>\n"));
     }
 
     private static String story(List<Story.Step> steps, RunFindings findings) {

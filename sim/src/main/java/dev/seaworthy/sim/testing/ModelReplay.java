@@ -106,9 +106,16 @@ final class ModelReplay<S> implements Specification {
     }
 
     private S step(S state, Operation operation, long index) {
-        return model instanceof TimedModel<S> timed
-                ? timed.step(state, operation, timeAt(index))
-                : model.step(state, operation);
+        try {
+            return model instanceof TimedModel<S> timed
+                    ? timed.step(state, operation, timeAt(index))
+                    : model.step(state, operation);
+        } catch (RuntimeException e) {
+            throw new InvalidTestException(
+                    "the model " + model.name() + " threw " + e + " at " + operation.function() + " with the answer "
+                            + operation.output() + "; to reject an answer, it must return null",
+                    e);
+        }
     }
 
     /** What a state machine that has applied the log up to {@code index} knows of the time. */
@@ -127,8 +134,8 @@ final class ModelReplay<S> implements Specification {
         Operation operation = new Operation(
                 0, asked.client(), asked.function(), asked.key(), asked.input(), observed.value(), 0, 1, Outcome.OK);
         model.objectionTo(operation).ifPresent(objection -> {
-            throw new IllegalArgumentException(
-                    "the model " + model.name() + " does not understand " + asked + ": " + objection);
+            throw new InvalidTestException(
+                    "the model " + model.name() + " does not understand " + asked + ": " + objection, null);
         });
         return operation;
     }

@@ -2,7 +2,6 @@ package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
-import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
@@ -250,15 +249,17 @@ public final class Simulation {
     public Optional<Failure> replay(Scenario scenario) {
         requireWorkload();
         ScenarioRun[] last = new ScenarioRun[1];
-        TracedRun run = TracedRun.of(
-                (again, listener) ->
-                        CrashViolation.orViolation(new Plain(started -> last[0] = started), again, listener),
-                scenario);
+        Plain simulator = new Plain(started -> last[0] = started);
+        TracedRun run =
+                TracedRun.of((again, listener) -> CrashViolation.orViolation(simulator, again, listener), scenario);
+        if (simulator.mistake != null) {
+            throw simulator.mistake;
+        }
         return run.violation()
                 .map(violation -> new Failure(
                         scenario.seed(),
                         violation,
-                        Story.of(run),
+                        subject instanceof UserSubject ? FailureStory.of(run, violation) : Story.of(run),
                         scenario,
                         last[0] == null ? History.builder().build() : last[0].history()));
     }
@@ -287,8 +288,9 @@ public final class Simulation {
                 .map(found -> FaultNecessity.ofFaults(runs(), failure.scenario(), found))
                 .orElse(List.of());
         RunFindings findings = new RunFindings(failure.scenario(), violation, command, null, needs, List.of());
-        Model<?> model = subject instanceof UserSubject user ? StampedModel.ifTimed(user.model()) : Models.keyValue();
-        return ReportPage.of(recorder.recording(), findings, model);
+        return subject instanceof UserSubject user
+                ? ReportPage.withCallsFirst(recorder.recording(), findings, StampedModel.ifTimed(user.model()))
+                : ReportPage.of(recorder.recording(), findings);
     }
 
     /**
@@ -361,6 +363,9 @@ public final class Simulation {
     private final class Plain implements Simulator {
         private final Consumer<ScenarioRun> start;
 
+        /** Kept, because the callers turn every exception into a violation. */
+        private InvalidTestException mistake;
+
         private Plain(Consumer<ScenarioRun> start) {
             this.start = start;
         }
@@ -374,7 +379,12 @@ public final class Simulation {
         public RunResult run(Scenario scenario, RunSink listener) {
             ScenarioRun run = new ScenarioRun(scenario, subject, listener);
             start.accept(run);
-            return run.run();
+            try {
+                return run.run();
+            } catch (InvalidTestException e) {
+                mistake = e;
+                throw e;
+            }
         }
     }
 

@@ -58,10 +58,17 @@ record UserOperation(int client, long number, boolean local, Call call) implemen
      * @throws IllegalArgumentException if the call cannot decode it
      */
     ObservedAnswer decodeAnswer(byte[] result) {
+        Object decoded;
         try {
-            return new ObservedAnswer(Values.plain(call.answer().apply(result)));
+            decoded = call.answer().apply(result);
         } catch (RuntimeException e) {
             throw new IllegalArgumentException("its " + result.length + " bytes cannot be read: " + e, e);
+        }
+        try {
+            return new ObservedAnswer(Values.plain(decoded));
+        } catch (IllegalArgumentException e) {
+            throw new InvalidTestException(
+                    "decode the answer to " + describe() + " as another type: " + e.getMessage(), e);
         }
     }
 

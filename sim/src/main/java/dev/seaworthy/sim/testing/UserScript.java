@@ -33,9 +33,14 @@ final class UserScript implements Script {
         if (closingNumber >= 0) {
             return new UserOperation(client, number, false, closing.get((int) closingNumber));
         }
-        Call call = workload.next(new Turn(client, number, lastAnswer, draws));
+        Call call;
+        try {
+            call = workload.next(new Turn(client, number, lastAnswer, draws));
+        } catch (RuntimeException e) {
+            throw new InvalidTestException("the workload threw " + e, e);
+        }
         if (call == null) {
-            throw new IllegalStateException("the workload has nothing for c" + client + " to ask, but null");
+            throw new InvalidTestException("the workload returned null instead of a call for c" + client, null);
         }
         boolean local = !call.command() && draws.chance(spec.localPpm(), RandomStream.OPERATION, client, number, LOCAL);
         return new UserOperation(client, number, local, call);

@@ -316,6 +316,8 @@ class SimulationTest {
         Failure failure = first(simulation);
         assertEquals("ValidAnswer", failure.property());
         assertTrue(failure.violation().story().contains("no digits"), failure::toString);
+        assertEquals(
+                "1 of 1 seeds failed; the first:\n" + failure, simulation.run().toString());
     }
 
     @Test
@@ -336,10 +338,9 @@ class SimulationTest {
                 .workload(turn -> Call.command("increase", CountingMachine.bytes(1)))
                 .model(Models.counter())
                 .seeds(1, 1);
-        SimulationResult result = simulation.run();
-        Failure failure = result.failures().get(0);
-        assertTrue(failure.violation().story().contains("does not understand"), failure::toString);
-        assertEquals("1 of 1 seeds failed; the first:\n" + failure, result.toString());
+        String message =
+                assertThrows(InvalidTestException.class, simulation::run).getMessage();
+        assertTrue(message.contains("does not understand"), message);
     }
 
     @Test
