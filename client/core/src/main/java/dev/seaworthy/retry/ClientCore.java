@@ -58,8 +58,26 @@ public final class ClientCore {
      * @return the number of the request
      */
     public long execute(long nowNanos, byte[] command, long deadlineNanos) {
+        return execute(nowNanos, command, 1, deadlineNanos);
+    }
+
+    /** The same for a command whose format has this version. It is refused if the cluster's version is lower. */
+    public long execute(long nowNanos, byte[] command, int version, long deadlineNanos) {
         scheduler.advanceTo(nowNanos);
-        return commands.execute(command, deadlineNanos);
+        return commands.execute(command, version, deadlineNanos);
+    }
+
+    /**
+     * Waits for a subscriber's next page of events, without a deadline, and advances its cursor. The value of the
+     * outcome is a {@link StoreReply.EventPage}. The first page does not wait for events, and establishes the
+     * subscription.
+     *
+     * @param cursor must have no other pending request
+     * @return the number of the request
+     */
+    public long awaitEvents(long nowNanos, EventCursor cursor) {
+        scheduler.advanceTo(nowNanos);
+        return cursor.requestPage(scheduler);
     }
 
     /**

@@ -26,8 +26,8 @@ final class ClientSession {
         return next++;
     }
 
-    MemberCall.Execute call(long sequence, byte[] command) {
-        return new MemberCall.Execute(id, sequence, unanswered.first(), command);
+    MemberCall.Execute call(long sequence, byte[] command, int version) {
+        return new MemberCall.Execute(id, sequence, unanswered.first(), command, version);
     }
 
     /** The answer for this sequence has arrived, or is no longer wanted. */

@@ -10,6 +10,8 @@ public enum FailureKind {
     PERMANENT,
     /** The lease that the call names does not exist. */
     LEASE_NOT_FOUND,
+    /** The sequence number that the call names is outside the retained events. */
+    EVENTS_UNAVAILABLE,
     /** The state of the store or the setup of the member does not allow the call. */
     PRECONDITION;
 
@@ -24,6 +26,8 @@ public enum FailureKind {
             return new MemberReply.TokenRejected(reason);
         } else if (this == LEASE_NOT_FOUND && call instanceof StoreCall.Revoke revoke) {
             return new StoreReply.LeaseState(0, revoke.leaseId(), 0);
+        } else if (this == EVENTS_UNAVAILABLE && call instanceof StoreCall.AwaitEvents) {
+            return new StoreReply.EventsUnavailable(0, reason);
         } else if (allowsRetry(call, notExecuted)) {
             return new MemberReply.Failed(notExecuted, reason);
         }
@@ -31,7 +35,7 @@ public enum FailureKind {
     }
 
     private boolean allowsRetry(MemberCall call, boolean notExecuted) {
-        if (call instanceof StoreCall.Watch) {
+        if (call instanceof StoreCall.Watch || call instanceof StoreCall.AwaitEvents) {
             return this != PERMANENT;
         } else if (call instanceof StoreCall) {
             return this == TRANSIENT;

@@ -11,8 +11,15 @@ public sealed interface MemberCall permits MemberCall.Open, MemberCall.Execute, 
      * @param sequence the client's number for the command, at least 1; the same in each attempt
      * @param firstUnanswered the smallest sequence whose answer the client still wants; smaller ones that were not
      *     executed never will be
+     * @param version the version of the command's format
      */
-    record Execute(SessionId session, long sequence, long firstUnanswered, byte[] command) implements MemberCall {}
+    record Execute(SessionId session, long sequence, long firstUnanswered, byte[] command, int version)
+            implements MemberCall {
+        /** A command of version 1. */
+        public Execute(SessionId session, long sequence, long firstUnanswered, byte[] command) {
+            this(session, sequence, firstUnanswered, command, 1);
+        }
+    }
 
     /**
      * Reads the state.

@@ -17,6 +17,9 @@ public sealed interface RequestOutcome {
     /** A watch cannot continue, because the store has only the events from this revision on. */
     record Compacted(long compactRevision, String reason) implements Failure {}
 
+    /** A subscription cannot continue without a gap. */
+    record EventsMissed(String reason) implements Failure {}
+
     /** It was not executed, and would be refused again. */
     record Refused(String reason) implements Failure {}
 

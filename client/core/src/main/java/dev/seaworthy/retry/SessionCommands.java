@@ -23,9 +23,9 @@ final class SessionCommands {
         this.scheduler = scheduler;
     }
 
-    long execute(byte[] command, long deadlineNanos) {
+    long execute(byte[] command, int version, long deadlineNanos) {
         PendingRequest request =
-                scheduler.register(RetryPolicy.DEDUPLICATED_WRITE, new Command(command), deadlineNanos);
+                scheduler.register(RetryPolicy.DEDUPLICATED_WRITE, new Command(command, version), deadlineNanos);
         enqueue(request);
         admit();
         return request.id;
@@ -87,13 +87,15 @@ final class SessionCommands {
 
     private final class Command implements Operation {
         private final byte[] bytes;
+        private final int version;
         /** Null while the command waits for a session. */
         private ClientSession session;
 
         private long sequence;
 
-        Command(byte[] bytes) {
+        Command(byte[] bytes, int version) {
             this.bytes = bytes;
+            this.version = version;
         }
 
         void join(ClientSession open) {
@@ -110,7 +112,7 @@ final class SessionCommands {
 
         @Override
         public MemberCall nextCall(PendingRequest request) {
-            return session.call(sequence, bytes);
+            return session.call(sequence, bytes, version);
         }
 
         @Override

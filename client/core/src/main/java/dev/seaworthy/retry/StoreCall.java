@@ -27,4 +27,13 @@ public sealed interface StoreCall extends MemberCall {
      * @param startRevision 0 for the changes after the member's current revision
      */
     record Watch(Object keys, long startRevision) implements StoreCall {}
+
+    /**
+     * Waits for events of the state machine, and fails if the member has no leader. Answered with
+     * {@link StoreReply.EventPage}.
+     *
+     * @param from the first sequence number that is wanted; 0 for the events after this call
+     * @param waitNanos after how long the member is to answer without events
+     */
+    record AwaitEvents(String topic, long from, long waitNanos) implements StoreCall {}
 }

@@ -37,4 +37,10 @@ public sealed interface StoreReply extends MemberReply {
 
     /** The member has cancelled a watch, because it has only the events from this revision on. */
     record Compacted(long clusterId, long compactRevision) implements StoreReply {}
+
+    /** All events of a topic from the requested sequence number up to {@code next}, in the transport's form. */
+    record EventPage(long clusterId, long next, Object events) implements StoreReply {}
+
+    /** The member cannot continue at the requested sequence number. */
+    record EventsUnavailable(long clusterId, String reason) implements StoreReply {}
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** What a public client runs on: connections, the loop, a bound on pending requests, and a pool for callbacks. */
@@ -53,9 +54,25 @@ final class ClientRuntime {
         return loop;
     }
 
-    CompletableFuture<byte[]> execute(byte[] command, Duration timeout) {
+    CompletableFuture<byte[]> execute(byte[] command, int version, Duration timeout) {
+        if (version < 1) {
+            throw new IllegalArgumentException("the version of a command is at least 1, not " + version);
+        }
         byte[] copy = command.clone();
-        return submitToStateMachine(copy.length, timeout, (core, now, deadline) -> core.execute(now, copy, deadline));
+        return submitToStateMachine(
+                copy.length, timeout, (core, now, deadline) -> core.execute(now, copy, version, deadline));
+    }
+
+    Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
+        return RemoteSubscription.start(loop, topic, 0, listener, toException);
+    }
+
+    Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
+        if (fromSequence < 1) {
+            throw new IllegalArgumentException(
+                    "sequence numbers begin at 1, not " + fromSequence + ": omit it to subscribe from now");
+        }
+        return RemoteSubscription.start(loop, topic, fromSequence, listener, toException);
     }
 
     CompletableFuture<byte[]> query(byte[] query, boolean stale, Duration timeout) {

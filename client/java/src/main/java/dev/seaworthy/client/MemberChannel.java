@@ -6,6 +6,7 @@ import dev.seaworthy.etcd.MemberListRequest;
 import dev.seaworthy.etcd.machine.CloseRequest;
 import dev.seaworthy.etcd.machine.ExecuteRequest;
 import dev.seaworthy.etcd.machine.ExecuteResponse;
+import dev.seaworthy.etcd.machine.ExecuteVersionedRequest;
 import dev.seaworthy.etcd.machine.OpenRequest;
 import dev.seaworthy.etcd.machine.OpenResponse;
 import dev.seaworthy.etcd.machine.QueryRequest;
@@ -103,7 +104,14 @@ public final class MemberChannel {
                     .setFirstUnanswered(execute.firstUnanswered())
                     .setCommand(UnsafeByteOperations.unsafeWrap(execute.command()))
                     .build();
-            return attempt(call, StateMachineGrpc.getExecuteMethod(), request, this::fromExecuteResponse);
+            if (execute.version() == 1) {
+                return attempt(call, StateMachineGrpc.getExecuteMethod(), request, this::fromExecuteResponse);
+            }
+            ExecuteVersionedRequest versioned = ExecuteVersionedRequest.newBuilder()
+                    .setRequest(request)
+                    .setVersion(execute.version())
+                    .build();
+            return attempt(call, StateMachineGrpc.getExecuteVersionedMethod(), versioned, this::fromExecuteResponse);
         }
         if (call instanceof MemberCall.Query query) {
             QueryRequest request = QueryRequest.newBuilder()

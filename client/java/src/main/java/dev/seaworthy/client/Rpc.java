@@ -8,6 +8,9 @@ import dev.seaworthy.etcd.SeaworthyRenewRequest;
 import dev.seaworthy.etcd.election.CampaignRequest;
 import dev.seaworthy.etcd.election.CampaignResponse;
 import dev.seaworthy.etcd.election.ElectionGrpc;
+import dev.seaworthy.etcd.machine.AwaitEventsRequest;
+import dev.seaworthy.etcd.machine.AwaitEventsResponse;
+import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.StoreCall;
 import dev.seaworthy.retry.StoreReply;
@@ -15,6 +18,7 @@ import dev.seaworthy.retry.StoreReply.LeaseState;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -48,6 +52,8 @@ public record Rpc<Q, R>(MethodDescriptor<Q, R> method, Q request, boolean requir
             return (Rpc<?, ?>) unary.request();
         } else if (call instanceof StoreCall.Watch watch) {
             return ((WatchSubscription) watch.keys()).from(watch.startRevision());
+        } else if (call instanceof StoreCall.AwaitEvents events) {
+            return awaitEvents(events);
         } else if (call instanceof StoreCall.Grant grant) {
             return grant(grant.ttlSeconds());
         } else if (call instanceof StoreCall.Renew renew) {
@@ -56,6 +62,18 @@ public record Rpc<Q, R>(MethodDescriptor<Q, R> method, Q request, boolean requir
             return revoke(revoke.leaseId());
         }
         return acquire((StoreCall.Acquire) call);
+    }
+
+    private static Rpc<?, ?> awaitEvents(StoreCall.AwaitEvents call) {
+        AwaitEventsRequest request = AwaitEventsRequest.newBuilder()
+                .setTopic(call.topic())
+                .setFromSequence(call.from())
+                .setWaitMillis(TimeUnit.NANOSECONDS.toMillis(call.waitNanos()))
+                .build();
+        Function<AwaitEventsResponse, MemberReply> toReply =
+                page -> new StoreReply.EventPage(page.getHeader().getClusterId(), page.getNextSequence(), page);
+        return withReplyMapper(StateMachineGrpc.getAwaitEventsMethod(), request, toReply)
+                .requiringLeader();
     }
 
     private static Rpc<?, ?> grant(long ttlSeconds) {

@@ -169,7 +169,22 @@ public final class SeaworthyClient implements AutoCloseable {
 
     /** Executes a command of your state machine, like {@link StateMachineClient#execute(byte[])}. */
     public CompletableFuture<byte[]> execute(byte[] command) {
-        return runtime.execute(command, timeout);
+        return execute(command, 1);
+    }
+
+    /** Executes a command of a later version, like {@link StateMachineClient#execute(byte[], int)}. */
+    public CompletableFuture<byte[]> execute(byte[] command, int version) {
+        return runtime.execute(command, version, timeout);
+    }
+
+    /** Subscribes to your state machine's events, like {@link StateMachineClient#subscribe(String, Consumer)}. */
+    public Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
+        return runtime.subscribe(topic, listener);
+    }
+
+    /** Resumes a subscription, like {@link StateMachineClient#subscribe(String, long, Consumer)}. */
+    public Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
+        return runtime.subscribe(topic, fromSequence, listener);
     }
 
     /** Reads your state machine linearizably, like {@link StateMachineClient#query(byte[])}. */

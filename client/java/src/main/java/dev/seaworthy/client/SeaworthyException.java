@@ -18,11 +18,13 @@ public final class SeaworthyException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final Kind kind;
+    private final boolean missedEvents;
     private final long compactRevision;
 
     SeaworthyException(RequestOutcome.Failure failure) {
         super(messageOf(failure, "request"));
         kind = kindOf(failure);
+        missedEvents = failure instanceof RequestOutcome.EventsMissed;
         compactRevision = failure instanceof RequestOutcome.Compacted compacted ? compacted.compactRevision() : 0;
     }
 
@@ -53,5 +55,10 @@ public final class SeaworthyException extends Exception {
     /** If a watch has ended because its next events were compacted: the oldest revision that can still be watched. */
     public OptionalLong compactRevision() {
         return compactRevision == 0 ? OptionalLong.empty() : OptionalLong.of(compactRevision);
+    }
+
+    /** Whether a {@link Subscription} could not continue without a gap. Subscribe from now, then query the state. */
+    public boolean hasMissedEvents() {
+        return missedEvents;
     }
 }

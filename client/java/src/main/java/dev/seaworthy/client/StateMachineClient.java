@@ -2,6 +2,7 @@ package dev.seaworthy.client;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Sends commands and queries to your state machine in a cluster. Finds the leader and follows it, and sends a command
@@ -50,7 +51,49 @@ public final class StateMachineClient implements AutoCloseable {
      * @throws IllegalArgumentException if the timeout is not positive
      */
     public CompletableFuture<byte[]> execute(byte[] command, Duration timeout) {
-        return runtime.execute(command, timeout);
+        return execute(command, 1, timeout);
+    }
+
+    /**
+     * Like {@link #execute(byte[])}, for a command whose format has this version. It is refused until the state
+     * machines of all members support that version.
+     *
+     * @throws IllegalArgumentException if the version is not positive
+     */
+    public CompletableFuture<byte[]> execute(byte[] command, int version) {
+        return execute(command, version, defaultTimeout);
+    }
+
+    /**
+     * Like {@link #execute(byte[], int)}, with a timeout for the whole request, including retries.
+     *
+     * @throws IllegalArgumentException if the version or the timeout is not positive
+     */
+    public CompletableFuture<byte[]> execute(byte[] command, int version, Duration timeout) {
+        return runtime.execute(command, version, timeout);
+    }
+
+    /**
+     * Subscribes to the events that the state machine publishes to a topic from now on. Wait for
+     * {@link Subscription#started} before you query the state that they change.
+     *
+     * @param topic at most 1,024 characters; a longer one is refused
+     * @param listener gets one event at a time, in order, on a thread of the client. It may block, which delays only
+     *     this subscription
+     */
+    public Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
+        return runtime.subscribe(topic, listener);
+    }
+
+    /**
+     * Like {@link #subscribe(String, Consumer)}, beginning with retained events.
+     *
+     * @param fromSequence the first sequence number that is wanted, such as the {@link Subscription#nextSequence} of an
+     *     earlier subscription to the same cluster
+     * @throws IllegalArgumentException if it is not positive
+     */
+    public Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
+        return runtime.subscribe(topic, fromSequence, listener);
     }
 
     /**

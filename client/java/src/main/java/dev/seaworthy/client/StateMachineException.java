@@ -20,14 +20,21 @@ public final class StateMachineException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final Kind kind;
+    private final boolean missedEvents;
 
     StateMachineException(RequestOutcome.Failure failure) {
         super(SeaworthyException.messageOf(failure, "command"));
         kind = Kind.valueOf(SeaworthyException.kindOf(failure).name());
+        missedEvents = failure instanceof RequestOutcome.EventsMissed;
     }
 
     /** What is known about the request. */
     public Kind kind() {
         return kind;
+    }
+
+    /** Whether a {@link Subscription} could not continue without a gap. Subscribe from now, then query the state. */
+    public boolean hasMissedEvents() {
+        return missedEvents;
     }
 }

@@ -3,6 +3,7 @@ package dev.seaworthy.client;
 import dev.seaworthy.retry.FailureKind;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.StoreCall;
 import io.grpc.Status;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.util.Objects;
@@ -32,6 +33,11 @@ final class StatusTable {
 
     /** @param notExecuted whether the attempt was certainly not executed */
     static MemberReply replyTo(MemberCall call, String address, Status status, boolean notExecuted) {
+        boolean isNewCall = call instanceof StoreCall.AwaitEvents
+                || call instanceof MemberCall.Execute execute && execute.version() > 1;
+        if (isNewCall && status.getCode() == Status.Code.UNIMPLEMENTED) {
+            return new MemberReply.Refused(address + " runs a release without events and versions: upgrade it");
+        }
         return classify(status).replyTo(call, notExecuted, address + ": " + describe(status));
     }
 
@@ -43,6 +49,8 @@ final class StatusTable {
             return FailureKind.TOKEN_REJECTED;
         } else if (text.equals(LEASE_NOT_FOUND)) {
             return FailureKind.LEASE_NOT_FOUND;
+        } else if (status.getCode() == Status.Code.OUT_OF_RANGE && text.startsWith("events: ")) {
+            return FailureKind.EVENTS_UNAVAILABLE;
         } else if (PERMANENT.contains(status.getCode()) || status.getCause() instanceof OutOfMemoryError) {
             return FailureKind.PERMANENT;
         } else if (text.equals(TOO_MANY_REQUESTS) || (TRANSIENT.contains(status.getCode()) && !isLockRefusal)) {

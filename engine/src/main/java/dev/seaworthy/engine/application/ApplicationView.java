@@ -14,9 +14,9 @@ public record ApplicationView(int version, TimerTable timers, EventLog events) i
     /** The state before the first command. */
     public static final ApplicationView INITIAL = new ApplicationView(1, TimerTable.EMPTY, EventLog.EMPTY);
 
-    /** Whether this equals {@link #INITIAL}, so that release 0.2.0 could hold the application's state. */
+    /** Whether there never was an upgrade, a timer or an event, so that release 0.2.0 could apply the log. */
     public boolean isInitial() {
-        return version == 1 && timers.size() == 0 && events.next() == 1;
+        return version == 1 && !timers.wasUsed() && events.next() == 1;
     }
 
     ApplicationView withTimers(TimerTable changed) {

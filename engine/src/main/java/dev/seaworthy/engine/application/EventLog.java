@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 
@@ -29,14 +30,20 @@ public final class EventLog {
      */
     public record Page(List<Event> events, long next) {}
 
-    static final EventLog EMPTY = new EventLog(SortedTree.empty(Long::compare), 1, 0);
+    static final EventLog EMPTY = new EventLog(
+            SortedTree.empty(Long::compare),
+            SortedTree.empty(Comparator.comparing(Event::topic).thenComparingLong(Event::sequence)),
+            1,
+            0);
 
     private final SortedTree<Long, Event> events;
+    private final SortedTree<Event, Event> byTopic;
     private final long next;
     private final long bytes;
 
-    private EventLog(SortedTree<Long, Event> events, long next, long bytes) {
+    private EventLog(SortedTree<Long, Event> events, SortedTree<Event, Event> byTopic, long next, long bytes) {
         this.events = events;
+        this.byTopic = byTopic;
         this.next = next;
         this.bytes = bytes;
     }
@@ -52,40 +59,51 @@ public final class EventLog {
     }
 
     /**
-     * Reads the events of a topic.
+     * Reads the events of a topic. Takes no time for those of other topics.
      *
      * @param from not before {@link #first}; may be after {@link #next}
      * @param bytesMax ends the page after the event that reaches this footprint
      */
     public Page read(String topic, long from, long bytesMax) {
         List<Event> found = new ArrayList<>();
-        long position = from;
         long foundBytes = 0;
-        for (Iterator<SortedTree.Entry<Long, Event>> it = events.from(from); it.hasNext() && foundBytes < bytesMax; ) {
+        for (Iterator<SortedTree.Entry<Event, Event>> it = byTopic.from(new Event(from, topic, null)); it.hasNext(); ) {
             Event event = it.next().value();
-            position = event.sequence() + 1;
-            if (event.topic().equals(topic)) {
-                found.add(event);
-                foundBytes += event.footprint();
+            if (!event.topic().equals(topic)) {
+                break;
             }
+            if (foundBytes >= bytesMax) {
+                return new Page(found, event.sequence());
+            }
+            found.add(event);
+            foundBytes += event.footprint();
         }
-        return new Page(found, position);
+        return new Page(found, Math.max(from, next));
+    }
+
+    /** The event with this sequence number; null if it is not retained. */
+    public Event get(long sequence) {
+        return events.get(sequence);
     }
 
     EventLog with(String topic, byte[] payload) {
         Event event = new Event(next, topic, payload);
-        return new EventLog(events.with(next, event), next + 1, bytes + event.footprint());
+        return new EventLog(events.with(next, event), byTopic.with(event, event), next + 1, bytes + event.footprint());
     }
 
     EventLog trimmedTo(ApplicationLimits limits) {
-        SortedTree<Long, Event> kept = events;
-        long keptBytes = bytes;
-        while (kept.size() > limits.eventsMax() || kept.size() > 1 && keptBytes > limits.eventBytesMax()) {
-            Event oldest = kept.first().value();
-            kept = kept.without(oldest.sequence());
-            keptBytes -= oldest.footprint();
+        EventLog kept = this;
+        while (kept.events.size() > limits.eventsMax()
+                || kept.events.size() > 1 && kept.bytes > limits.eventBytesMax()) {
+            kept = kept.withoutOldest();
         }
-        return new EventLog(kept, next, keptBytes);
+        return kept;
+    }
+
+    private EventLog withoutOldest() {
+        Event oldest = events.first().value();
+        return new EventLog(
+                events.without(oldest.sequence()), byTopic.without(oldest), next, bytes - oldest.footprint());
     }
 
     void writeTo(DataOutputStream out) throws IOException {
@@ -98,7 +116,7 @@ public final class EventLog {
     }
 
     static EventLog read(DataInputStream in) throws IOException {
-        EventLog log = new EventLog(EMPTY.events, in.readLong(), 0);
+        EventLog log = new EventLog(EMPTY.events, EMPTY.byTopic, in.readLong(), 0);
         for (int count = in.readInt(); count > 0; count--) {
             log = log.with(Encodable.readString(in), Encodable.readBytes(in));
         }

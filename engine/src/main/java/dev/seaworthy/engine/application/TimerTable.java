@@ -14,14 +14,17 @@ public final class TimerTable {
 
     static final TimerTable EMPTY = new TimerTable(
             SortedTree.empty(String::compareTo),
-            SortedTree.empty(Comparator.comparingLong(Timer::deadlineNanos).thenComparing(Timer::id)));
+            SortedTree.empty(Comparator.comparingLong(Timer::deadlineNanos).thenComparing(Timer::id)),
+            false);
 
     private final SortedTree<String, Timer> byId;
     private final SortedTree<Timer, Timer> byDeadline;
+    private final boolean used;
 
-    private TimerTable(SortedTree<String, Timer> byId, SortedTree<Timer, Timer> byDeadline) {
+    private TimerTable(SortedTree<String, Timer> byId, SortedTree<Timer, Timer> byDeadline, boolean used) {
         this.byId = byId;
         this.byDeadline = byDeadline;
+        this.used = used;
     }
 
     /** The number of timers. */
@@ -34,14 +37,19 @@ public final class TimerTable {
         return size() == 0 ? null : byDeadline.first().value();
     }
 
+    /** Whether there may ever have been a timer, and thus a log entry that fires it. */
+    boolean wasUsed() {
+        return used;
+    }
+
     TimerTable with(Timer timer) {
         TimerTable others = without(timer.id());
-        return new TimerTable(others.byId.with(timer.id(), timer), others.byDeadline.with(timer, timer));
+        return new TimerTable(others.byId.with(timer.id(), timer), others.byDeadline.with(timer, timer), true);
     }
 
     TimerTable without(String id) {
         Timer timer = byId.get(id);
-        return timer == null ? this : new TimerTable(byId.without(id), byDeadline.without(timer));
+        return timer == null ? this : new TimerTable(byId.without(id), byDeadline.without(timer), true);
     }
 
     void writeTo(DataOutputStream out) throws IOException {
@@ -53,7 +61,8 @@ public final class TimerTable {
     }
 
     static TimerTable read(DataInputStream in) throws IOException {
-        TimerTable table = EMPTY;
+        // Only a view that is not the initial one is stored.
+        TimerTable table = new TimerTable(EMPTY.byId, EMPTY.byDeadline, true);
         for (int count = in.readInt(); count > 0; count--) {
             table = table.with(new Timer(in.readLong(), Encodable.readString(in)));
         }

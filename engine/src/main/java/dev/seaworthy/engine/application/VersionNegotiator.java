@@ -22,6 +22,7 @@ final class VersionNegotiator implements ReplicaExtension {
     private ExtensionHost host;
     private long round;
     private long nextRoundNanos;
+    private long nextRequestNanos;
 
     VersionNegotiator(HostedApplication application, CommandPrefix prefix) {
         this.application = application;
@@ -38,15 +39,25 @@ final class VersionNegotiator implements ReplicaExtension {
         if (host.now() < nextDeadlineNanos()) {
             return;
         }
-        round++;
-        nextRoundNanos = host.now() + host.core().quorumTimeoutNanos();
-        replies.clear();
+        if (host.now() >= nextRoundNanos) {
+            round++;
+            nextRoundNanos = host.now() + host.core().quorumTimeoutNanos();
+            replies.clear();
+        }
+        // A new leader has not heard from all members yet, and the first commands of a cluster wait for the upgrade.
+        nextRequestNanos = host.now() + host.limits().heartbeatNanos();
         for (Member member : host.core().configuration().members()) {
-            if (!member.equals(host.core().self()) && host.core().bothHave(member, Capabilities.APPLICATION_VERSIONS)) {
+            if (!member.equals(host.core().self())
+                    && !replies.containsKey(member)
+                    && host.core().bothHave(member, Capabilities.APPLICATION_VERSIONS)) {
                 host.send(member, ExtensionMessage.VERSION_REQUEST, out -> out.writeLong(round));
             }
         }
         onReply(host.core().self(), application.supportedVersion());
+    }
+
+    private boolean isDurable() {
+        return Capabilities.have(application.capabilities(), Capabilities.CHECKPOINTS);
     }
 
     @Override
@@ -56,9 +67,12 @@ final class VersionNegotiator implements ReplicaExtension {
             host.send(from, ExtensionMessage.VERSION_REPLY, out -> {
                 out.writeLong(asked);
                 out.writeInt(application.supportedVersion());
+                out.writeBoolean(isDurable());
             });
         } else if (type == ExtensionMessage.VERSION_REPLY && body.readLong() == round && host.isReadyLeader()) {
-            onReply(from, body.readInt());
+            int version = body.readInt();
+            // An upgrade may be the first command, which requires that all members store the state in the same way.
+            onReply(from, body.readBoolean() == isDurable() ? version : 0);
         }
     }
 
@@ -71,6 +85,7 @@ final class VersionNegotiator implements ReplicaExtension {
         if (common > application.view().version()) {
             replies.clear();
             // The next round repeats a proposal that fails.
+            nextRequestNanos = nextRoundNanos;
             host.replica().propose(prefix.add(new ApplicationCommand.Upgrade(common).encode()), outcome -> {});
         }
     }
@@ -78,6 +93,6 @@ final class VersionNegotiator implements ReplicaExtension {
     @Override
     public long nextDeadlineNanos() {
         boolean canUpgrade = application.supportedVersion() > application.view().version() && host.isReadyLeader();
-        return canUpgrade ? Math.max(host.now(), nextRoundNanos) : Long.MAX_VALUE;
+        return canUpgrade ? Math.max(host.now(), nextRequestNanos) : Long.MAX_VALUE;
     }
 }

@@ -14,7 +14,10 @@ enum HelloReply {
             "the two were formatted with different initial members, so they do not form one cluster. Decide whose data"
                     + " is right; format the other node again, in an empty directory and under a new disk id, and add"
                     + " it to the cluster as a new member"),
-    OLDER_RELEASE(9, "one of the two runs a release that cannot apply what the cluster's log holds: upgrade it"),
+    OLDER_RELEASE(
+            9,
+            "one of the two runs a release that cannot apply what the cluster's log holds: upgrade it"
+                    + ", and start both with the same kind of state machine"),
     FORMING(10, "it has no data yet, and is waiting for a new cluster to form; its log says for whom"),
     NOT_ADDED(11, "no member has the caller's address"),
     HAS_RUN(12, "the member with the caller's address has run before"),

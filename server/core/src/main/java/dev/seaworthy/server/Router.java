@@ -15,6 +15,7 @@ import dev.seaworthy.server.auth.AuthHandler;
 import dev.seaworthy.server.auth.PasswordHandler;
 import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.kv.ApplicationHandler;
+import dev.seaworthy.server.kv.EventHandler;
 import dev.seaworthy.server.kv.KvHandler;
 import dev.seaworthy.server.lease.LeaseHandler;
 import dev.seaworthy.server.lock.LockHandler;
@@ -52,14 +53,18 @@ final class Router {
         routes.put(type, new Route<>(kind, all, handler));
     }
 
-    void addKeys(KvHandler kv, QueryExecutor queries, ApplicationHandler application) {
+    void addKeys(KvHandler kv, QueryExecutor queries) {
         add(KvRequest.Write.class, Kind.WRITE, kv::write);
         add(KvRequest.CompactAt.class, Kind.WRITE, kv::compact, Rule.NEEDS_ROOT);
         routes.put(
                 KvRequest.Read.class,
                 new Route<KvRequest.Read<Object>, Object>(Kind.READ, EnumSet.noneOf(Rule.class), queries::read));
+    }
+
+    void addApplication(ApplicationHandler application, EventHandler events) {
         add(ApplicationRequest.Submit.class, Kind.WRITE, application::submit);
         add(ApplicationRequest.Query.class, Kind.READ, application::query);
+        add(ApplicationRequest.AwaitEvents.class, Kind.STREAM, events::await);
     }
 
     void addLeases(LeaseHandler leases) {

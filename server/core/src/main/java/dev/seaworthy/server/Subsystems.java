@@ -15,6 +15,7 @@ import dev.seaworthy.server.call.SeededIds;
 import dev.seaworthy.server.compaction.AutoCompactor;
 import dev.seaworthy.server.forward.Forwarding;
 import dev.seaworthy.server.kv.ApplicationHandler;
+import dev.seaworthy.server.kv.EventHandler;
 import dev.seaworthy.server.kv.KvHandler;
 import dev.seaworthy.server.leader.CommandExecution;
 import dev.seaworthy.server.leader.LeaderTask;
@@ -50,6 +51,7 @@ final class Subsystems {
 
     private final QuotaMonitor quota;
     private final KeyWaiters lockWaiters;
+    private final EventHandler events;
     private final TokenLeases tokens;
     private final PasswordHandler passwords;
     private final CallGate gate;
@@ -75,7 +77,10 @@ final class Subsystems {
         StartupBarrier startup = new StartupBarrier(server, keepAlives);
         gate = new CallGate(server, startup, tokens);
 
-        router.addKeys(new KvHandler(server, writer, queries), queries, new ApplicationHandler(server, writer));
+        router.addKeys(new KvHandler(server, writer, queries), queries);
+        ApplicationHandler application = new ApplicationHandler(server, writer);
+        events = new EventHandler(server, application);
+        router.addApplication(application, events);
         router.addLeases(new LeaseHandler(server, writer, keepAlives, ids));
         router.addLocks(new LockHandler(server, writer, lockWaiters, ids));
         router.addUsers(new AuthHandler(server, writer), passwords);
@@ -136,6 +141,7 @@ final class Subsystems {
             compactor.afterRun();
         }
         quota.afterRun();
+        events.afterRun();
         forwarding.flush();
     }
 

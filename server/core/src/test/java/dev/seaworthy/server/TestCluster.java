@@ -16,6 +16,7 @@ import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.engine.host.WorkBudget;
@@ -53,6 +54,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /** Three cores with real replicas, instant disks, and a network of one millisecond that a test can filter. */
@@ -112,11 +114,28 @@ final class TestCluster {
     }
 
     TestCluster(CompactionPolicy compaction, boolean isNew, StoreLimits storeLimits) {
+        this(compaction, isNew, storeLimits, id -> null);
+        electFirstNode();
+    }
+
+    /** Starts members with applications, and does not run them yet. */
+    TestCluster(LongFunction<StateMachine> applications) {
+        this(null, false, StoreLimits.DEFAULT, applications);
+    }
+
+    private TestCluster(
+            CompactionPolicy compaction,
+            boolean isNew,
+            StoreLimits storeLimits,
+            LongFunction<StateMachine> applications) {
         this.storeLimits = storeLimits;
         Configuration members = Configuration.ofVoters(List.of(member(1), member(2), member(3)));
         for (long id = 1; id <= 3; id++) {
-            nodes.add(new Node(id, members, compaction, isNew));
+            nodes.add(new Node(id, members, compaction, isNew, applications.apply(id)));
         }
+    }
+
+    void electFirstNode() {
         run(3_000 * MILLI);
         if (leader() != 1) {
             await(submit(leader(), new MaintenanceRequest.MoveLeader(1)));
@@ -219,12 +238,13 @@ final class TestCluster {
 
     private final class Node implements Transport, LogStore, ServerObserver {
         private final long id;
-        private final CompositeStateMachine machine = new CompositeStateMachine(records -> {}, null, storeLimits);
+        private final CompositeStateMachine machine;
         private final ServerCore core;
         private final Replica replica;
 
-        Node(long id, Configuration members, CompactionPolicy compaction, boolean isNew) {
+        Node(long id, Configuration members, CompactionPolicy compaction, boolean isNew, StateMachine application) {
             this.id = id;
+            machine = new CompositeStateMachine(records -> {}, application, storeLimits);
             if (isNew) {
                 NewClusterMarker.addTo(machine);
             }
@@ -256,7 +276,8 @@ final class TestCluster {
                             100_000,
                             1 << 30),
                     new Ports(this, new UnfinishedSnapshots(), this, core.stateMachine(), ReplicaObserver.NONE),
-                    new Restored(members, HardState.INITIAL, null, List.of()));
+                    new Restored(members, HardState.INITIAL, null, List.of()),
+                    core.extensions());
             replica.start(0);
             core.start(replica, this, 0);
         }

@@ -109,6 +109,8 @@ class AccessControlTest {
             reader    | Election/Observe            | election/observe        | name: 'kvote'
             writer    | StateMachine/Open           |                         |
             writer    | StateMachine/Execute        |               | session: 1 sequence: 1 first_unanswered: 1
+            writer  | StateMachine/ExecuteVersioned | | version: 1 request {session: 1 sequence: 1 first_unanswered: 1}
+            writer    | StateMachine/AwaitEvents    |                         |
             writer    | StateMachine/Query          |                         |
             writer    | StateMachine/Close          |                         | session: 1
             anonymous | Health/Check                |                         |

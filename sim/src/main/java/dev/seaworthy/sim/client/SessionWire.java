@@ -17,11 +17,12 @@ public final class SessionWire {
     public static Submit request(MemberCall call) {
         return call instanceof MemberCall.Execute it
                 ? Submit.execute(
-                        it.session().clusterId(),
-                        it.session().number(),
-                        it.sequence(),
-                        it.firstUnanswered(),
-                        it.command())
+                                it.session().clusterId(),
+                                it.session().number(),
+                                it.sequence(),
+                                it.firstUnanswered(),
+                                it.command())
+                        .withVersion(it.version())
                 : Submit.open();
     }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.server.api;
 
+import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 
@@ -9,8 +10,25 @@ public sealed interface ApplicationRequest<R> extends Request<R> {
      * Executes a command of a session.
      *
      * @param clusterId the cluster in which the session was opened; ignored for {@link SessionCommand.Open}
+     * @param version the version of the command's format, at least 1
      */
-    record Submit(SessionCommand command, long clusterId) implements ApplicationRequest<Submitted> {
+    record Submit(SessionCommand command, long clusterId, int version) implements ApplicationRequest<Submitted> {
+        public Submit {
+            if (version < 1) {
+                throw new IllegalArgumentException("the version of a command is at least 1, not " + version);
+            }
+        }
+
+        /** A command of version 1. */
+        public Submit(SessionCommand command, long clusterId) {
+            this(command, clusterId, 1);
+        }
+
+        /** The same command with another version. */
+        public Submit withVersion(int stated) {
+            return new Submit(command, clusterId, stated);
+        }
+
         /** Opens a session. It needs no nonce, because the call itself carries the reply to its client. */
         public static Submit open() {
             return new Submit(new SessionCommand.Open(0), 0);
@@ -70,4 +88,30 @@ public sealed interface ApplicationRequest<R> extends Request<R> {
 
     /** Queries this member's state machine; {@code serializable} if it may be stale. */
     record Query(byte[] query, boolean serializable) implements ApplicationRequest<byte[]> {}
+
+    /**
+     * Waits for the next events of a topic. A subscriber repeats this with {@link EventLog.Page#next}, at any member. A
+     * page may be empty, and then only advances the sequence number.
+     *
+     * @param from the first sequence number that is wanted; {@link #FROM_NOW} for an empty page that says where the
+     *     events after this call begin
+     * @param waitNanos after this time without events, or after its own timeout, the member confirms that it is up to
+     *     date and answers
+     */
+    record AwaitEvents(String topic, long from, long waitNanos) implements ApplicationRequest<EventLog.Page> {
+        public static final long FROM_NOW = 0;
+
+        /** Bounds the memory of waiting calls, which admission control does not count. */
+        public static final int TOPIC_LENGTH_MAX = 1024;
+
+        public AwaitEvents {
+            if (topic.length() > TOPIC_LENGTH_MAX) {
+                throw new IllegalArgumentException(
+                        "a topic has at most " + TOPIC_LENGTH_MAX + " characters, not " + topic.length());
+            }
+            if (from < 0 || waitNanos < 0) {
+                throw new IllegalArgumentException("neither the sequence number nor the wait may be negative");
+            }
+        }
+    }
 }

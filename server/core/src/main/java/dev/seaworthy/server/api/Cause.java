@@ -36,6 +36,14 @@ public enum Cause {
     NO_STATE_MACHINE,
     /** The state machine beside the store has thrown an exception during a query. */
     QUERY_FAILED,
+    /** A member's state machine is durable and the leader's is in memory, or the reverse. */
+    MEMBER_STATE_MACHINE_DIFFERS,
+    /** The version of a command is above the cluster's. */
+    VERSION_NOT_SUPPORTED,
+    /** The events from the requested sequence number on are no longer all retained. */
+    EVENTS_DISCARDED,
+    /** The cluster has not reached the requested sequence number. */
+    FUTURE_SEQUENCE,
 
     TTL_TOO_LARGE,
     /** The lease of a call that waited for a lock has ended, or its key was deleted. */

@@ -1,5 +1,6 @@
 package dev.seaworthy.server.kv;
 
+import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.kv.members.CompositeStateMachine;
@@ -37,7 +38,47 @@ public final class ApplicationHandler {
             call.end(server.done(new ApplicationRequest.Submitted(null, 0)));
             return;
         }
-        byte[] command = CompositeStateMachine.forApplication(request.command().encode());
+        if (isSupported(request)) {
+            write(request, call);
+        } else {
+            ReplicaRead.barrier(
+                    server,
+                    call,
+                    () -> awaitUpgrade(
+                            request,
+                            call,
+                            server.timers().now() + server.limits().calls().capabilityWaitNanos()));
+        }
+    }
+
+    /** The cluster's version never decreases, so a lagging member errs only when it says no. */
+    private boolean isSupported(ApplicationRequest.Submit request) {
+        return request.version() <= server.store().application().view().version();
+    }
+
+    /** Called after a barrier. A new cluster begins at version 1, and its leader needs a moment to raise that. */
+    private void awaitUpgrade(
+            ApplicationRequest.Submit request, ActiveCall<ApplicationRequest.Submitted> call, long untilNanos) {
+        if (isSupported(request)) {
+            write(request, call);
+            return;
+        }
+        boolean mayUpgrade = request.version() <= server.store().application().supportedVersion()
+                && server.timers().now() < untilNanos;
+        Runnable again = () -> {
+            if (!call.isEnded()) {
+                ReplicaRead.barrier(server, call, () -> awaitUpgrade(request, call, untilNanos));
+            }
+        };
+        if (!mayUpgrade || !server.retryLater(call.scope(), again)) {
+            call.reject(Cause.VERSION_NOT_SUPPORTED);
+        }
+    }
+
+    private void write(ApplicationRequest.Submit request, ActiveCall<ApplicationRequest.Submitted> call) {
+        byte[] command = CompositeStateMachine.forApplication(new ApplicationCommand.Submit(
+                        request.version(), request.command().encode())
+                .encode());
         LeaderTask task = new LeaderTask.Command(command, call.user(), EnumSet.of(LeaderTask.Trait.APPLICATION));
         Write.Decoder<ApplicationRequest.Submitted> decode = (result, leaderId) ->
                 result.map(bytes -> new ApplicationRequest.Submitted(SessionReply.decode(bytes), leaderId));
@@ -68,7 +109,8 @@ public final class ApplicationHandler {
         });
     }
 
-    private boolean admits(ActiveCall<?> call) {
+    /** Rejects the call unless its user may use the application, and there is one. */
+    boolean admits(ActiveCall<?> call) {
         return AccessRules.permits(
                         call, AccessRules.requireApplicationRole(server.view().auth(), call.user()))
                 && AccessRules.permits(call, server.store().hasApplication() ? null : Cause.NO_STATE_MACHINE);

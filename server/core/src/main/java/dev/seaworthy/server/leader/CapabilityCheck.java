@@ -65,6 +65,10 @@ public final class CapabilityCheck {
                         peer.member().nodeId());
                 return;
             }
+            if (capability == Capabilities.STATE_MACHINE && differsInDurability(peer)) {
+                reject(Cause.MEMBER_STATE_MACHINE_DIFFERS, peer.member().nodeId());
+                return;
+            }
         }
         List<PeerStatus> unheard =
                 peers.stream().filter(CapabilityCheck::hasUnknownCapabilities).toList();
@@ -78,6 +82,11 @@ public final class CapabilityCheck {
         } else {
             ReplicaRead.detachedBarrier(server, outcome -> checkNeverStarted(unheard, outcome));
         }
+    }
+
+    private boolean differsInDurability(PeerStatus peer) {
+        int differences = peer.capabilities() ^ server.store().application().capabilities();
+        return !hasUnknownCapabilities(peer) && Capabilities.have(differences, Capabilities.CHECKPOINTS);
     }
 
     private void checkNeverStarted(List<PeerStatus> unheard, Outcome<byte[]> barrier) {

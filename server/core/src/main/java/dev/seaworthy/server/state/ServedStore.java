@@ -227,8 +227,21 @@ public final class ServedStore implements StateMachine, IncrementalWork {
         appliedNanos = timers.now();
         boolean beyondFirstRelease = hasLeasesOrUsers() || hasApplicationState();
         requiredCapabilities = (beyondFirstRelease ? Capabilities.STORE_LEASES | Capabilities.STORE_USERS : 0)
-                | (hasLargeTransactions() ? Capabilities.STORE_LARGE_TRANSACTIONS : 0);
+                | (hasLargeTransactions() ? Capabilities.STORE_LARGE_TRANSACTIONS : 0)
+                | requiredByApplication();
         observer.onStoreChanged(before, view);
+    }
+
+    /**
+     * Release 0.2.0 would skip the entries for timers and versions, and only a durable member can load a checkpoint.
+     */
+    private int requiredByApplication() {
+        if (!hasApplicationState()) {
+            return Capabilities.NONE;
+        }
+        int capabilities = application().capabilities();
+        boolean durable = Capabilities.have(capabilities, Capabilities.CHECKPOINTS);
+        return durable || !application().view().isInitial() ? capabilities : Capabilities.NONE;
     }
 
     @Override

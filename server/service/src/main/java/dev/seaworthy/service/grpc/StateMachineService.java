@@ -3,11 +3,16 @@ package dev.seaworthy.service.grpc;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.session.SessionCommand;
+import dev.seaworthy.etcd.ResponseHeader;
+import dev.seaworthy.etcd.machine.AwaitEventsRequest;
+import dev.seaworthy.etcd.machine.AwaitEventsResponse;
 import dev.seaworthy.etcd.machine.CloseRequest;
 import dev.seaworthy.etcd.machine.CloseResponse;
 import dev.seaworthy.etcd.machine.ExecuteRequest;
 import dev.seaworthy.etcd.machine.ExecuteResponse;
+import dev.seaworthy.etcd.machine.ExecuteVersionedRequest;
 import dev.seaworthy.etcd.machine.OpenRequest;
 import dev.seaworthy.etcd.machine.OpenResponse;
 import dev.seaworthy.etcd.machine.QueryRequest;
@@ -19,6 +24,7 @@ import dev.seaworthy.service.protocol.EtcdErrors;
 import dev.seaworthy.service.protocol.ToEtcd;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Passes commands and queries on to the application: the state machine beside the store. */
@@ -44,12 +50,22 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
 
     @Override
     public void execute(ExecuteRequest request, StreamObserver<ExecuteResponse> client) {
+        submit(request, 1, client);
+    }
+
+    @Override
+    public void executeVersioned(ExecuteVersionedRequest request, StreamObserver<ExecuteResponse> client) {
+        submit(request.getRequest(), request.getVersion(), client);
+    }
+
+    private void submit(ExecuteRequest request, int version, StreamObserver<ExecuteResponse> client) {
         Supplier<ApplicationRequest.Submit> command = () -> ApplicationRequest.Submit.execute(
-                request.getClusterId(),
-                request.getSession(),
-                request.getSequence(),
-                request.getFirstUnanswered(),
-                bounded(request.getCommand()));
+                        request.getClusterId(),
+                        request.getSession(),
+                        request.getSequence(),
+                        request.getFirstUnanswered(),
+                        bounded(request.getCommand()))
+                .withVersion(version);
         calls.serve(
                 request,
                 client,
@@ -86,7 +102,27 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
                         .build());
     }
 
-    private static ApplicationRequest.Submit validated(Supplier<ApplicationRequest.Submit> request) {
+    @Override
+    public void awaitEvents(AwaitEventsRequest request, StreamObserver<AwaitEventsResponse> client) {
+        long waitNanos = TimeUnit.MILLISECONDS.toNanos(request.getWaitMillis());
+        calls.serve(
+                request,
+                client,
+                () -> validated(() ->
+                        new ApplicationRequest.AwaitEvents(request.getTopic(), request.getFromSequence(), waitNanos)),
+                StateMachineService::events);
+    }
+
+    private static AwaitEventsResponse events(EventLog.Page page, ResponseHeader header) {
+        AwaitEventsResponse.Builder response =
+                AwaitEventsResponse.newBuilder().setHeader(header).setNextSequence(page.next());
+        for (EventLog.Event event : page.events()) {
+            response.addEventsBuilder().setSequence(event.sequence()).setPayload(ToEtcd.bytes(event.payload()));
+        }
+        return response.build();
+    }
+
+    private static <Q> Q validated(Supplier<Q> request) {
         try {
             return request.get();
         } catch (IllegalArgumentException e) {

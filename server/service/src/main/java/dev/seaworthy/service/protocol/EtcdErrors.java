@@ -168,6 +168,8 @@ public final class EtcdErrors {
     private static Cause causeAboutMember(String text) {
         if (text.startsWith(UNHEARD)) {
             return Cause.MEMBER_UNHEARD;
+        } else if (text.contains("durable state machine")) {
+            return Cause.MEMBER_STATE_MACHINE_DIFFERS;
         }
         return text.contains("--state-machine") ? Cause.MEMBER_LACKS_STATE_MACHINE : Cause.MEMBER_RUNS_OLDER_RELEASE;
     }
@@ -203,6 +205,17 @@ public final class EtcdErrors {
             case CHECKPOINT_FAILED ->
                 Status.FAILED_PRECONDITION.withDescription(
                         "the durable state machine could not write a checkpoint: see the node's log");
+            case MEMBER_STATE_MACHINE_DIFFERS ->
+                precondition("of member " + nodeId
+                        + " and the leader, only one has a durable state machine: start all"
+                        + " members with the same kind");
+            case VERSION_NOT_SUPPORTED ->
+                Status.INVALID_ARGUMENT.withDescription(
+                        "the command's version is above the cluster's: run all members with a state machine whose"
+                                + " version() supports it, or send an older version");
+            case EVENTS_DISCARDED -> eventsUnavailable("the subscriber has fallen behind the retained events");
+            case FUTURE_SEQUENCE ->
+                eventsUnavailable("the cluster has not reached this sequence number, and may have been restored");
             case TTL_TOO_LARGE -> TTL_TOO_LARGE;
             case SESSION_EXPIRED -> SESSION_EXPIRED;
             case NOT_ELECTED -> NOT_ELECTED;
@@ -247,6 +260,10 @@ public final class EtcdErrors {
             case ROOT_ROLE_MISSING -> precondition("root user does not have root role");
             case ROOT_PROTECTED -> invalid("invalid auth management");
         };
+    }
+
+    private static Status eventsUnavailable(String why) {
+        return Status.OUT_OF_RANGE.withDescription("events: " + why + ": subscribe from now, then query the state");
     }
 
     private static Status precondition(String text) {

@@ -33,6 +33,7 @@ import dev.seaworthy.etcd.SeaworthyRenewResponse;
 import dev.seaworthy.etcd.machine.CloseRequest;
 import dev.seaworthy.etcd.machine.ExecuteRequest;
 import dev.seaworthy.etcd.machine.ExecuteResponse;
+import dev.seaworthy.etcd.machine.ExecuteVersionedRequest;
 import dev.seaworthy.etcd.machine.OpenRequest;
 import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.kv.AuthCommand;
@@ -271,10 +272,17 @@ record RelayedCall<Q extends Message, M extends Message, R>(
                     .setFirstUnanswered(execute.firstUnanswered())
                     .setCommand(ToEtcd.bytes(execute.command()))
                     .build();
-            return new RelayedCall<>(
-                    StateMachineGrpc.getExecuteMethod(),
-                    request,
-                    response -> submitted(status(response), 0, response.getResult(), response.getLeader()));
+            Function<ExecuteResponse, ApplicationRequest.Submitted> value =
+                    response -> submitted(status(response), 0, response.getResult(), response.getLeader());
+            return submit.version() == 1
+                    ? new RelayedCall<>(StateMachineGrpc.getExecuteMethod(), request, value)
+                    : new RelayedCall<>(
+                            StateMachineGrpc.getExecuteVersionedMethod(),
+                            ExecuteVersionedRequest.newBuilder()
+                                    .setRequest(request)
+                                    .setVersion(submit.version())
+                                    .build(),
+                            value);
         } else if (submit.command() instanceof SessionCommand.Close close) {
             return new RelayedCall<>(
                     StateMachineGrpc.getCloseMethod(),

@@ -17,6 +17,7 @@ public final class CauseTable {
         return switch (cause) {
             case INVALID_TOKEN -> FailureKind.TOKEN_REJECTED;
             case LEASE_NOT_FOUND -> FailureKind.LEASE_NOT_FOUND;
+            case EVENTS_DISCARDED, FUTURE_SEQUENCE -> FailureKind.EVENTS_UNAVAILABLE;
             case NO_LEADER,
                     TIMED_OUT,
                     OUTCOME_UNKNOWN,
@@ -31,6 +32,7 @@ public final class CauseTable {
                     TOO_MANY_OPERATIONS,
                     SCAN_TOO_LARGE,
                     QUERY_FAILED,
+                    VERSION_NOT_SUPPORTED,
                     AUTHENTICATION_FAILED,
                     PASSWORD_TOO_LONG,
                     BAD_MEMBER_URLS,
