@@ -1,6 +1,8 @@
 package dev.seaworthy.cli.embedded;
 
+import static dev.seaworthy.cli.embedded.CounterLogic.await;
 import static dev.seaworthy.cli.embedded.CounterLogic.bytes;
+import static dev.seaworthy.cli.embedded.CounterLogic.metric;
 import static dev.seaworthy.cli.embedded.CounterLogic.number;
 import static dev.seaworthy.cli.embedded.CounterLogic.propose;
 import static dev.seaworthy.cli.embedded.CounterLogic.read;
@@ -67,6 +69,32 @@ class RaftServerTest {
                 RaftNode.builder().directory(home).identity(1, new Member(1, 1)).stateMachine(new MemoryCounter())
                         ::start);
         assertTrue(Directories.isEmpty(home));
+    }
+
+    @Test
+    void versionsAndSubscriptionsWorkOnEveryMember() throws Exception {
+        try (var cluster = EmbeddedCluster.start(home, 3, (id, server) -> server.stateMachine(new MemoryCounter()))) {
+            byte[] result = cluster.server(2).propose(bytes("add")).join();
+            assertEquals(1, number(result));
+            for (RaftServer server : cluster.servers()) {
+                await(() -> metric(server, "application_cluster_version") == 2);
+            }
+
+            for (RaftServer server : cluster.servers()) {
+                assertEquals(2, number(server.propose(bytes("version"), 2).join()));
+                assertThrows(CompletionException.class, server.propose(bytes("version"), 3)::join);
+                long before = read(server);
+                BlockingQueue<Long> all = new LinkedBlockingQueue<>();
+                BlockingQueue<Long> later = new LinkedBlockingQueue<>();
+                server.subscribe("values", 1, event -> all.add(number(event.payload())));
+                server.subscribe("values", event -> later.add(number(event.payload())))
+                        .started()
+                        .join();
+                propose(server, "add");
+                assertEquals(1, all.take());
+                assertEquals(before + 1, later.take());
+            }
+        }
     }
 
     @Test

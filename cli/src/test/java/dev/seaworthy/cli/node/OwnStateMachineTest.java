@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.embedded.LevelDbCounter;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.host.SnapshotView;
@@ -80,6 +81,24 @@ class OwnStateMachineTest {
                 .err()
                 .contains("would lose"));
         assertFalse(Files.exists(home.resolve("etcd")));
+    }
+
+    @Test
+    void durableStateMachineSurvivesAKill() throws Exception {
+        List<String> addresses = Nodes.freeAddresses(2);
+        endpoint = addresses.get(0);
+        Shell.run("init", "--dir", path("first"), "--peers=1=" + addresses.get(1), "--clients=1=" + endpoint)
+                .expect(0);
+        Path config = home.resolve("first/node-1/node.properties");
+        Files.writeString(config, Files.readString(config) + "state-machine=" + LevelDbCounter.Opener.class.getName());
+
+        for (String expected : List.of("1", "2")) {
+            try (Nodes nodes = new Nodes()) {
+                nodes.start(config);
+                assertEquals(expected, append("add"));
+                nodes.killAll();
+            }
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.client.Subscription;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
@@ -97,6 +98,25 @@ public final class RaftServer implements AutoCloseable {
      */
     public CompletableFuture<byte[]> propose(byte[] command) {
         return client.stateMachine().execute(command);
+    }
+
+    /**
+     * The same for a command whose format has this version. It is refused until all members support that version.
+     *
+     * @throws IllegalArgumentException if the version is not positive
+     */
+    public CompletableFuture<byte[]> propose(byte[] command, int version) {
+        return client.stateMachine().execute(command, version);
+    }
+
+    /** Subscribes to a topic's future events; see {@link StateMachineClient#subscribe(String, Consumer)}. */
+    public Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
+        return client.stateMachine().subscribe(topic, listener);
+    }
+
+    /** The same, beginning with retained events; see {@link StateMachineClient#subscribe(String, long, Consumer)}. */
+    public Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
+        return client.stateMachine().subscribe(topic, fromSequence, listener);
     }
 
     /** Queries this member's state machine linearizably: it reflects every command that was answered before. */
@@ -217,8 +237,9 @@ public final class RaftServer implements AutoCloseable {
     }
 
     /**
-     * Fails this server's pending requests, transfers the leadership, closes a durable state machine and releases the
-     * directory. May be repeated, and called by a listener or a callback, but not by the state machine.
+     * Fails this server's pending requests and subscriptions, transfers the leadership, closes a durable state machine
+     * and releases the directory. May be repeated, and called by a listener or a callback, but not by the state
+     * machine.
      */
     @Override
     public void close() {
