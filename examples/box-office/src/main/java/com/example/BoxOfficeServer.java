@@ -1,20 +1,23 @@
 package com.example;
 
-import dev.seaworthy.service.KvServer;
-import dev.seaworthy.service.ServiceOptions;
-import dev.seaworthy.service.ServiceTuning;
+import dev.seaworthy.service.RaftServer;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.nio.file.Path;
 
 /** A member within your own process. If it does nothing else, {@code seaworthy node --state-machine} is enough. */
 public final class BoxOfficeServer {
     public static void main(String[] args) throws Exception {
-        if (args.length != 3) {
-            System.err.println("usage: BoxOfficeServer DATA PEERS CLIENTS");
+        if (args.length != 4) {
+            System.err.println("usage: BoxOfficeServer ID DATA PEERS CLIENT-ADDRESS");
             System.exit(2);
         }
-        ServiceOptions options = ServiceOptions.of(Path.of(args[0]), args[1], args[2]);
-        KvServer server = KvServer.start(options, ServiceTuning.DEFAULT, BoxOffice::new);
+        RaftServer server = RaftServer.builder()
+                .nodeId(Long.parseLong(args[0]))
+                .directory(Path.of(args[1]))
+                .members(args[2])
+                .clientAddress(args[3])
+                .stateMachine(new BoxOffice())
+                .start();
         PrometheusRegistry.defaultRegistry.register(server.metrics());
         Runtime.getRuntime().addShutdownHook(new Thread(server::close));
         System.err.println("halted: " + server.awaitHalt());

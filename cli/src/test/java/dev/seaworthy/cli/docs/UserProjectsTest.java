@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.Nodes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -116,11 +115,9 @@ class UserProjectsTest {
     /** Maven may choose other versions of gRPC and Netty for a user than for these sources. */
     private void theSampleServesItsClient() throws Exception {
         List<String> addresses = Nodes.freeAddresses(2);
-        String clients = "1=" + addresses.get(0);
+
         String peers = "1=" + addresses.get(1);
-        Shell.run("init", "--dir", home.toString(), "--peers", peers, "--clients", clients)
-                .expect(0);
-        Process server = startSample("BoxOfficeServer", "node-1/data", peers, clients);
+        Process server = startSample("BoxOfficeServer", "1", "data", peers, addresses.get(0));
         try {
             Process client = startSample("BoxOfficeClient", addresses.get(0), "hamlet", "2");
             String answer = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
