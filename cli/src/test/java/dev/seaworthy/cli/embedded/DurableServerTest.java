@@ -177,7 +177,9 @@ class DurableServerTest {
         CompletableFuture<NodeHalt> halted = new CompletableFuture<>();
         try (RaftServer server = alone(recording).haltListener(halted::complete).start()) {
             assertThrows(DirectoryInUseException.class, alone(recording)::start);
-            assertThrows(CompletionException.class, () -> propose(server, "bad"));
+            Throwable failure = assertThrows(CompletionException.class, () -> propose(server, "bad"))
+                    .getCause();
+            assertEquals(StateMachineException.Kind.UNKNOWN, ((StateMachineException) failure).kind());
             assertTrue(halted.get().evidence().contains("no command bad"));
 
             assertEquals(List.of("open true", "close true", "open true", "close true"), calls);

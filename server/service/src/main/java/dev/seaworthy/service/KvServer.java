@@ -28,7 +28,6 @@ import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.ClientTls;
 import dev.seaworthy.service.net.ConnectionLimit;
 import dev.seaworthy.service.net.GrpcEndpoints;
-import dev.seaworthy.service.net.InProcessEndpoint;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.MonitoredMember;
 import dev.seaworthy.service.ops.OpsPages;
@@ -40,6 +39,8 @@ import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
@@ -267,12 +268,17 @@ public final class KvServer implements AutoCloseable {
     }
 
     private void serveInProcess(List<BindableService> services, CallInterceptor calls) throws IOException {
-        InProcessEndpoint endpoint = new InProcessEndpoint(nodeId());
-        ends.push(endpoint::close);
-        inProcessChannel = endpoint.start(builder -> {
-            builder.addTransportFilter(calls.inProcess()).intercept(calls);
-            services.forEach(builder::addService);
-        });
+        String name = InProcessServerBuilder.generateName();
+        InProcessServerBuilder builder = InProcessServerBuilder.forName(name)
+                .directExecutor()
+                .addTransportFilter(calls.inProcess())
+                .intercept(calls);
+        services.forEach(builder::addService);
+        ends.push(builder.build().start()::shutdownNow);
+        inProcessChannel = InProcessChannelBuilder.forName(name)
+                .directExecutor()
+                .disableRetry()
+                .build();
         ends.push(inProcessChannel::shutdownNow);
     }
 
