@@ -67,7 +67,11 @@ final class ClientDriver implements ClientWorld {
     @Override
     public boolean leavesOut(ClientOperation operation) {
         boolean leftOut = world.faults().isActive(FaultKind.IDLE)
-                || operation.isWrite() && world.faults().isActive(FaultKind.READ_ONLY);
+                || operation.isWrite() && world.faults().isActive(FaultKind.READ_ONLY)
+                || operation.version()
+                        > (world.application() == null
+                                ? 1
+                                : world.application().log().view().version());
         if (leftOut) {
             world.emit(() -> new ClientEvent.OperationLeftOut(operation.client(), operation.number()));
         }
@@ -136,7 +140,17 @@ final class ClientDriver implements ClientWorld {
     private void answer(SimNode node, ClientRequest request, OutcomeOracle.Request pending, ReadOutcome outcome) {
         pending.answered();
         if (outcome instanceof ReadOutcome.Answered answered) {
-            notifyServed(node, request, answered.appliedIndex());
+            // A database answers beside the replica. The specification and the history judge the index of its answer.
+            notifyServed(node, request, node.hasDatabase() ? node.appliedIndex() : answered.appliedIndex());
+            if (node.hasDatabase()
+                    && answered.appliedIndex() < request.minIndex()
+                    && request.kind() == ClientRequest.Kind.LOCAL_READ) {
+                world.report(
+                        "MinIndex",
+                        "STALE_LOCAL_READ",
+                        node.place(),
+                        " answered a read from before the index that it asked for");
+            }
         }
         reply(node, request, ClientReply.of(request, outcome));
     }

@@ -37,7 +37,10 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
 
     @Override
     public boolean clientsDone() {
-        return world.served() == null ? clients.areDone() : world.served().finishClients();
+        return world.served() == null
+                ? clients.areDone()
+                        && (world.application() == null || world.application().finish())
+                : world.served().finishClients();
     }
 
     @Override

@@ -12,6 +12,7 @@ final class DiskQueue {
     private final World world;
     private final ArrayDeque<Work> held = new ArrayDeque<>();
     private boolean stalled;
+    private long stallEndedNanos;
     private int life;
 
     /** An operation in progress, the life of the process that started it, and its continuation. */
@@ -53,12 +54,18 @@ final class DiskQueue {
         return true;
     }
 
+    /** The latest time at which the disk was stalled; 0 if it never was. */
+    long lastStalledNanos() {
+        return stalled ? world.now() : stallEndedNanos;
+    }
+
     void stall() {
         stalled = true;
     }
 
     /** Completes everything that the stall held up, in order. */
     void endStall() {
+        stallEndedNanos = lastStalledNanos();
         stalled = false;
         while (!held.isEmpty()) {
             Work work = held.remove();

@@ -234,7 +234,8 @@ final class FaultInjector {
             node.storage().freeDisk();
             node.storage().blobs().setLacksDescriptors(false);
             node.endDraining();
-            if (!node.isNewest()) {
+            if (!node.isNewest()
+                    || node.application() != null && node.application().runsPreviousCode()) {
                 // The heal completes the rolling upgrade.
                 node.kill();
                 node.upgrade();

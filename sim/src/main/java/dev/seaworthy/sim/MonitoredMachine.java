@@ -217,7 +217,8 @@ final class MonitoredMachine implements StateMachine, IncrementalWork, Digested 
         return answer;
     }
 
-    private void report(String when, Throwable failure) {
+    /** Reports that the state machine has thrown. */
+    void report(String when, Throwable failure) {
         StackTraceElement[] frames = failure.getStackTrace();
         String where = frames.length == 0 ? "" : " at " + frames[0].getFileName() + ":" + frames[0].getLineNumber();
         sink.report(

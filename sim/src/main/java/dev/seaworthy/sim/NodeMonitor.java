@@ -115,6 +115,11 @@ final class NodeMonitor implements ReplicaObserver {
         return chunks;
     }
 
+    /** A part of a checkpoint has arrived, which counts as a chunk. */
+    void countChunk() {
+        chunks++;
+    }
+
     /** The replica begins a turn at this time of its clock. */
     void turnBegins(long localNanos) {
         if (conformance != null) {
@@ -172,6 +177,10 @@ final class NodeMonitor implements ReplicaObserver {
 
     @Override
     public void onEffect(Effect effect) {
+        if (effect instanceof Effect.Halt && node.hasDatabase() && world.violation() != null) {
+            // The cause has been reported without the temporary paths that this evidence may hold.
+            return;
+        }
         world.oracles().onEffect(node.id(), effect);
         if (effect instanceof Effect.InstallSnapshot install) {
             installed(install.snapshot());
@@ -185,6 +194,9 @@ final class NodeMonitor implements ReplicaObserver {
         }
         if (conformance != null) {
             conformance.onEffect(effect);
+        }
+        if (node.application() != null) {
+            node.application().onEffect(effect);
         }
     }
 
@@ -204,6 +216,9 @@ final class NodeMonitor implements ReplicaObserver {
         world.oracles().onAppended(node.id(), entry);
         if (leading) {
             world.oracles().onLed(node.id(), entry, node.localNow());
+            if (world.application() != null) {
+                world.application().onLeaderAppended(node, entry);
+            }
         }
     }
 
@@ -279,7 +294,10 @@ final class NodeMonitor implements ReplicaObserver {
     public void onApplied(LogEntry entry, byte[] result) {
         StateDigest state = node.process().stateDigest();
         world.states().state(entry.index(), node.process().machine());
-        boolean first = world.oracles().onApplied(node.id(), entry, result, state.high(), state.low());
+        byte[] known = node.application() == null || result == null
+                ? result
+                : node.application().onApplied(entry, result, state);
+        boolean first = world.oracles().onApplied(node.id(), entry, known, state.high(), state.low());
         world.emit(() -> new ProtocolEvent.Applied(node.id(), entry.index()));
         reportSessions();
         if (snapshotSchedule != null) {
@@ -287,6 +305,10 @@ final class NodeMonitor implements ReplicaObserver {
         }
         if (snapshotDemand != null) {
             snapshotDemand.applied(entry.index(), node.process().server().store());
+        }
+        if (world.application() != null) {
+            // Its driver informs the history.
+            return;
         }
         if (first && result != null && world.malformedCommands().onCommitted(entry.payload())) {
             // For the specification it does not exist, so any effect on the state shows in later answers.
@@ -330,12 +352,17 @@ final class NodeMonitor implements ReplicaObserver {
 
         } else if (node.process().machine().lastExecuted() == entry.index()
                 && SessionCommand.decode(entry.payload()) instanceof SessionCommand.Execute command) {
-            world.oracles().onExecuted(entry.index(), command.clientId(), command.sequence());
-            int client = world.history().executed(entry.index(), command.clientId(), command.sequence());
-            reportExecuted(client, world.history().operationOf(command.clientId(), command.sequence()), entry.index());
-            world.history().timed(entry.index(), entry.timeNanos());
-            world.history().carriedOut(entry.index(), command, result);
+            onSessionCommand(entry, command, result);
         }
+    }
+
+    /** The command of a session has reached a state machine for the first time. */
+    void onSessionCommand(LogEntry entry, SessionCommand.Execute command, byte[] result) {
+        world.oracles().onExecuted(entry.index(), command.clientId(), command.sequence());
+        int client = world.history().executed(entry.index(), command.clientId(), command.sequence());
+        reportExecuted(client, world.history().operationOf(command.clientId(), command.sequence()), entry.index());
+        world.history().timed(entry.index(), entry.timeNanos());
+        world.history().carriedOut(entry.index(), command, result);
     }
 
     private void reportExecuted(int client, long operation, long index) {

@@ -1,10 +1,14 @@
 package dev.seaworthy.sim;
 
+import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.host.WorkBudget;
+import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
@@ -57,6 +61,13 @@ final class NodeProcess {
         Integer slowPpm = world.scenario().replica().slowTurnsPpm();
         turns = new SlowApplyInjector(id, slowPpm == null ? 0 : slowPpm, world.draws());
         server = world.served() == null ? null : new SimServer(world.served(), id, incarnation);
+        if (node.application() != null) {
+            machine = node.application().start();
+            stateMachine = node.application().hosted() instanceof ApplicationStateMachine inMemory
+                    ? inMemory.sessions()
+                    : null;
+            return;
+        }
         machine = server == null
                 ? new MonitoredMachine(world.subject().stateMachine(world.probes()), node.place(), world)
                 : new MonitoredMachine(server.core().stateMachine(), server::digest, node.place(), world);
@@ -72,19 +83,19 @@ final class NodeProcess {
     void restore(Restored restored) {
         world.oracles().onStarted(id, node.storage().withAllPayloads(restored), node.capabilities());
         int capabilities = server != null && node.isNewest() ? server.capabilities() : node.capabilities();
+        StateMachine hosted = stateMachine == null ? machine : stateMachine;
+        List<ReplicaExtension> extensions =
+                server == null ? List.of() : server.core().extensions();
+        if (node.application() != null) {
+            hosted = node.application().hosted();
+            extensions = node.application().extensions();
+            capabilities |= node.application().hosted().capabilities();
+        }
         ReplicaOptions options = world.options(node.member(), incarnation, capabilities);
         node.monitor().started(restored, options);
-        Ports ports = new Ports(
-                node.storage().logStore(),
-                node.storage().snapshotStore(),
-                transport,
-                stateMachine == null ? machine : stateMachine,
-                node.monitor());
-        replica = new Replica(
-                options,
-                ports,
-                restored,
-                server == null ? List.of() : server.core().extensions());
+        Ports ports =
+                new Ports(node.storage().logStore(), node.storage().snapshotStore(), transport, hosted, node.monitor());
+        replica = new Replica(options, ports, restored, extensions);
     }
 
     /** Starts the restored replica, and its server. */
@@ -162,6 +173,9 @@ final class NodeProcess {
     }
 
     StateDigest stateDigest() {
+        if (node.application() != null && node.application().hosted() instanceof Digested inMemory) {
+            return inMemory.digest();
+        }
         return stateMachine == null ? machine.digest() : stateMachine.digest();
     }
 
@@ -257,6 +271,10 @@ final class NodeProcess {
                 server.ran(localNanos);
             }
             node.monitor().turnEnded();
+            if (node.hasDatabase()) {
+                // A query of a database waits for the disk.
+                world.outcomes().resumed(id, node.storage().work().lastStalledNanos());
+            }
             world.outcomes().ran(id, world.now());
             node.noteConfiguration();
             noteLease();

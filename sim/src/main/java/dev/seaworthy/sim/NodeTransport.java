@@ -12,6 +12,9 @@ import java.nio.ByteBuffer;
 
 /** A replica's network, which carries real frames as bytes. Frames for a lost disk still reach the machine. */
 final class NodeTransport implements Transport {
+    /** The assumed size of an application's frames, whose real size depends on its files. */
+    private static final int EXTENSION_FRAME_BYTES = 500;
+
     private final int node;
     private final World world;
     private final SimNetwork network;
@@ -34,7 +37,11 @@ final class NodeTransport implements Transport {
         if (ServiceFrame.is(whole)) {
             world.emit(() -> new MessageEvent.Sent(
                     node, PacketFactory.ofService(world.node(node).member(), to, whole), null));
-            sendFrame((int) to.nodeId(), whole, whole.getInt(whole.position() + Integer.BYTES), true);
+            // The bytes of a native database differ between runs, so they must not decide a frame's fate.
+            long identity = world.application() == null
+                    ? whole.getInt(whole.position() + Integer.BYTES)
+                    : PacketFactory.extensionType(whole).hashCode();
+            sendFrame((int) to.nodeId(), whole, identity, true);
             monitor.serviceFrameSent();
         } else {
             boolean arrives = sendFrame((int) to.nodeId(), whole, monitor.lastSentIdentity(), monitor.wasRare());
@@ -59,7 +66,8 @@ final class NodeTransport implements Transport {
 
     /** Hands a frame to the network; false if it is lost. */
     private boolean sendFrame(int to, ByteBuffer frame, long identity, boolean rare) {
-        int copies = network.route(world.now(), node, to, identity, frame.remaining(), rare);
+        int size = world.application() != null && ServiceFrame.is(frame) ? EXTENSION_FRAME_BYTES : frame.remaining();
+        int copies = network.route(world.now(), node, to, identity, size, rare);
         world.calm().busyUntil(network.lastInOrderNanos(node, to));
         long number = world.nextFrame();
         if (world.isTraced()) {

@@ -18,6 +18,7 @@ import dev.seaworthy.sim.operator.OperatorReply;
 import dev.seaworthy.sim.operator.OperatorRequest;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
+import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import java.nio.ByteBuffer;
@@ -68,7 +69,12 @@ public final class ScenarioRun {
             Scenario scenario, Subject subject, RunSink listener, StepSink sink, BackingStoreFactory backingStores) {
         this.scenario = scenario;
         this.sink = sink;
-        world = new World(scenario, subject, listener, backingStores);
+        boolean isApplication = subject.application() != null || Boolean.TRUE.equals(scenario.durable());
+        world = new World(
+                isApplication ? ApplicationScenarios.withSessions(scenario) : scenario,
+                subject,
+                listener,
+                backingStores);
         requests = new ClientDriver(world);
         clients = requests.clients();
         snapshot = new ClusterSnapshot(world, clients);
@@ -129,6 +135,22 @@ public final class ScenarioRun {
      *     as a violation
      */
     public RunResult run() {
+        if (world.application() == null) {
+            runEvents();
+            return result();
+        }
+        try {
+            world.application().start(clients);
+            if (world.violation() == null) {
+                runEvents();
+            }
+        } finally {
+            world.application().close();
+        }
+        return result();
+    }
+
+    private void runEvents() {
         for (SimNode node : world.nodes()) {
             node.start();
         }
@@ -151,7 +173,6 @@ public final class ScenarioRun {
                         LivenessOracle.LIVENESS, "NO_REST", "the run did not finish within ", EVENTS_MAX, " events");
             }
         }
-        return result();
     }
 
     /**
@@ -253,9 +274,12 @@ public final class ScenarioRun {
         return true;
     }
 
-    private static long identity(int kind, EventQueue queue) {
+    private long identity(int kind, EventQueue queue) {
         // A frame is identified by its checksum, which follows its length.
-        return kind == EventKind.FRAME ? ((ByteBuffer) queue.payload()).getInt(Integer.BYTES) : queue.argument();
+        // Those of an application may depend on the files of a native database, which differ between runs.
+        return kind == EventKind.FRAME && world.application() == null
+                ? ((ByteBuffer) queue.payload()).getInt(Integer.BYTES)
+                : queue.argument();
     }
 
     private void observe(SimNode node) {
@@ -283,7 +307,8 @@ public final class ScenarioRun {
 
     private void checkSettled() {
         settled = liveness.isSettled(world.now(), snapshot)
-                && (world.served() == null || world.served().isIdle());
+                && (world.served() == null || world.served().isIdle())
+                && (world.application() == null || world.application().isAtRest());
         if (settled && world.operatorDriver().onRest()) {
             settled = false;
             liveness.restartConvergence(world.now());

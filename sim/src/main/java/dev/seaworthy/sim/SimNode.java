@@ -84,6 +84,15 @@ final class SimNode {
         return capabilities;
     }
 
+    /** Null with a server, or for a plain state machine. */
+    NodeApplication application() {
+        return world.application() == null ? null : world.application().node(id);
+    }
+
+    boolean hasDatabase() {
+        return application() != null && application().isDurable();
+    }
+
     boolean isNewest() {
         return capabilities == Capabilities.ALL;
     }
@@ -176,6 +185,7 @@ final class SimNode {
         if (!isUp()) {
             return;
         }
+        endApplication(true);
         int unsynced = storage.unsynced();
         int keep = (int) world.draws().below(unsynced + 1L, RandomStream.CRASH, id, incarnation, CRASH_KEEP);
         int lost = unsynced - keep;
@@ -231,6 +241,7 @@ final class SimNode {
         if (!isUp()) {
             return;
         }
+        endApplication(false);
         world.emit(() -> new MachineEvent.Killed(id, storage.unsynced()));
         storage.kill();
         end();
@@ -256,6 +267,9 @@ final class SimNode {
         member = fresh;
         damage.reset();
         storage.replaceDisk();
+        if (application() != null) {
+            application().wipe();
+        }
         format(Configuration.NONE);
     }
 
@@ -271,6 +285,7 @@ final class SimNode {
 
     /** The machine loses power right after everything written has reached the disk. */
     void powerDownKeepingAll() {
+        endApplication(true);
         storage.crash(storage.unsynced(), incarnation);
         if (isUp()) {
             end();
@@ -288,12 +303,21 @@ final class SimNode {
 
     /** The next start runs the newest release. */
     void upgrade() {
+        if (application() != null) {
+            application().upgrade();
+        }
         capabilities = Capabilities.ALL;
     }
 
     void beginStall() {
         world.emit(() -> new DiskEvent.Stalled(id));
         storage.work().stall();
+    }
+
+    private void endApplication(boolean powerFails) {
+        if (isUp() && application() != null) {
+            application().onProcessEnding(powerFails, incarnation);
+        }
     }
 
     private void end() {

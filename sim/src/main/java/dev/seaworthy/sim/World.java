@@ -9,13 +9,16 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
+import dev.seaworthy.engine.durable.DurableProbe;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.ReplicaOptions;
+import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.client.HistoryRecorder;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.disk.BackingStoreFactory;
 import dev.seaworthy.sim.disk.DiskLatencyModel;
+import dev.seaworthy.sim.durable.JournaledStore;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.kernel.EventQueue;
@@ -28,6 +31,7 @@ import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
 import dev.seaworthy.sim.oracle.ghost.DurableView;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
@@ -61,6 +65,9 @@ final class World implements ViolationSink {
     /** Null if clients drive the replicas directly. */
     private final ServedCluster served;
 
+    /** Null with a server, or for a plain state machine. */
+    private final ApplicationDriver application;
+
     private final List<SimNode> nodes = new ArrayList<>();
     private final ProbeHits probes;
     private final Digest hash = new Digest();
@@ -73,7 +80,13 @@ final class World implements ViolationSink {
         this.subject = subject;
         this.listener = listener;
         this.backingStores = backingStores;
-        probes = new ProbeHits(List.of(ReplicaProbe.class, subject.probes()));
+        ApplicationCode code = subject instanceof StoreSubject && Boolean.TRUE.equals(scenario.durable())
+                ? JournaledStore.code(scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.UPGRADE))
+                : subject.application();
+        probes = new ProbeHits(
+                code instanceof ApplicationCode.Durable
+                        ? List.of(ReplicaProbe.class, subject.probes(), DurableProbe.class)
+                        : List.of(ReplicaProbe.class, subject.probes()));
         draws = new KeyedRandom(scenario.seed());
         network = new SimNetwork(scenario, draws);
         diskTimes = new DiskLatencyModel(scenario, draws);
@@ -89,6 +102,7 @@ final class World implements ViolationSink {
         operatorDriver = new OperatorDriver(this);
         ServerSpec server = subject instanceof StoreSubject ? scenario.effectiveServer() : null;
         served = server == null ? null : new ServedCluster(this, server);
+        application = code == null ? null : new ApplicationDriver(this, code);
         for (int id = 1; id <= scenario.nodes(); id++) {
             SimNode node = new SimNode(id, this);
             nodes.add(node);
@@ -200,6 +214,11 @@ final class World implements ViolationSink {
     /** The servers and their clients; null if clients drive the replicas directly. */
     ServedCluster served() {
         return served;
+    }
+
+    /** Null with a server, or for a plain state machine. */
+    ApplicationDriver application() {
+        return application;
     }
 
     /** An event has happened at a node; it may trigger faults and actions. */

@@ -25,6 +25,11 @@ public interface ClientOperation {
     /** The encoded request: a query for a read, otherwise a command without its session. */
     byte[] encode();
 
+    /** The version that the cluster's application must have reached. */
+    default int version() {
+        return 1;
+    }
+
     /** Whether the operation belongs to the history that must be linearizable. */
     boolean isRecorded();
 

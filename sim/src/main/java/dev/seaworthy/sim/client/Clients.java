@@ -3,10 +3,13 @@ package dev.seaworthy.sim.client;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
+import java.util.ArrayList;
+import java.util.List;
 
 /** All clients of a run, numbered from 1. Not thread safe. */
 public final class Clients {
     private final SimClient[] clients;
+    private final List<Script> scripts = new ArrayList<>();
 
     /** Creates the clients of a scenario, which {@link #start} starts. */
     public Clients(Scenario scenario, Subject subject, KeyedRandom draws, ClientWorld world, HistoryRecorder history) {
@@ -16,6 +19,7 @@ public final class Clients {
         clients = new SimClient[spec.clients() + 1];
         for (int number = 1; number < clients.length; number++) {
             Script script = subject.script(number, spec, draws);
+            scripts.add(script);
             clients[number] = subject.usesClientLibrary() && scenario.sessions() != null
                     ? new LibraryClient(number, timing, script, scenario, world, history)
                     : new Client(
@@ -28,6 +32,11 @@ public final class Clients {
         for (int number = 1; number < clients.length; number++) {
             clients[number].start(now);
         }
+    }
+
+    /** Passes an event of the state machine to every client's script. */
+    public void onEvent(String topic, byte[] payload) {
+        scripts.forEach(script -> script.onEvent(topic, payload));
     }
 
     public SimClient client(int number) {

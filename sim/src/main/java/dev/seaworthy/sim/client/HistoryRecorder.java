@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /**
  * Records the invocation and completion of every client operation, in one total order of events, and judges the history
@@ -57,6 +58,7 @@ public final class HistoryRecorder {
     static final int SEARCHED_OPERATIONS_MAX = 2_000;
 
     private static final long SAMPLE_KEY = -1;
+    private static final long TIMER_PROCESS = -1;
 
     /** How many characters an operation in a few words has at most. */
     private static final int DESCRIPTION_CHARS_MAX = 60;
@@ -75,6 +77,7 @@ public final class HistoryRecorder {
     private long events;
     private long clients;
     private long unknown;
+    private long timers;
 
     /** The highest position in the log's order of any operation that has ended. */
     private long lastEnded;
@@ -278,6 +281,21 @@ public final class HistoryRecorder {
     /** The command at this index, which is about to be executed, has this cluster time. */
     public void timed(long index, long timeNanos) {
         specification.timed(index, timeNanos);
+    }
+
+    /**
+     * A timer fires for the first time. Its operation begins and ends at once.
+     *
+     * @param numbered returns the operation with a given number, or null if the timer has none
+     */
+    public void timerFired(long index, long timeNanos, LongFunction<ClientOperation> numbered) {
+        timed(index, timeNanos);
+        ClientOperation operation = numbered.apply(timers++);
+        if (operation != null) {
+            complete(invoked(TIMER_PROCESS, operation), Outcome.OK);
+            executedBy(index, operation.client(), operation.number());
+            specification.executed(index, operation.client(), operation.number(), operation.encode(), new byte[0]);
+        }
     }
 
     /** Whether the history is searched even if its witness holds. */

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.client;
 
+import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.retry.ClientCore;
 import dev.seaworthy.retry.ClientEffect;
@@ -177,7 +178,10 @@ final class LibraryClient implements SimClient {
         attempts.add(send);
         byte[] body = send.call() instanceof MemberCall.Query query
                 ? query.query()
-                : SessionWire.request(send.call()).command().encode();
+                : new ApplicationCommand.Submit(
+                                open.version(),
+                                SessionWire.request(send.call()).command().encode())
+                        .encode();
         world.send(
                 1 + (number - 1 + send.member()) % scenario.nodes(),
                 new ClientRequest(number, open.number(), attempts.size(), open.request(), 0, body));

@@ -20,4 +20,7 @@ public interface Script {
      * @throws IllegalArgumentException if the bytes are not a valid answer to the operation
      */
     Object decodeAnswer(ClientOperation operation, byte[] result);
+
+    /** The state machine has published an event. */
+    default void onEvent(String topic, byte[] payload) {}
 }

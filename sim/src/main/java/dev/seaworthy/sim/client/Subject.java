@@ -3,6 +3,7 @@ package dev.seaworthy.sim.client;
 import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
@@ -23,6 +24,16 @@ public interface Subject {
     /** The enum with the subject's probes, beside those that every replica has. */
     default Class<? extends Enum<?>> probes() {
         return ReplicaProbe.class;
+    }
+
+    /** The code that runs with the replica's extensions; null for a plain state machine. */
+    default ApplicationCode application() {
+        return null;
+    }
+
+    /** The operation of client 0 that stands for a timer in the history; null if the model ignores the timer. */
+    default ClientOperation timerOperation(String timerId, long number) {
+        return null;
     }
 
     /** The operations of one client, for one run. */

@@ -129,6 +129,9 @@ public sealed interface MachineEvent extends NodeEvent {
         }
     }
 
+    /** The application fires a timer, or uses its database. */
+    record ApplicationStep(int node, String line) implements MachineEvent {}
+
     /** The replica's timer fires. */
     record TimerFired(int node) implements MachineEvent {
         @Override

@@ -57,9 +57,11 @@ public enum RandomStream {
     /** The options of a segment store, and the faults of its files. */
     SEGMENTS(27),
     /** Which commands are corrupted, and how. */
-    MALFORMED(28);
+    MALFORMED(28),
+    /** The limits of an application, how long the jobs of its database take, and what a crash leaves of its files. */
+    DATABASE(32);
 
-    static final int CODE_MAX = 28;
+    static final int CODE_MAX = 32;
 
     private final int code;
 

@@ -3,10 +3,14 @@ package dev.seaworthy.sim.narration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.host.ExtensionMessage;
+import dev.seaworthy.engine.wire.FrameException;
+import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.oracle.ghost.LastEntry;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import java.nio.ByteBuffer;
+import java.util.Locale;
 
 /** Describes messages for events. For one message. */
 public final class PacketFactory implements Message.Handler {
@@ -21,8 +25,24 @@ public final class PacketFactory implements Message.Handler {
         return packets.packet;
     }
 
+    /** The type of an undamaged message between extensions, in words. */
+    public static String extensionType(ByteBuffer frame) {
+        try {
+            return ExtensionMessage.values()[ServiceFrame.decode(frame).body().get()]
+                    .name()
+                    .toLowerCase(Locale.ROOT)
+                    .replace('_', ' ');
+        } catch (FrameException e) {
+            throw new IllegalArgumentException("a replica has sent a damaged frame", e);
+        }
+    }
+
     /** A frame between two servers, which forwards writes or answers them. */
     public static Packet ofService(Member from, Member to, ByteBuffer frame) {
+        if (ServiceFrame.isForExtension(frame)) {
+            return new Packet(
+                    "Application", MemberName.in(from), MemberName.in(to), 0, false, 0, 0, 0, extensionType(frame));
+        }
         String size = frame.remaining() + " bytes";
         return new Packet("Forwarding", MemberName.in(from), MemberName.in(to), 0, false, 0, 0, 0, size);
     }

@@ -241,6 +241,11 @@ public final class Oracles {
         return family.commits.last();
     }
 
+    /** The entry at an index from 1 to {@link #committedIndex}. */
+    public LogEntry committedEntry(long index) {
+        return ghost.tree().entry(family.commits.at(index));
+    }
+
     /** The newest committed configuration; the initial one if there is none yet. */
     public Configuration committedConfiguration() {
         return family.committedElectorate().configuration();

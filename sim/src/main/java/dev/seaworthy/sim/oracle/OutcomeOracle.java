@@ -121,7 +121,7 @@ public final class OutcomeOracle {
 
     /** The node's process resumes after a pause, during which no progress is expected of it. */
     public void resumed(int node, long now) {
-        runsSince[node] = now;
+        runsSince[node] = Math.max(runsSince[node], now);
     }
 
     /** The node's process, which is not paused, has handled an event. */

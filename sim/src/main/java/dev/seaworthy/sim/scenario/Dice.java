@@ -42,6 +42,8 @@ final class Dice {
         SERVER(27),
         SERVED_WORKLOAD(28),
         SERVER_FAULTS(29),
+        DATABASE(50),
+        DATABASE_FAULTS(51),
         INTERNAL_LIMITS(30);
 
         private final int code;

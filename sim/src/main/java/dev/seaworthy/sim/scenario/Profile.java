@@ -15,7 +15,9 @@ public enum Profile {
     /** Variations of scenarios that once exposed a bug, with additional faults. */
     CORPUS,
     /** Disks or a network that are permanently slower than the election timeout, with a few faults. */
-    SLOW;
+    SLOW,
+    /** The mixture of profiles, with the store as a durable state machine and faults aimed at its files. */
+    DURABLE;
 
     /** The name in command-line options. */
     public String word() {

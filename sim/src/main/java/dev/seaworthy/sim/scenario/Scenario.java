@@ -32,6 +32,7 @@ import java.util.TreeSet;
  *     {@code sessions} does not apply. Null if clients drive the replicas directly; see {@link #effectiveServer}
  * @param transferAtRest true if the operator's last transfer of leadership waits until the healed cluster has come to
  *     rest; null or false if it follows the heal at once, and may then hide a stall under the old leader
+ * @param durable true if the store runs as a durable state machine, in files; null or false if it is in memory
  */
 public record Scenario(
         int format,
@@ -52,7 +53,8 @@ public record Scenario(
         List<ClientStep> operations,
         FailureSignature expect,
         ServerSpec server,
-        Boolean transferAtRest) {
+        Boolean transferAtRest,
+        Boolean durable) {
     /** The format that this code writes, and the newest one that it reads. */
     public static final int FORMAT = 3;
 
@@ -75,6 +77,9 @@ public record Scenario(
         if (healNanos < 1 || healNanos > HEAL_MAX_NANOS) {
             throw new IllegalArgumentException(
                     "healNanos lies between 1 and " + HEAL_MAX_NANOS + ", an hour, not at " + healNanos);
+        }
+        if (Boolean.TRUE.equals(durable) && (server != null || workload.hasLeases() || workload.watcherCount() > 0)) {
+            throw new IllegalArgumentException("a durable store has no server, leases or watchers: remove them");
         }
         machines = List.copyOf(machines);
         actions = List.copyOf(actions);
@@ -139,6 +144,7 @@ public record Scenario(
                 healNanos,
                 operations,
                 expect,
+                null,
                 null,
                 null);
     }
@@ -207,7 +213,8 @@ public record Scenario(
                 operations,
                 expect,
                 by,
-                transferAtRest);
+                transferAtRest,
+                durable);
     }
 
     /** This scenario with another expected failure; null for none. */
@@ -231,7 +238,8 @@ public record Scenario(
                 operations,
                 failure,
                 server,
-                transferAtRest);
+                transferAtRest,
+                durable);
     }
 
     /** This scenario with exactly these client operations before the heal; null for the whole workload. */
@@ -255,7 +263,8 @@ public record Scenario(
                 steps,
                 expect,
                 server,
-                transferAtRest);
+                transferAtRest,
+                durable);
     }
 
     private static void check(List<ClientStep> operations, WorkloadSpec workload) {

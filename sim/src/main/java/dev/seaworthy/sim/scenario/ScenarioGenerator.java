@@ -37,6 +37,10 @@ public final class ScenarioGenerator {
     private static final int SLOW_PERCENT = 2;
 
     private static final int RECIPE_PERCENT = 55;
+
+    /** Of the mixture's seeds without a server, those in which the store is a durable state machine. */
+    private static final int DURABLE_PERCENT = 0;
+
     private static final int NODES_MAX = 9;
 
     private static final int LEASED_PERCENT = 27;
@@ -54,6 +58,7 @@ public final class ScenarioGenerator {
     private final long seed;
     private final KeyedRandom draws;
     private final Profile profile;
+    private final boolean durable;
     private final Hazards hazards;
     private final Recipe recipe;
     private final List<Template> templates = new ArrayList<>();
@@ -64,12 +69,13 @@ public final class ScenarioGenerator {
         this.draws = new KeyedRandom(seed);
         Dice random = randomFor(Dice.Part.PROFILE);
         int percent = random.between(0, 99);
-        boolean mixed = portfolio.recipe() == null && portfolio.profile() == null;
+        durable = portfolio.profile() == Profile.DURABLE;
+        boolean mixed = portfolio.recipe() == null && (portfolio.profile() == null || durable);
         boolean slow = percent >= 100 - SLOW_PERCENT;
         recipe = mixed && !slow && random.chance(RECIPE_PERCENT) ? Recipe.draw(seed) : portfolio.recipe();
         if (recipe != null) {
             profile = recipe.profile();
-        } else if (portfolio.profile() != null) {
+        } else if (!mixed) {
             profile = portfolio.profile();
         } else if (percent < EVERYTHING_PERCENT) {
             profile = Profile.EVERYTHING;
@@ -101,7 +107,15 @@ public final class ScenarioGenerator {
 
     /** The scenario of a seed in a portfolio. Deterministic. */
     public static Scenario generate(long seed, Portfolio portfolio) {
-        return new ScenarioGenerator(seed, portfolio).withServer(generateWithoutServer(seed, portfolio));
+        ScenarioGenerator generator = new ScenarioGenerator(seed, portfolio);
+        Scenario drawn = generateWithoutServer(seed, portfolio);
+        boolean mayBeDurable =
+                portfolio.profile() == null && portfolio.recipe() == null && drawn.effectiveServer() == null;
+        return generator.durable
+                        || mayBeDurable
+                                && generator.randomFor(Dice.Part.DATABASE).chance(DURABLE_PERCENT)
+                ? ApplicationScenarios.forDurableStore(drawn, generator.hazards)
+                : generator.withServer(drawn);
     }
 
     /** The same before a server is drawn, for a state machine other than the store. Deterministic. */
@@ -203,7 +217,8 @@ public final class ScenarioGenerator {
                 null,
                 null,
                 null,
-                /* transferAtRest= */ true);
+                /* transferAtRest= */ true,
+                null);
     }
 
     /** A variation of a corpus scenario, with a few additional faults at random times. */
@@ -241,7 +256,8 @@ public final class ScenarioGenerator {
                 mutation.isBusy() ? null : parent.operations(),
                 null,
                 parent.server(),
-                parent.transferAtRest());
+                parent.transferAtRest(),
+                null);
     }
 
     private SettingsGenerator settings() {
@@ -249,7 +265,7 @@ public final class ScenarioGenerator {
     }
 
     private String profileName() {
-        StringBuilder name = new StringBuilder(profile.name());
+        StringBuilder name = new StringBuilder(durable ? Profile.DURABLE + ": " : "").append(profile.name());
         for (int i = 0; i < templates.size(); i++) {
             name.append(i == 0 ? ": " : ", ").append(templates.get(i).name());
         }
@@ -274,8 +290,8 @@ public final class ScenarioGenerator {
         int localPpm = random.chance(30) ? random.logUniform(10_000, 300_000) : 0;
         Dice store = randomFor(Dice.Part.STORE);
         // Leases live for a second at least, and some have to end during the storm.
-        boolean leased = store.chance(LEASED_PERCENT) && healNanos > LEASED_STORM_NANOS_MIN;
-        boolean watched = store.chance(WATCHED_PERCENT);
+        boolean leased = store.chance(LEASED_PERCENT) && healNanos > LEASED_STORM_NANOS_MIN && !durable;
+        boolean watched = store.chance(WATCHED_PERCENT) && !durable;
         Dice users = randomFor(Dice.Part.USERS);
         boolean withUsers = users.chance(USERS_PERCENT);
         Dice locks = randomFor(Dice.Part.LOCKS);
@@ -340,7 +356,7 @@ public final class ScenarioGenerator {
                     actions.add(acting.between(1, 3));
                 }
             }
-            case CALM, CORPUS -> throw new IllegalStateException(profile + " has no faults of its own");
+            case CALM, CORPUS, DURABLE -> throw new IllegalStateException(profile + " has no faults of its own");
         }
     }
 

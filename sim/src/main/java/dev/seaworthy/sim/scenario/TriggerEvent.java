@@ -67,5 +67,11 @@ public enum TriggerEvent {
     /** A snapshot file, its own or a received one, is complete, but neither its bytes nor its name are durable yet. */
     SNAPSHOT_WRITTEN,
     /** A replica has deleted a snapshot file, which is not durable yet. */
-    SNAPSHOT_DELETED
+    SNAPSHOT_DELETED,
+    /** The database of a durable state machine begins a batch, a sync, a checkpoint or an installation. */
+    DATABASE_WRITING,
+    /** A replica has received the manifest or a block of a checkpoint. */
+    CHECKPOINT_FETCHING,
+    /** A replica is replacing its database by a checkpoint. A crash now interrupts that at any step. */
+    CHECKPOINT_INSTALLING
 }

@@ -80,7 +80,8 @@ final class ScenarioDraft {
                     operations,
                     expect,
                     server,
-                    origin.transferAtRest());
+                    origin.transferAtRest(),
+                    origin.durable());
             return scenario.equals(origin) ? Optional.empty() : Optional.of(scenario);
         } catch (IllegalArgumentException impossible) {
             return Optional.empty();

@@ -17,14 +17,35 @@ import java.util.function.Function;
  * @param input the argument; null for none
  * @param bytes the bytes passed to the state machine
  * @param answer decodes the state machine's answer; if it throws, the answer is reported as invalid
+ * @param version the version of a command's format, from 1
  */
 public record Call(
-        boolean command, String function, String key, Object input, byte[] bytes, Function<byte[], Object> answer) {
+        boolean command,
+        String function,
+        String key,
+        Object input,
+        byte[] bytes,
+        Function<byte[], Object> answer,
+        int version) {
     public Call {
         Objects.requireNonNull(function, "function");
         Objects.requireNonNull(bytes, "bytes");
         Objects.requireNonNull(answer, "answer");
         input = Values.plain(input);
+        if (version < 1) {
+            throw new IllegalArgumentException("versions begin at 1, not at " + version);
+        }
+    }
+
+    /** A call of version 1. */
+    public Call(
+            boolean command, String function, String key, Object input, byte[] bytes, Function<byte[], Object> answer) {
+        this(command, function, key, input, bytes, answer, 1);
+    }
+
+    /** The operation by which a model {@linkplain Simulation#timers learns of a timer}. It has no answer. */
+    public static Call timer(String function) {
+        return command(function, new byte[0]);
     }
 
     /** A command, which every replica executes at the same index of its log. Its answer is ignored. */
@@ -41,7 +62,7 @@ public record Call(
 
     /** The same call on a key. */
     public Call on(String otherKey) {
-        return new Call(command, function, otherKey, input, bytes, answer);
+        return new Call(command, function, otherKey, input, bytes, answer, version);
     }
 
     /**
@@ -50,11 +71,20 @@ public record Call(
      * @throws IllegalArgumentException if histories cannot hold it
      */
     public Call with(Object otherInput) {
-        return new Call(command, function, key, otherInput, bytes, answer);
+        return new Call(command, function, key, otherInput, bytes, answer, version);
     }
 
     /** The same call with a decoder for its answer. */
     public Call answering(Function<byte[], Object> otherAnswer) {
-        return new Call(command, function, key, input, bytes, otherAnswer);
+        return new Call(command, function, key, input, bytes, otherAnswer, version);
+    }
+
+    /**
+     * The same call in a newer format. Clients skip it until the cluster has reached that version.
+     *
+     * @throws IllegalArgumentException if the version is less than 1
+     */
+    public Call inVersion(int otherVersion) {
+        return new Call(command, function, key, input, bytes, answer, otherVersion);
     }
 }

@@ -68,7 +68,8 @@ public record Failure(long seed, Violation violation, String story, Scenario sce
     /** An operation with its client named as in the story and the report. */
     private String describe(Operation operation) {
         long client = operation.process() % scenario.workload().clients() + 1;
-        StringBuilder describe = new StringBuilder("c" + client + "  " + operation.function());
+        StringBuilder describe =
+                new StringBuilder((operation.process() < 0 ? "timer" : "c" + client) + "  " + operation.function());
         describe.append(operation.key() == null ? "" : " " + operation.key());
         describe.append(operation.input() == null ? "" : " " + operation.input());
         if (operation.isFail()) {

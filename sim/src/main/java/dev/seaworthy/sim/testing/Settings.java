@@ -102,6 +102,7 @@ record Settings(
                 operations,
                 drawn.expect(),
                 store ? drawn.server() : null,
-                drawn.transferAtRest());
+                drawn.transferAtRest(),
+                store ? drawn.durable() : null);
     }
 }

@@ -6,6 +6,8 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.ScenarioRun;
@@ -89,7 +91,8 @@ public final class Simulation {
 
     /**
      * Simulates a state machine, for seeds 1 to 100. A {@link #workload} is required. Without a {@link #model},
-     * everything but the content of answers is checked.
+     * everything but the content of answers is checked. An {@link InMemoryStateMachine} runs with timers, events and
+     * versions, and with sessions in every seed; this method creates one instance to find that out.
      *
      * @param machines supplies a new state machine, which has applied nothing, for every process that starts; called by
      *     every thread that runs seeds
@@ -110,7 +113,18 @@ public final class Simulation {
             Class<? extends Enum<?>> probes, Function<Probes, ? extends StateMachine> machines) {
         Objects.requireNonNull(probes, "probes");
         Objects.requireNonNull(machines, "machines");
-        return new Simulation(new UserSubject(machines, probes, null, List.of(), new AnyAnswer()), Settings.DEFAULT);
+        return new Simulation(new UserSubject(UserMachine.inMemory(machines, probes)), Settings.DEFAULT);
+    }
+
+    /**
+     * Like {@link #of}, for a state machine on disk. Each node gets a real temporary directory, which is deleted after
+     * the run. A kill keeps its files, and a power failure may set them back to the last {@code sync}.
+     *
+     * @param factory called by every thread that runs seeds; many instances are open at once
+     * @param dump the text by which instances are compared
+     */
+    public static Simulation ofDurable(DurableStateMachine.Factory factory, StateDump dump) {
+        return new Simulation(new UserSubject(UserMachine.durable(factory, dump)), Settings.DEFAULT);
     }
 
     /** Simulates this project's key-value store with its own workload and model, for seeds 1 to 100. */
@@ -126,7 +140,7 @@ public final class Simulation {
     public Simulation workload(Workload workload) {
         Objects.requireNonNull(workload, "workload");
         UserSubject user = user();
-        return with(new UserSubject(user.machines(), user.probes(), workload, user.closing(), user.model()));
+        return with(new UserSubject(user.machine(), user.timers(), workload, user.closing(), user.model()));
     }
 
     /**
@@ -137,7 +151,7 @@ public final class Simulation {
      */
     public Simulation closing(Call... calls) {
         UserSubject user = user();
-        return with(new UserSubject(user.machines(), user.probes(), user.workload(), List.of(calls), user.model()));
+        return with(new UserSubject(user.machine(), user.timers(), user.workload(), List.of(calls), user.model()));
     }
 
     /**
@@ -148,7 +162,37 @@ public final class Simulation {
     public Simulation model(Model<?> model) {
         Objects.requireNonNull(model, "model");
         UserSubject user = user();
-        return with(new UserSubject(user.machines(), user.probes(), user.workload(), user.closing(), model));
+        return with(new UserSubject(user.machine(), user.timers(), user.workload(), user.closing(), model));
+    }
+
+    /**
+     * Lets the model learn of timers: each one that fires becomes an operation, at its place in the log.
+     *
+     * @param timers returns a {@link Call#timer} for a timer's id, or null if the model ignores that timer
+     * @throws IllegalStateException if this is a simulation of the key-value store
+     */
+    public Simulation timers(Function<String, Call> timers) {
+        Objects.requireNonNull(timers, "timers");
+        UserSubject user = user();
+        return with(new UserSubject(user.machine(), timers, user.workload(), user.closing(), user.model()));
+    }
+
+    /**
+     * Makes every run a rolling upgrade: all nodes begin with this code, and are restarted with the simulation's own.
+     *
+     * @throws IllegalStateException unless this is a simulation of an {@link InMemoryStateMachine}
+     */
+    public Simulation upgradingFrom(Supplier<? extends StateMachine> previous) {
+        return with(user().with(user().machine().upgradingFrom(previous)));
+    }
+
+    /**
+     * The same for a durable state machine. The dump must accept instances of both versions.
+     *
+     * @throws IllegalStateException unless this simulation was created by {@link #ofDurable}
+     */
+    public Simulation upgradingFrom(DurableStateMachine.Factory previous) {
+        return with(user().with(user().machine().upgradingFrom(previous)));
     }
 
     /** Sets the range of seeds, both inclusive. */
@@ -233,12 +277,11 @@ public final class Simulation {
 
     /** The scenario of a seed in this simulation. */
     public Scenario scenario(long seed) {
-        Scenario drawn = subject instanceof UserSubject
-                ? ScenarioGenerator.generateWithoutServer(seed, settings.portfolio())
-                : ScenarioGenerator.generate(seed, settings.portfolio());
-        return subject instanceof UserSubject
-                ? settings.tailor(drawn, OWN + ", " + drawn.profile(), seed % 2 != 0, false)
-                : settings.tailor(drawn, drawn.profile(), true, true);
+        if (subject instanceof UserSubject user) {
+            return user.machine().scenario(seed, settings);
+        }
+        Scenario drawn = ScenarioGenerator.generate(seed, settings.portfolio());
+        return settings.tailor(drawn, drawn.profile(), true, true);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.testing;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A client's opportunity to make a call. Provides the client's number, its last answer and random draws. A draw depends
@@ -14,14 +15,17 @@ public final class Turn {
 
     private final int client;
     private final long number;
-    private final Object lastAnswer;
+    private final Observations observed;
     private final KeyedRandom draws;
     private long drawn;
 
-    Turn(int client, long number, Object lastAnswer, KeyedRandom draws) {
+    /** What a client has seen before its turn. */
+    record Observations(Call lastCall, Object lastAnswer, Map<String, List<byte[]>> events) {}
+
+    Turn(int client, long number, Observations observed, KeyedRandom draws) {
         this.client = client;
         this.number = number;
-        this.lastAnswer = lastAnswer;
+        this.observed = observed;
         this.draws = draws;
     }
 
@@ -45,7 +49,19 @@ public final class Turn {
      * is none or if its call ignores the answer.
      */
     public Object lastAnswer() {
-        return lastAnswer;
+        return observed.lastAnswer();
+    }
+
+    /** The call to which {@link #lastAnswer} belongs; null until one has been answered. */
+    public Call lastCall() {
+        return observed.lastCall();
+    }
+
+    /** The payloads of the events that were published on a topic since this client's previous turn, oldest first. */
+    public List<byte[]> events(String topic) {
+        return observed.events().getOrDefault(topic, List.of()).stream()
+                .map(byte[]::clone)
+                .toList();
     }
 
     /**

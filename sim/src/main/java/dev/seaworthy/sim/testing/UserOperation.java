@@ -28,6 +28,11 @@ record UserOperation(int client, long number, boolean local, Call call) implemen
     }
 
     @Override
+    public int version() {
+        return call.version();
+    }
+
+    @Override
     public boolean isRecorded() {
         return !local;
     }

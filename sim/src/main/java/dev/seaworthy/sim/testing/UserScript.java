@@ -5,7 +5,10 @@ import dev.seaworthy.sim.client.Script;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The operations of one client: those of a {@link Workload}, followed by the closing calls. Not thread safe. */
 final class UserScript implements Script {
@@ -17,6 +20,8 @@ final class UserScript implements Script {
     private final KeyedRandom draws;
     private final Workload workload;
     private final List<Call> closing;
+    private Map<String, List<byte[]>> events = new TreeMap<>();
+    private Call lastCall;
     private Object lastAnswer;
 
     UserScript(int client, WorkloadSpec spec, KeyedRandom draws, Workload workload, List<Call> closing) {
@@ -35,7 +40,8 @@ final class UserScript implements Script {
         }
         Call call;
         try {
-            call = workload.next(new Turn(client, number, lastAnswer, draws));
+            call = workload.next(new Turn(client, number, new Turn.Observations(lastCall, lastAnswer, events), draws));
+            events = new TreeMap<>();
         } catch (RuntimeException e) {
             throw new InvalidTestException("the workload threw " + e, e);
         }
@@ -50,6 +56,12 @@ final class UserScript implements Script {
     public Object decodeAnswer(ClientOperation operation, byte[] result) {
         UserOperation.ObservedAnswer observed = ((UserOperation) operation).decodeAnswer(result);
         lastAnswer = observed.value();
+        lastCall = ((UserOperation) operation).call();
         return observed;
+    }
+
+    @Override
+    public void onEvent(String topic, byte[] payload) {
+        events.computeIfAbsent(topic, none -> new ArrayList<>()).add(payload);
     }
 }

@@ -3,6 +3,8 @@ package dev.seaworthy.sim.testing;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.Script;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.client.Subject;
@@ -15,21 +17,48 @@ import java.util.function.Function;
 /**
  * A user's state machine as the subject of a run.
  *
- * @param machines supplies a new state machine for every process that starts
- * @param probes the enum with their probes
+ * @param machine its code
+ * @param timers by its id, the model's operation for a timer that fires, or null
  * @param workload the calls of clients; null if not set yet, in which case nothing can be run
  * @param closing the calls of each client after everything is healed and its other calls are done
  * @param model judges the answers
  */
 record UserSubject(
-        Function<Probes, ? extends StateMachine> machines,
-        Class<? extends Enum<?>> probes,
-        Workload workload,
-        List<Call> closing,
-        Model<?> model)
+        UserMachine machine, Function<String, Call> timers, Workload workload, List<Call> closing, Model<?> model)
         implements Subject {
     UserSubject {
         closing = List.copyOf(closing);
+    }
+
+    UserSubject(UserMachine machine) {
+        this(machine, timerId -> null, null, List.of(), new AnyAnswer());
+    }
+
+    UserSubject with(UserMachine other) {
+        return new UserSubject(other, timers, workload, closing, model);
+    }
+
+    @Override
+    public Class<? extends Enum<?>> probes() {
+        return machine.probes();
+    }
+
+    @Override
+    public ApplicationCode application() {
+        return machine.application();
+    }
+
+    @Override
+    public ClientOperation timerOperation(String timerId, long number) {
+        Call call = timers.apply(timerId);
+        // Whatever the call says, a timer is in the log and has no answer.
+        return call == null
+                ? null
+                : new UserOperation(
+                        0,
+                        number,
+                        false,
+                        Call.timer(call.function()).on(call.key()).with(call.input()));
     }
 
     @Override
@@ -39,7 +68,7 @@ record UserSubject(
 
     @Override
     public StateMachine stateMachine(Probes sink) {
-        return machines.apply(sink);
+        return machine.instances().apply(sink);
     }
 
     @Override

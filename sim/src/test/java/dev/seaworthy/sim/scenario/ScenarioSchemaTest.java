@@ -37,6 +37,7 @@ class ScenarioSchemaTest {
             "expect",
             "server",
             "transferAtRest",
+            "durable",
             "shape",
             "trigger",
             "slowTurnsPpm",

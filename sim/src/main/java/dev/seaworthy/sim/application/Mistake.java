@@ -1,0 +1,86 @@
+package dev.seaworthy.sim.application;
+
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+
+/** The usual mistakes in a user's state machine. A constant's name is the code of its violation. */
+public enum Mistake {
+    NONDETERMINISTIC(
+            "StateMachineSafety",
+            "the state machine is not deterministic",
+            "derive results, state, timers and events only from the replicated state, the command and its context, not"
+                    + " from a clock, randomness or the order of a hash table"),
+    UNGATED_VERSION(
+            "StateMachineSafety",
+            "new behavior does not wait for the cluster's version",
+            "raise version(), and behave as before until context.clusterVersion() has reached it"),
+    BATCH_NOT_VISIBLE(
+            "StateMachineSafety",
+            "apply does not see the earlier writes of its batch",
+            "read through the open transaction in apply and onTimer"),
+    QUERY_CHANGED_STATE(
+            "ReadOnlyQuery",
+            "a query changes the state",
+            "change it only in apply and onTimer, because queries are not replicated"),
+    UNCOMMITTED_READ(
+            "AtomicCommit",
+            "queries see a batch before its commit",
+            "answer queries and dumps from a second connection or a snapshot"),
+    DATA_BEFORE_RECORD(
+            "AtomicCommit",
+            "the data is committed before its record, so a restart applies commands twice",
+            "turn autocommit off, and store the record in the batch's transaction"),
+    RECORD_BEFORE_DATA(
+            "AtomicCommit",
+            "the record is committed before its data, so a restart skips commands",
+            "turn autocommit off, and store the record in the batch's transaction"),
+    PARTIAL_COMMIT(
+            "AtomicCommit",
+            "only part of a batch has survived a crash",
+            "store all changes of a batch and its record in one transaction"),
+    CLOSE_COMMITS(
+            "AtomicCommit", "close() commits a batch that has failed", "roll the open transaction back in close()"),
+    SYNC_INCOMPLETE(
+            "DurableState",
+            "sync() does not make all commits durable",
+            "store each record in its batch's transaction, and flush all buffers to the disk before sync() returns"),
+    STATE_NOT_STORED(
+            "DurableState",
+            "part of the state is lost when the database is reopened",
+            "store every field that apply changes, and load it in open"),
+    OUTSIDE_DIRECTORY(
+            "DurableState",
+            "state is kept outside the directory",
+            "keep all files in the directory that open gets, and nothing in static fields"),
+    OPEN_KEEPS_OLD_STATE(
+            "DurableState",
+            "open keeps state of an earlier instance",
+            "release all connections and caches in close(), and read only the directory's files in open"),
+    CHECKPOINT_LATE(
+            "Checkpoint",
+            "a checkpoint includes later batches",
+            "pin the data and the records in checkpoint() itself, and let the writer copy only what was pinned"),
+    CHECKPOINT_INCOMPLETE(
+            "Checkpoint",
+            "a checkpoint is incomplete",
+            "copy all data and records, including those in buffers or a write-ahead log"),
+    CHECKPOINT_CHANGED(
+            "Checkpoint",
+            "the files of a checkpoint change after it is complete",
+            "link only immutable files, and copy the others");
+
+    private final String property;
+    private final String cause;
+    private final String fix;
+
+    Mistake(String property, String cause, String fix) {
+        this.property = property;
+        this.cause = cause;
+        this.fix = fix;
+    }
+
+    /** Reports the mistake with its fix, and with the parts of a {@link Sentence} that says how it showed. */
+    public void report(ViolationSink sink, Object... evidence) {
+        sink.report(property, name(), cause, ": ", Sentence.of(evidence), ". Fix: ", fix);
+    }
+}

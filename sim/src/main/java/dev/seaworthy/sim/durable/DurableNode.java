@@ -1,0 +1,283 @@
+package dev.seaworthy.sim.durable;
+
+import dev.seaworthy.engine.durable.CheckpointListener;
+import dev.seaworthy.engine.durable.Database;
+import dev.seaworthy.engine.durable.DurableApplication;
+import dev.seaworthy.engine.durable.DurableObserver;
+import dev.seaworthy.engine.durable.DurablePorts;
+import dev.seaworthy.engine.durable.Manifest;
+import dev.seaworthy.engine.durable.StateWorkers;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.scenario.TriggerEvent;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The database of one machine through all its processes: runs its jobs in virtual time, and crashes it. Not thread
+ * safe.
+ */
+public final class DurableNode {
+    static final String DURABLE_STATE = "DurableState";
+
+    /** Where a batch stops when its process ends. */
+    private enum Interruption {
+        BEFORE_APPLY,
+        BEFORE_COMMIT,
+        /** Like an exception in the batch, after which the process closes the database. */
+        FAILURE,
+        DURING_COMMIT
+    }
+
+    private final NodeHost host;
+    private final ReferenceDatabase reference;
+    private final Workspace workspace;
+    private final StateDisk disk;
+    private Opening opening = Opening.ON_EMPTY_DISK;
+
+    /** The last command that the database has reported durable. */
+    private long syncedIndex;
+
+    private DurableStateMachine.Factory factory;
+    private DurableApplication application;
+
+    /** The newest instance; null while the machine is down. */
+    private MonitoredDatabase instance;
+
+    /** The last command of the checkpoint that was fetched last. */
+    private long fetchedIndex;
+
+    /** The job of the write lane that has yet to run; null if there is none. */
+    private Runnable pendingWrite;
+
+    // Null except while a process ends.
+    private Interruption interruption;
+    private FileImage beforeCommit;
+
+    public DurableNode(NodeHost host, ReferenceDatabase reference) {
+        this.host = host;
+        this.reference = reference;
+        workspace = reference.workspace();
+        disk = new StateDisk(workspace.newDirectory(), () -> host.onEvent(TriggerEvent.CHECKPOINT_INSTALLING));
+    }
+
+    NodeHost host() {
+        return host;
+    }
+
+    DurableStateMachine.Factory factory() {
+        return factory;
+    }
+
+    Database database() {
+        return application.database();
+    }
+
+    /**
+     * Opens the database for a process that starts.
+     *
+     * @throws IllegalArgumentException if that fails, which has been reported
+     */
+    public DurableApplication start(boolean previousCode) {
+        factory = previousCode ? workspace.code().previous() : workspace.code().current();
+        try {
+            application =
+                    workspace.openApplication(new DurablePorts(this::open, disk.files(), this::submit, new Observer()));
+        } catch (IllegalArgumentException e) {
+            workspace.reportFailure(
+                    Objects.requireNonNullElse(e.getCause(), e),
+                    "when ",
+                    Sentence.node(host.id()),
+                    " opened it ",
+                    opening.words());
+            throw e;
+        }
+        opening = Opening.OF_CHECKPOINT;
+        return application;
+    }
+
+    private DurableStateMachine open(Path directory) throws Exception {
+        FileImage files = FileImage.read(directory);
+        if (disk.installing() != null && !files.differences(disk.installing()).isEmpty()) {
+            workspace
+                    .sink()
+                    .report(
+                            "Checkpoint",
+                            "INSTALLED_OTHER_FILES",
+                            "the directory of ",
+                            Sentence.node(host.id()),
+                            " differs from the checkpoint that it has installed in ",
+                            files.differences(disk.installing()));
+        }
+        instance = new MonitoredDatabase(this, reference, directory);
+        switch (opening) {
+            case ON_EMPTY_DISK -> instance.checkOpened(files, opening, 0, 0);
+            case OF_CHECKPOINT -> instance.checkOpened(files, opening, fetchedIndex, fetchedIndex);
+            default -> instance.checkOpened(files, opening, syncedIndex, Long.MAX_VALUE);
+        }
+        host.trace("opens a database at index " + instance.index());
+        return instance;
+    }
+
+    /** A job takes effect at one moment between its submission and its completion. */
+    private void submit(StateWorkers.Lane lane, Runnable work, Runnable done) {
+        boolean writes = lane == StateWorkers.Lane.WRITE;
+        if (writes) {
+            pendingWrite = work;
+            host.onEvent(TriggerEvent.DATABASE_WRITING);
+        }
+        host.later(lane, () -> {
+            pendingWrite = writes ? null : pendingWrite;
+            work.run();
+            host.later(lane, () -> {
+                if (writes && disk.installing() != null) {
+                    disk.endInstall();
+                    syncedIndex = instance.index();
+                }
+                done.run();
+                host.runReplica();
+            });
+        });
+    }
+
+    void beforeCommit() throws InjectedFailure {
+        if (interruption != null) {
+            beforeCommit = disk.state().live();
+            if (interruption != Interruption.DURING_COMMIT) {
+                throw new InjectedFailure();
+            }
+        }
+    }
+
+    void onDatabaseSynced(long index) {
+        disk.onDatabaseSynced();
+        syncedIndex = index;
+        host.trace("syncs its database at index " + index);
+    }
+
+    void onClosed(Path directory) {
+        if (directory.equals(disk.files().incoming())) {
+            disk.beginInstall();
+        }
+    }
+
+    /** The replica gives up its log as far as a snapshot reaches, so the database must have that durably. */
+    public void requireSynced(long snapshotIndex, String code, String action) {
+        if (reference.log().lastCommandUpTo(snapshotIndex) > syncedIndex) {
+            workspace
+                    .sink()
+                    .report(
+                            DURABLE_STATE,
+                            code,
+                            Sentence.node(host.id()),
+                            action,
+                            Sentence.index(snapshotIndex),
+                            ", but its database is durable only up to ",
+                            Sentence.index(syncedIndex));
+        }
+    }
+
+    /** The process ends, at any step of the job that is under way. */
+    public void end(boolean powerFails, DrawSequence draws) {
+        interruption = draws.oneOf(List.of(Interruption.values()));
+        if (pendingWrite != null && interruption != Interruption.BEFORE_APPLY) {
+            pendingWrite.run();
+        }
+        opening = powerFails ? Opening.AFTER_POWER_FAILURE : Opening.AFTER_KILL;
+        if (beforeCommit != null && interruption == Interruption.FAILURE && !powerFails) {
+            close();
+            opening = Opening.AFTER_FAILED_BATCH;
+        }
+        StateDisk.State left = disk.state();
+        if (!disk.installSteps().isEmpty()) {
+            host.trace("stops while it installs a checkpoint");
+            left = draws.oneOf(disk.installSteps());
+        } else if (beforeCommit != null && interruption == Interruption.DURING_COMMIT) {
+            host.trace("stops while it commits a batch");
+            left = left.withLive(beforeCommit.partWayTo(left.live(), draws.below(100)));
+        } else if (beforeCommit != null) {
+            host.trace("stops between apply and commit");
+        }
+        close();
+        disk.reset(powerFails ? left.afterPowerFailure(draws) : left);
+        pendingWrite = null;
+        interruption = null;
+        beforeCommit = null;
+    }
+
+    /** The machine, which is down, gets an empty disk. */
+    public void wipe() {
+        disk.reset(new StateDisk.State(FileImage.EMPTY, FileImage.EMPTY, FileImage.EMPTY));
+        syncedIndex = 0;
+        opening = Opening.ON_EMPTY_DISK;
+    }
+
+    /** Whether files of one of its own checkpoints exist. */
+    public boolean hasCheckpoint() {
+        return disk.hasCheckpoint();
+    }
+
+    /** Closes the database if it is open, or reports a violation. */
+    public void close() {
+        try {
+            if (instance != null) {
+                instance.release();
+            }
+        } catch (Exception e) {
+            workspace.reportFailure(e, "when ", Sentence.node(host.id()), " closed it");
+        }
+        instance = null;
+    }
+
+    private final class Observer implements DurableObserver {
+        @Override
+        public void onCommitted(long index, int commands) {
+            host.trace("commits a batch of " + commands + " up to index " + index);
+            if (host.startsBackup(index)) {
+                application.checkpoint(new Backup());
+            }
+        }
+
+        @Override
+        public void onCheckpoint(Manifest manifest) {
+            host.trace("completes a checkpoint of index " + manifest.lastCommand());
+        }
+
+        @Override
+        public void onFetching(Manifest manifest) {
+            fetchedIndex = manifest.lastCommand();
+            host.trace("fetches a checkpoint of index " + fetchedIndex);
+            host.onEvent(TriggerEvent.CHECKPOINT_FETCHING);
+        }
+
+        @Override
+        public void onBlock(int bytes, boolean reused) {
+            host.onEvent(TriggerEvent.CHECKPOINT_FETCHING);
+        }
+
+        @Override
+        public void onFailure(String action, Throwable cause, boolean fatal) {
+            if (fatal && database() != null) {
+                instance.explainFailure(database().lastCommand(), cause);
+            }
+            if (!(cause instanceof InjectedFailure)) {
+                workspace.reportFailure(cause, "on ", Sentence.node(host.id()), " while ", action);
+            }
+        }
+    }
+
+    /** Only the checkpoint of a backup matters here, and the oracle has checked that. */
+    private final class Backup implements CheckpointListener {
+        @Override
+        public void onComplete(Manifest manifest, Path directory) {
+            application.deleteCheckpoint(manifest);
+        }
+
+        @Override
+        public void onFailure(Throwable cause) {
+            host.trace("fails to take a backup");
+        }
+    }
+}

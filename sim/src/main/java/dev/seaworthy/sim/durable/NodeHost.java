@@ -1,0 +1,31 @@
+package dev.seaworthy.sim.durable;
+
+import dev.seaworthy.engine.durable.StateWorkers;
+import dev.seaworthy.sim.scenario.TriggerEvent;
+
+/** What a simulated machine provides for its database. */
+public interface NodeHost {
+    /** The number of the node. */
+    int id();
+
+    /** Runs an action after the duration of a step of a job, unless the process ends first. */
+    void later(StateWorkers.Lane lane, Runnable action);
+
+    /** Lets the replica handle its inputs. */
+    void runReplica();
+
+    /** Whether the entry is committed, and the node's log or snapshot would have it after a power failure. */
+    boolean isDurableInLog(long index);
+
+    /** Whether a fault fails the checkpoint that begins now. */
+    boolean failsCheckpoint();
+
+    /** Whether a backup is to begin after the batch that ends at this index. */
+    boolean startsBackup(long index);
+
+    /** Fires the triggers of faults. */
+    void onEvent(TriggerEvent event);
+
+    /** Adds to the timeline what the node does, such as "syncs its database". */
+    void trace(String action);
+}

@@ -1,0 +1,127 @@
+package dev.seaworthy.sim.durable;
+
+import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.sim.application.Execution;
+import dev.seaworthy.sim.application.ExecutionLog;
+import dev.seaworthy.sim.application.Mistake;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.narration.StateDescription;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * The instance that defines the right result and state of each command. It runs the newest code, commits after every
+ * command, answers no client's query and never restarts. Not thread safe.
+ */
+public final class ReferenceDatabase {
+    private final Workspace workspace;
+    private final ExecutionLog log;
+    private final TreeMap<Long, String> states = new TreeMap<>();
+    private ScratchDatabase database;
+    private boolean hasChanged;
+
+    /** Opens the instance, or reports a violation. */
+    public ReferenceDatabase(Workspace workspace, ExecutionLog log) {
+        this.workspace = workspace;
+        this.log = log;
+        try {
+            database = new ScratchDatabase(workspace, workspace.code().current(), FileImage.EMPTY);
+            states.put(0L, database.machine().state());
+            checkIsolation();
+        } catch (Exception e) {
+            workspace.reportFailure(e, "while two instances were opened, each in an empty directory of its own");
+        }
+    }
+
+    Workspace workspace() {
+        return workspace;
+    }
+
+    ExecutionLog log() {
+        return log;
+    }
+
+    /** Executes the next committed command, or reports a violation. */
+    public void apply(LogEntry entry) {
+        byte[] result;
+        try {
+            result = database.apply(List.of(entry)).get(0);
+            recordState(entry.index());
+        } catch (Exception e) {
+            workspace.reportFailure(e, "while applying the command at ", Sentence.index(entry.index()));
+            return;
+        }
+        ApplicationStateMachine application = database.application();
+        log.add(new Execution(
+                entry,
+                result,
+                database.machine().takeCalls(entry.index()),
+                application.view(),
+                application.digest(),
+                false));
+    }
+
+    private void recordState(long index) throws Exception {
+        String state = database.machine().state();
+        String again = database.machine().state();
+        if (!again.equals(state)) {
+            Mistake.QUERY_CHANGED_STATE.report(workspace.sink(), "two dumps in a row differ", difference(again, state));
+        }
+        states.put(index, state);
+        if (states.size() == 2 || !hasChanged && !state.equals(stateAt(0))) {
+            hasChanged = !state.equals(stateAt(0));
+            checkIsolation();
+        }
+    }
+
+    /** Instances that share state would make every later comparison misleading. */
+    private void checkIsolation() throws Exception {
+        ScratchDatabase.Content fresh =
+                workspace.onCopy(workspace.code().current(), FileImage.EMPTY, ScratchDatabase::content);
+        if (database.hasFilesBesideItsDirectory()) {
+            Mistake.OUTSIDE_DIRECTORY.report(workspace.sink(), "an instance has created files beside its directory");
+        } else if (fresh.index() > 0 || !isRight(fresh)) {
+            Mistake.OUTSIDE_DIRECTORY.report(
+                    workspace.sink(), "a new instance in an empty directory has data or records");
+        }
+    }
+
+    String stateAt(long index) {
+        return states.floorEntry(index).getValue();
+    }
+
+    /** Whether the data is that of the index at which the records end. */
+    boolean isRight(ScratchDatabase.Content content) {
+        return content.state().equals(stateAt(content.index()));
+    }
+
+    /** The index nearest to the records' at which the data was right; the records' own if there is none. */
+    long indexOfData(ScratchDatabase.Content content) {
+        return states.keySet().stream()
+                .filter(index -> states.get(index).equals(content.state()))
+                .min(Comparator.comparingLong(index -> Math.abs(index - content.index())))
+                .orElse(content.index());
+    }
+
+    /** How a state differs from the right one of an index, as the end of a sentence; empty if it does not. */
+    String differenceAt(long index, String state) {
+        return difference(state, stateAt(index));
+    }
+
+    private static String difference(String actual, String expected) {
+        return new StateDescription(actual, new byte[0]).insteadOf(new StateDescription(expected, new byte[0]));
+    }
+
+    /** Closes the instance, or reports a violation. */
+    public void close() {
+        try {
+            if (database != null) {
+                database.close();
+            }
+        } catch (Exception e) {
+            workspace.reportFailure(e, "in close()");
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package dev.seaworthy.sim.durable;
+
+import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.durable.Database;
+import dev.seaworthy.engine.durable.DurableApplication;
+import dev.seaworthy.engine.durable.DurableLimits;
+import dev.seaworthy.engine.durable.DurablePorts;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.storage.state.StateDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The temporary directory of one run, and the code and limits of the databases in it. Not thread safe. */
+public final class Workspace implements AutoCloseable {
+    /** On Linux, a file system in memory, where a database's syncs cost nothing. */
+    private static final String MEMORY = "/dev/shm";
+
+    private static final String PREFIX = "seaworthy-sim-";
+
+    private final ApplicationCode.Durable code;
+    private final ApplicationLimits applicationLimits;
+    private final DurableLimits limits;
+    private final ViolationSink sink;
+    private final Path root;
+    private int directories;
+
+    /** Creates the directory. */
+    public Workspace(
+            ApplicationCode.Durable code,
+            ApplicationLimits applicationLimits,
+            DurableLimits limits,
+            ViolationSink sink) {
+        this.code = code;
+        this.applicationLimits = applicationLimits;
+        this.limits = limits;
+        this.sink = sink;
+        String parent = System.getProperty(
+                "seaworthy.sim.tmpdir",
+                Files.isWritable(Path.of(MEMORY)) ? MEMORY : System.getProperty("java.io.tmpdir"));
+        try {
+            root = Files.createTempDirectory(Path.of(parent).toRealPath(), PREFIX);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot create a directory in " + parent + ": set seaworthy.sim.tmpdir", e);
+        }
+    }
+
+    ApplicationCode.Durable code() {
+        return code;
+    }
+
+    ViolationSink sink() {
+        return sink;
+    }
+
+    /** A new path, which has its parent to itself. */
+    Path newDirectory() {
+        directories++;
+        return root.resolve(Integer.toString(directories)).resolve(StateDirectory.NAME);
+    }
+
+    Database readRecords(DurableStateMachine machine) throws Exception {
+        return Database.open(machine, applicationLimits, limits);
+    }
+
+    DurableApplication openApplication(DurablePorts ports) {
+        return DurableApplication.open(ports, CommandPrefix.NONE, applicationLimits, limits);
+    }
+
+    /** Uses a new instance on a copy of these files, and closes it. */
+    <T> T onCopy(DurableStateMachine.Factory factory, FileImage files, ScratchDatabase.Use<T> use) throws Exception {
+        ScratchDatabase database = new ScratchDatabase(this, factory, files);
+        try {
+            return use.with(database);
+        } finally {
+            database.close();
+        }
+    }
+
+    /** An exception and where it was thrown, without this run's paths. */
+    String describe(Throwable failure) {
+        StackTraceElement[] frames = failure.getStackTrace();
+        return failure.toString().replace(root.toString(), "TMP")
+                + (frames.length == 0 ? "" : " at " + frames[0].getFileName() + ":" + frames[0].getLineNumber());
+    }
+
+    /** Reports an exception, with the parts of a {@link Sentence} that says when it was thrown. */
+    void reportFailure(Throwable failure, Object... when) {
+        sink.report(
+                "StateMachineAnswers",
+                "THREW",
+                "the durable state machine threw an exception ",
+                Sentence.of(when),
+                ": ",
+                describe(failure));
+    }
+
+    /** Deletes the directory. */
+    @Override
+    public void close() {
+        FileImage.delete(root);
+    }
+}

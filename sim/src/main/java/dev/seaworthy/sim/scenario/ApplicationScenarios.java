@@ -1,0 +1,120 @@
+package dev.seaworthy.sim.scenario;
+
+import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.session.SessionLimits;
+import dev.seaworthy.sim.kernel.KeyedRandom;
+import java.util.Objects;
+
+/** Adapts scenarios to a state machine that is durable, or is upgraded during the run. Deterministic. */
+public final class ApplicationScenarios {
+    /** The files of real databases have 100 kB even with little data. */
+    private static final int USER_BLOCK_BYTES_MIN = 64 << 10;
+
+    private static final int STORE_BLOCK_BYTES_MIN = 1_000;
+    private static final int STORE_UPGRADE_PERCENT = 30;
+
+    private final Scenario drawn;
+    private final Dice dice;
+    private final FaultPlan plan;
+
+    private ApplicationScenarios(Scenario drawn, Hazards hazards) {
+        this.drawn = drawn;
+        dice = new Dice(new KeyedRandom(drawn.seed()), Dice.Part.DATABASE_FAULTS);
+        plan = new FaultPlan(drawn.nodes(), drawn.voters(), drawn.limits(), drawn.healNanos(), hazards);
+        plan.faults().addAll(drawn.faults());
+    }
+
+    /** The scenario for a user's state machine. */
+    public static Scenario forUser(Scenario drawn, Portfolio portfolio, boolean durable, boolean upgrades) {
+        ApplicationScenarios scenarios = new ApplicationScenarios(
+                drawn, portfolio.profile() == Profile.CALM ? Hazards.NONE : portfolio.hazards());
+        if (durable) {
+            scenarios.addDatabaseFaults();
+        }
+        if (upgrades) {
+            scenarios.addUpgrades();
+        }
+        return scenarios.build(durable ? USER_BLOCK_BYTES_MIN : 1, null);
+    }
+
+    /** The scenario for the store on disk. */
+    static Scenario forDurableStore(Scenario drawn, Hazards hazards) {
+        ApplicationScenarios scenarios = new ApplicationScenarios(drawn, hazards);
+        scenarios.addDatabaseFaults();
+        if (scenarios.dice.chance(STORE_UPGRADE_PERCENT)) {
+            scenarios.addUpgrades();
+        }
+        return scenarios.build(STORE_BLOCK_BYTES_MIN, true);
+    }
+
+    /** The scenario with sessions, which an application always has. */
+    public static Scenario withSessions(Scenario scenario) {
+        return scenario.sessions() != null
+                ? scenario
+                : new ApplicationScenarios(scenario, Hazards.NONE).build(1, scenario.durable());
+    }
+
+    private void addDatabaseFaults() {
+        if (drawn.voters() > 2 && dice.chance(60)) {
+            ServerTemplate.leaveRunningMemberBehind(dice, plan);
+        }
+        endProcesses(TriggerEvent.DATABASE_WRITING, dice.between(0, 4), 200);
+        endProcesses(TriggerEvent.CHECKPOINT_FETCHING, dice.between(0, 1), 12);
+        endProcesses(TriggerEvent.CHECKPOINT_INSTALLING, dice.between(0, 2), 3);
+        if (dice.chance(40)) {
+            Trigger fetching = new Trigger(TriggerEvent.CHECKPOINT_FETCHING, 0, dice.between(1, 8), 0);
+            plan.on(
+                    fetching,
+                    FaultKind.PARTITION,
+                    PartitionShape.ISOLATE_FROM_PEERS,
+                    dice.between(1, 12 * plan.electionNanos()));
+        }
+    }
+
+    private void endProcesses(TriggerEvent event, int count, int nthMax) {
+        for (int i = 0; i < count; i++) {
+            plan.on(
+                    new Trigger(event, 0, dice.between(1, nthMax), 0),
+                    dice.oneOf(FaultKind.KILL, FaultKind.CRASH),
+                    null,
+                    downtimeNanos());
+        }
+    }
+
+    /** Early enough that clients use both versions. */
+    private void addUpgrades() {
+        for (int node = 1; node <= drawn.nodes(); node++) {
+            plan.at(1 + dice.between(0, drawn.healNanos() / 2), FaultKind.UPGRADE, null, node, downtimeNanos());
+        }
+    }
+
+    private long downtimeNanos() {
+        return dice.logUniform(1_000_000, plan.electionNanos());
+    }
+
+    private Scenario build(int blockBytesMin, Boolean durable) {
+        Limits limits = drawn.limits()
+                .withChunkBytesMax(Math.max(blockBytesMin, drawn.limits().chunkBytesMax()));
+        return new Scenario(
+                drawn.format(),
+                drawn.seed(),
+                drawn.profile(),
+                drawn.nodes(),
+                drawn.voters(),
+                limits,
+                drawn.replica(),
+                drawn.network(),
+                drawn.disk(),
+                drawn.machines(),
+                Objects.requireNonNullElse(drawn.sessions(), SessionLimits.DEFAULT),
+                drawn.workload(),
+                drawn.actions(),
+                plan.faults(),
+                drawn.healNanos(),
+                drawn.operations(),
+                drawn.expect(),
+                drawn.server(),
+                drawn.transferAtRest(),
+                durable);
+    }
+}

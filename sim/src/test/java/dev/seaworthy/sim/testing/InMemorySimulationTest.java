@@ -1,0 +1,106 @@
+package dev.seaworthy.sim.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.sim.Violation;
+import dev.seaworthy.sim.application.Mistake;
+import dev.seaworthy.sim.testing.Credits.Bug;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InMemorySimulationTest {
+    private static final class MemoryCredits extends Credits implements InMemoryStateMachine {
+        private TreeMap<String, String> values = new TreeMap<>();
+
+        MemoryCredits(Bug bug, int version, int noise) {
+            super(bug, version, noise);
+        }
+
+        @Override
+        long get(String key) {
+            return Long.parseLong(values.getOrDefault(key, "0"));
+        }
+
+        @Override
+        void put(String key, long value) {
+            values.put(key, Long.toString(value));
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            return bytes(get(text(query)));
+        }
+
+        @Override
+        public SnapshotView snapshot() {
+            byte[] state = bytes(values);
+            return out -> out.write(state);
+        }
+
+        @Override
+        public void restore(InputStream in) throws IOException {
+            values = FileCredits.parse(text(in.readAllBytes()));
+        }
+    }
+
+    private static Simulation simulation(Bug bug) {
+        AtomicInteger instances = new AtomicInteger();
+        Simulation simulation =
+                Credits.checked(Simulation.of(() -> new MemoryCredits(bug, 2, instances.incrementAndGet())));
+        return bug == Bug.NONE || bug == Bug.UNGATED
+                ? simulation.upgradingFrom(() -> new MemoryCredits(Bug.NONE, 1, 0))
+                : simulation;
+    }
+
+    @Test
+    void upgradePassesAndTheWorkloadSeesEventsAndCallsOfBothVersions() {
+        TreeSet<String> seen = new TreeSet<>();
+
+        SimulationResult result = simulation(Bug.NONE)
+                .workload(turn -> {
+                    turn.events("reset").forEach(user -> seen.add("reset " + Credits.text(user)));
+                    seen.add(turn.lastCall() == null ? "none" : turn.lastCall().function());
+                    return Credits.next(turn);
+                })
+                .seeds(1, 30)
+                .run();
+
+        assertTrue(result.isClean(), result::toString);
+        assertEquals(List.of("add", "double", "none", "read", "reset ann", "reset bob"), List.copyOf(seen));
+    }
+
+    @Test
+    void modelThatIgnoresTimersRejectsTheirEffects() {
+        assertEquals(
+                "AsSpecified",
+                DurableSimulationTest.firstFailure(simulation(Bug.NONE).timers(timerId -> null))
+                        .property());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNGATED, UNGATED_VERSION", "RANDOM_TIMER, NONDETERMINISTIC", "RANDOM_EVENT, NONDETERMINISTIC"})
+    void firstFailureNamesThePlantedMistake(Bug bug, Mistake expected) {
+        Violation violation =
+                DurableSimulationTest.firstFailure(simulation(bug)).violation();
+
+        assertEquals(expected.name(), violation.signature().culprit(), violation.story());
+    }
+
+    @Test
+    void upgradeFromADurableMachineIsRejected() {
+        assertThrows(
+                IllegalStateException.class,
+                () -> simulation(Bug.NONE).upgradingFrom(FileCredits.factory(Bug.NONE, 1)));
+    }
+}
