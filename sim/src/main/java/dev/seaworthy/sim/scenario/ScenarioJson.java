@@ -106,6 +106,7 @@ public final class ScenarioJson {
                     || type == InternalLimits.class
                     || type == StoreLimits.class
                     || type == CompactionPolicy.class
+                    || type == ApplicationSpec.class
                     || type == Integer.class
                     || type == Long.class
                     || type == Boolean.class

@@ -33,6 +33,7 @@ import java.util.List;
  * @param storeLimits the bounds of the store; null for those of a node
  * @param compaction the automatic compaction of all members; null for none
  * @param newCluster whether the cluster was created with automatic compaction as its default; null for no
+ * @param application the timers, events and versions of the state machine beside the store; null for none
  */
 public record ServerSpec(
         ServerLimits limits,
@@ -53,7 +54,8 @@ public record ServerSpec(
         List<RequestFeature> requestFeatures,
         StoreLimits storeLimits,
         CompactionPolicy compaction,
-        Boolean newCluster) {
+        Boolean newCluster,
+        ApplicationSpec application) {
     /** A count or size from which on a limit is never reached in a simulation. */
     static final int AMPLE = 1 << 28;
 
@@ -64,6 +66,9 @@ public record ServerSpec(
         relayNodes = List.copyOf(relayNodes);
         requestFeatures = requestFeatures == null ? null : List.copyOf(requestFeatures);
         requirePositive(limits);
+        if (application != null) {
+            requirePositive(application);
+        }
         int[] shares = {etcdClientPpm, memberPpm, maintenancePpm, applicationPpm, burstPpm, cancelPpm, slowReaderPpm};
         for (int ppm : shares) {
             if (ppm < 0 || ppm > CERTAIN_PPM) {
@@ -131,6 +136,7 @@ public record ServerSpec(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -161,6 +167,14 @@ public record ServerSpec(
 
     /** The same with other limits. */
     public ServerSpec with(ServerLimits server, WatchLimits watches) {
+        return with(server, watches, application);
+    }
+
+    ServerSpec with(ApplicationSpec features) {
+        return with(limits, watchLimits, features);
+    }
+
+    private ServerSpec with(ServerLimits server, WatchLimits watches, ApplicationSpec features) {
         return new ServerSpec(
                 server,
                 watches,
@@ -180,6 +194,7 @@ public record ServerSpec(
                 requestFeatures,
                 storeLimits,
                 compaction,
-                newCluster);
+                newCluster,
+                features);
     }
 }

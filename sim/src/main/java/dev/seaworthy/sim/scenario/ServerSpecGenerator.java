@@ -40,7 +40,7 @@ final class ServerSpecGenerator {
                 random.chance(15) ? random.logUniform(2_000, 40_000) : ServerSpec.AMPLE);
         int valueBytesMax = random.chance(40) ? random.logUniform(16, 600) : 0;
         boolean hasSmallQuota = limits.storeBytesMax() < ServerSpec.AMPLE;
-        return new ServerSpec(
+        ServerSpec drawn = new ServerSpec(
                 limits,
                 random.chance(70) ? watches() : plain.watchLimits(),
                 relayNodes(nodes),
@@ -60,7 +60,20 @@ final class ServerSpecGenerator {
                 requestFeatures(),
                 random.chance(70) ? storeLimits(valueBytesMax) : null,
                 random.chance(hasSmallQuota ? 60 : 15) ? compaction() : null,
-                random.chance(hasSmallQuota ? 70 : 15) ? true : null);
+                random.chance(hasSmallQuota ? 70 : 15) ? true : null,
+                null);
+        return drawn.applicationPpm() > 0 && random.chance(60) ? drawn.with(application(nodes)) : drawn;
+    }
+
+    private ApplicationSpec application(int nodes) {
+        return new ApplicationSpec(
+                random.logUniform(2, 40),
+                random.logUniform(300, 20_000),
+                random.between(1, 3),
+                percentOfUnit(30, 200),
+                percentOfUnit(20, 600),
+                random.between(1, 3),
+                random.chance(60) ? List.of(random.between(1, nodes)) : List.of());
     }
 
     private CompactionPolicy compaction() {

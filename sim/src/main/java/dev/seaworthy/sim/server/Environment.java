@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.server;
 
-import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -48,9 +47,6 @@ public interface Environment extends ClusterFacts {
 
     /** The earliest time at which a machine's clock shows at least {@code localNanos}. */
     long trueAt(int node, long localNanos);
-
-    /** The member that a machine is with its current disk. */
-    Member member(int node);
 
     /** A server asks its replica for a membership change. */
     void membershipAsked(int node, MembershipChange change);

@@ -1,9 +1,12 @@
 package dev.seaworthy.sim.server;
 
+import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
@@ -18,6 +21,7 @@ import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.server.port.Workers;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.scenario.ApplicationSpec;
 import dev.seaworthy.sim.server.oracle.ProcessOracle;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,9 +56,14 @@ public final class SimServer {
         this.node = node;
         draws = new DrawSequence(world.draws(), RandomStream.SERVER, node, incarnation);
         oracle = world.oracles().processStarted(node);
-        application = world.spec().applicationPpm() > 0 ? new CounterMachine() : null;
+        ApplicationSpec features = world.spec().application();
+        application = world.spec().applicationPpm() > 0 || features != null ? new CounterMachine() : null;
+        StateMachine hosted = features == null
+                ? application
+                : new ApplicationStateMachine(
+                        new PublishingCounter(application, world, node, incarnation), features.toLimits());
         machine = new CompositeStateMachine(
-                this::onMembersChanged, application, world.spec().effectiveStoreLimits());
+                this::onMembersChanged, hosted, world.spec().effectiveStoreLimits());
         if (world.spec().hasNewClusterMarker()) {
             NewClusterMarker.addTo(machine);
         }
@@ -120,9 +129,13 @@ public final class SimServer {
     /** A digest of the store, the member records and the application, in constant time. */
     public StateDigest digest() {
         StateDigest store = machine.store().digest();
-        return StateDigest.of(new Digest(store.high(), store.low())
+        Digest digest = new Digest(store.high(), store.low())
                 .add(membersDigest)
-                .add(application == null ? 0 : application.count()));
+                .add(application == null ? 0 : application.count());
+        return StateDigest.of(
+                world.spec().application() == null
+                        ? digest
+                        : digest.add(Encodable.toBytes(machine.application().view())));
     }
 
     private void onMembersChanged(MemberDirectory directory) {
@@ -203,6 +216,16 @@ public final class SimServer {
     }
 
     private final class Observer implements ServerObserver {
+        @Override
+        public void onLeadershipGained(long term) {
+            world.oracles().leadership().gained(node, term);
+        }
+
+        @Override
+        public void onLeadershipLost(long term) {
+            world.oracles().leadership().lost(node, term);
+        }
+
         @Override
         public void onStoreChanged(StoreView before, StoreView now) {
             watches.onStoreChanged(before, now);

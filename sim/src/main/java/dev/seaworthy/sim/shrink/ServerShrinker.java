@@ -9,7 +9,7 @@ import java.util.List;
 /** Simplifies the server of a scenario, one group of settings at a time, towards the plain one. */
 final class ServerShrinker {
     /** The number of shares that {@link #withoutShare} knows. */
-    private static final int SHARES = 16;
+    private static final int SHARES = 17;
 
     private ServerShrinker() {}
 
@@ -68,6 +68,7 @@ final class ServerShrinker {
                 share == 13 ? null : spec.requestFeatures(),
                 share == 14 ? null : spec.storeLimits(),
                 share == 15 ? null : spec.compaction(),
-                share == 15 ? null : spec.newCluster());
+                share == 15 ? null : spec.newCluster(),
+                share == 5 || share == 16 ? null : spec.application());
     }
 }

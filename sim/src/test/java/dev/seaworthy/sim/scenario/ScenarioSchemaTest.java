@@ -58,7 +58,8 @@ class ScenarioSchemaTest {
             "snapshotsNeedSpace",
             "storeLimits",
             "compaction",
-            "newCluster");
+            "newCluster",
+            "application");
 
     /** The definitions of the schema and the records that they describe; "" is the scenario itself. */
     private static final Map<String, Class<?>> RECORDS = Map.ofEntries(
@@ -68,6 +69,7 @@ class ScenarioSchemaTest {
             Map.entry("internalLimits", InternalLimits.class),
             Map.entry("storeLimits", StoreLimits.class),
             Map.entry("compaction", CompactionPolicy.class),
+            Map.entry("application", ApplicationSpec.class),
             Map.entry("network", NetworkSpec.class),
             Map.entry("disk", DiskSpec.class),
             Map.entry("machine", MachineSpec.class),

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.server.client;
 
 import dev.seaworthy.retry.ClientCore;
 import dev.seaworthy.retry.RequestOutcome;
+import dev.seaworthy.sim.scenario.ApplicationSpec;
 
 /** Operations on the state machine beside the store, and on their sessions. Stateless. */
 final class ApplicationWorkload {
@@ -38,7 +39,9 @@ final class ApplicationWorkload {
     /** The operation ends with the first outcome of any of its commands. */
     private static void execute(Operation operation, CoreClient client) {
         byte[] command = operation.uniqueValue();
-        client.execute(operation, command, outcome -> {
+        boolean versioned = operation.world.spec().application() != null && operation.draws.percent(40);
+        int version = versioned ? 2 + operation.draws.below(ApplicationSpec.NEWEST_VERSION) : 1;
+        client.execute(operation, command, version, outcome -> {
             if (outcome instanceof RequestOutcome.Refused || outcome instanceof RequestOutcome.Unavailable) {
                 operation.world.oracles().commandRejected(command);
             }

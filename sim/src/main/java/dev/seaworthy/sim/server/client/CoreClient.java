@@ -4,6 +4,7 @@ import dev.seaworthy.kv.Event;
 import dev.seaworthy.kv.watch.Watch;
 import dev.seaworthy.retry.ClientCore;
 import dev.seaworthy.retry.ClientEffect;
+import dev.seaworthy.retry.EventCursor;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.RetryPolicy;
@@ -96,8 +97,18 @@ final class CoreClient implements ClientLibrary {
     }
 
     /** Executes a command of the application. */
-    void execute(Operation operation, byte[] command, Consumer<RequestOutcome> listener) {
-        awaitOutcome(operation, core.execute(world.now(), command, world.now() + operation.timeoutNanos()), listener);
+    void execute(Operation operation, byte[] command, int version, Consumer<RequestOutcome> listener) {
+        awaitOutcome(
+                operation,
+                core.execute(world.now(), command, version, world.now() + operation.timeoutNanos()),
+                listener);
+    }
+
+    /** Waits for a page of the application's events. Returns the action that cancels the wait. */
+    Runnable awaitEvents(Operation operation, EventCursor cursor, Consumer<RequestOutcome> listener) {
+        long number = core.awaitEvents(world.now(), cursor);
+        begin(operation, number, effect -> listener.accept(((ClientEffect.Complete) effect).outcome()));
+        return () -> cancel(number);
     }
 
     /** Queries the application. */

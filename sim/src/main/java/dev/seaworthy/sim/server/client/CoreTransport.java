@@ -128,6 +128,13 @@ final class CoreTransport {
                     done -> lease(it.leaseId(), done.value().get(0)));
         } else if (call instanceof StoreCall.Revoke it) {
             unary(send, operation, new LeaseRequest.Revoke(it.leaseId()), done -> lease(it.leaseId(), 0));
+        } else if (call instanceof StoreCall.AwaitEvents it) {
+            unary(
+                    send,
+                    operation,
+                    new ApplicationRequest.AwaitEvents(it.topic(), it.from(), it.waitNanos()),
+                    done -> new StoreReply.EventPage(
+                            storeClusterId(), done.value().next(), done.value()));
         } else if (call instanceof MemberCall.Query it) {
             ApplicationRequest.Query query = new ApplicationRequest.Query(it.query(), it.stale());
             unary(send, operation, query, done -> new MemberReply.Answered(done.value()));
@@ -179,7 +186,8 @@ final class CoreTransport {
     private <R> void unary(
             Send send, Operation operation, Request<R> request, Function<Outcome.Done<R>, MemberReply> answer) {
         Exchange<R> exchange = new Exchange<>(send, operation, answer);
-        boolean requiresLeader = request instanceof LockRequest.Acquire;
+        boolean requiresLeader =
+                request instanceof LockRequest.Acquire || request instanceof ApplicationRequest.AwaitEvents;
         exchange.start(
                 exchange,
                 () -> channel.send(operation, exchange.node, request, remainingNanos(send), requiresLeader, exchange));

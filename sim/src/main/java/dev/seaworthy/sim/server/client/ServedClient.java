@@ -65,6 +65,11 @@ final class ServedClient {
         });
     }
 
+    /** Creates the subscription of this client. */
+    Subscriber newSubscriber() {
+        return new Subscriber(operation(workload.operationsPerClient() + 2L), libraries.application());
+    }
+
     /** Schedules the first operation from this number on. */
     void schedule(long from) {
         Long next = steps == null ? Long.valueOf(from) : steps.ceilingKey(from);

@@ -14,6 +14,7 @@ public final class ServedClients {
     private final Environment world;
     private final List<ServedClient> clients = new ArrayList<>();
     private final List<Watcher> watchers = new ArrayList<>();
+    private final List<Subscriber> subscribers = new ArrayList<>();
     private long restSinceNanos = -1;
     private boolean watchersStopped;
 
@@ -34,6 +35,12 @@ public final class ServedClients {
     public void start() {
         clients.forEach(client -> client.schedule(0));
         watchers.forEach(Watcher::start);
+        if (world.spec().application() != null) {
+            clients.stream()
+                    .limit(world.spec().application().subscribers())
+                    .forEach(it -> subscribers.add(it.newSubscriber()));
+            subscribers.forEach(Subscriber::start);
+        }
         if (world.spec().standbyNanos() != null && !clients.isEmpty()) {
             clients.get(0).scheduleStandby(world.spec().standbyNanos());
         }
@@ -55,7 +62,10 @@ public final class ServedClients {
         for (ServedClient client : clients) {
             finished &= client.finish();
         }
-        return finished;
+        return finished
+                && world.oracles().timers().haveFired()
+                && !world.oracles().versions().isUpgradeDue()
+                && subscribers.stream().allMatch(Subscriber::finish);
     }
 
     /**

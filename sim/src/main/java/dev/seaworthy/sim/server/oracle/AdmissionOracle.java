@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server.oracle;
 import static dev.seaworthy.sim.event.Sentence.node;
 
 import dev.seaworthy.server.ServerUsage;
+import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
@@ -95,7 +96,8 @@ final class AdmissionOracle {
     private static boolean isCounted(Request<?> request) {
         return !(request instanceof OpenStream
                 || request instanceof LeaseRequest.KeepAlive
-                || request instanceof LockRequest.AwaitLeader);
+                || request instanceof LockRequest.AwaitLeader
+                || request instanceof ApplicationRequest.AwaitEvents);
     }
 
     private void checkQueue(List<CallRecord<?>> open, Class<?> kind, int countMax) {

@@ -2,7 +2,6 @@ package dev.seaworthy.sim.server.oracle;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.server.api.ApplicationRequest;
@@ -11,7 +10,6 @@ import dev.seaworthy.sim.client.HistoryRecorder;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,13 +32,11 @@ final class ApplicationOracle {
         countAt.put(0L, 0L);
     }
 
-    void executed(LogEntry entry, byte[] result) {
-        byte[] payload = entry.payload();
+    void executed(long index, byte[] sessionCommand, byte[] result) {
         if (SessionReply.decode(result).status() == SessionReply.Status.APPLIED
-                && SessionCommand.decode(Arrays.copyOfRange(payload, 1, payload.length))
-                        instanceof SessionCommand.Execute execute) {
+                && SessionCommand.decode(sessionCommand) instanceof SessionCommand.Execute execute) {
             ByteBuffer command = ByteBuffer.wrap(execute.command());
-            countAt.put(entry.index(), counts.size() + 1L);
+            countAt.put(index, counts.size() + 1L);
             if (counts.put(command, counts.size() + 1L) != null) {
                 report("OPERATION_EXECUTED_TWICE", command, "was executed twice");
             }

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.Scenario;
@@ -26,6 +27,9 @@ public interface ClusterFacts extends ViolationSink {
 
     /** What the server of a running node holds. */
     ServerUsage usage(int node);
+
+    /** The member that a machine is with its current disk. */
+    Member member(int node);
 
     /** The newest committed configuration. */
     Configuration configuration();

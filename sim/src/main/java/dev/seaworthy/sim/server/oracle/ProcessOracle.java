@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.server.oracle;
 
+import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.LeaseRequest;
@@ -154,6 +155,7 @@ public final class ProcessOracle {
         if (request instanceof OpenStream
                 || request instanceof LockRequest.Acquire
                 || request instanceof LockRequest.AwaitLeader
+                || request instanceof ApplicationRequest.AwaitEvents
                 || request instanceof AuthRequest.Authenticate
                 || request instanceof MaintenanceRequest.MoveLeader
                 || request instanceof MaintenanceRequest.TakeSnapshot

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.server.oracle;
 
+import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.kv.Identity;
@@ -37,6 +38,10 @@ public final class ServerOracles {
     private final CauseOracle causes;
     private final AvailabilityOracle availability;
     private final WatchOracle watches;
+    private final TimerOracle timers;
+    private final EventOracle events;
+    private final VersionOracle versions;
+    private final LeadershipOracle leadership;
 
     /** Creates the oracles of a run whose machines have not started yet. */
     public ServerOracles(ClusterFacts cluster) {
@@ -54,6 +59,10 @@ public final class ServerOracles {
         retention = new RetentionOracle(cluster, log);
         fencing = new FencingOracle(cluster);
         application = new ApplicationOracle(cluster);
+        timers = new TimerOracle(cluster);
+        events = new EventOracle(cluster);
+        versions = new VersionOracle(cluster);
+        leadership = new LeadershipOracle(cluster);
         members = new MemberOracle(cluster);
         records = new MemberRecordOracle(cluster, log);
         causes = new CauseOracle(cluster, log);
@@ -81,6 +90,22 @@ public final class ServerOracles {
         return watches;
     }
 
+    public TimerOracle timers() {
+        return timers;
+    }
+
+    public EventOracle events() {
+        return events;
+    }
+
+    public VersionOracle versions() {
+        return versions;
+    }
+
+    public LeadershipOracle leadership() {
+        return leadership;
+    }
+
     /** Returns the oracle of a process that starts. */
     public ProcessOracle processStarted(int node) {
         return new ProcessOracle(cluster, this, node);
@@ -95,8 +120,14 @@ public final class ServerOracles {
     public void executed(LogEntry entry, byte[] result, StoreView store) {
         State state = log.append(entry, result, store);
         leases.applied(cluster.now());
+        leadership.executed(entry);
         if (CommittedLog.isForApplication(entry.payload())) {
-            application.executed(entry, result);
+            ApplicationCommand command =
+                    ApplicationCommand.decode(CompositeStateMachine.APPLICATION.remove(entry.payload()));
+            versions.executed(entry.index(), command);
+            if (command instanceof ApplicationCommand.Submit submit) {
+                application.executed(entry.index(), submit.sessionCommand(), result);
+            }
         } else if (state.tookEffect()) {
             retention.executed(state);
             if (!retention.isAutomatic(state)) {
@@ -127,6 +158,8 @@ public final class ServerOracles {
         locks.checkQueues();
         handovers.checkWakeUps();
         records.checkProgress();
+        timers.checkProgress();
+        versions.checkProgress();
         leases.checkExpiry(cluster.now(), cluster.calmSinceNanos());
     }
 
@@ -164,6 +197,7 @@ public final class ServerOracles {
         locks.ended(call);
         handovers.ended(call);
         application.ended(call);
+        versions.ended(call);
         members.ended(call);
         records.ended(call);
         causes.ended(call);
@@ -179,10 +213,12 @@ public final class ServerOracles {
     /** The core of a node has run. */
     void ran(int node) {
         keepAlives.checkWaiting(node);
+        leadership.ran(node);
     }
 
     void processEnded(int node) {
         locks.processEnded(node);
         handovers.processEnded(node);
+        leadership.processEnded(node);
     }
 }

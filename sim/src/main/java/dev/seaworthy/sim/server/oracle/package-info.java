@@ -28,6 +28,10 @@
  *       switched.
  *   <li>{@code ClientConduct}: the client core takes a renewal from a silent member to another in time, and ends its
  *       leases and watches when another cluster answers.
+ *   <li>{@code Events}: a subscriber gets exactly the published events, and fails only if they are no longer retained.
+ *   <li>{@code Leadership}: leadership callbacks alternate, and a term is gained once, by a leader that has caught up.
+ *   <li>{@code Timers}: a timer fires once, in order, never early, and soon in a calm cluster.
+ *   <li>{@code Versions}: a cluster upgrades once all members can, and rejects exactly the commands above its version.
  *   <li>{@code Backup}: a backup of the final state is summarized, restored and converted without a change.
  *   <li>{@code Idle}: at rest, all counters and budgets of all members are zero.
  * </ul>

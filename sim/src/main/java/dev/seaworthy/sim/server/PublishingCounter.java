@@ -1,0 +1,98 @@
+package dev.seaworthy.sim.server;
+
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.machine.CommandContext;
+import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.scenario.ActionKind;
+import dev.seaworthy.sim.scenario.ApplicationSpec;
+import dev.seaworthy.sim.server.oracle.EventOracle;
+import dev.seaworthy.sim.server.oracle.ServerOracles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+
+/**
+ * A {@link CounterMachine} that also publishes events and schedules timers. The first replica to apply an entry reports
+ * these calls to the oracles; the others must reach the same digest.
+ */
+final class PublishingCounter implements InMemoryStateMachine {
+    private static final int TIMERS = 4;
+
+    private final CounterMachine counter;
+    private final Environment world;
+    private final ServerOracles oracles;
+    private final int version;
+
+    PublishingCounter(CounterMachine counter, Environment world, int node, int incarnation) {
+        this.counter = counter;
+        this.world = world;
+        oracles = world.oracles();
+        boolean keepsMembers = world.spec().memberPpm() == 0
+                && world.scenario().actions().stream().allMatch(it -> it.kind() == ActionKind.TRANSFER);
+        boolean old = keepsMembers
+                && node <= world.scenario().voters()
+                && world.spec().application().oldNodes().contains(node);
+        version = old ? Math.min(incarnation, ApplicationSpec.NEWEST_VERSION) : ApplicationSpec.NEWEST_VERSION;
+        oracles.versions().started(node, version);
+    }
+
+    @Override
+    public byte[] apply(CommandContext context, byte[] command) {
+        // No server has the number 0, and every replica draws the same.
+        DrawSequence draws = new DrawSequence(world.draws(), RandomStream.SERVER, 0, Arrays.hashCode(command));
+        for (int left = draws.below(4); left > 0; left--) {
+            publish(context, EventOracle.topic(draws.percent(80) ? 0 : 1), command);
+        }
+        String timer = "t" + draws.below(TIMERS);
+        if (draws.percent(75)) {
+            long delayNanos = draws.between(0, world.spec().application().delayNanosMax());
+            context.schedule(timer, Duration.ofNanos(delayNanos));
+            report(context, () -> oracles.timers().scheduled(timer, context.timeNanos() + delayNanos));
+        } else {
+            context.cancel(timer);
+            report(context, () -> oracles.timers().cancelled(timer));
+        }
+        return counter.apply(context.index(), context.timeNanos(), command);
+    }
+
+    @Override
+    public void onTimer(CommandContext context, String timerId) {
+        report(context, () -> oracles.timers().fired(timerId, context.timeNanos()));
+        publish(context, EventOracle.topic(1), timerId.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private void publish(CommandContext context, String topic, byte[] payload) {
+        context.publish(topic, payload);
+        report(context, () -> oracles.events().published(topic, payload));
+    }
+
+    private void report(CommandContext context, Runnable call) {
+        if (context.index() > oracles.log().latest().index()) {
+            call.run();
+        }
+    }
+
+    @Override
+    public int version() {
+        return version;
+    }
+
+    @Override
+    public byte[] query(byte[] query) {
+        return counter.query(query);
+    }
+
+    @Override
+    public SnapshotView snapshot() {
+        return counter.snapshot();
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+        counter.restore(in);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.seaworthy.sim.server.oracle;
+
+import dev.seaworthy.engine.application.EventLog.Event;
+import dev.seaworthy.sim.scenario.ApplicationSpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Checks that subscribers see exactly the published events, and fail only if those are gone. Not thread safe. */
+public final class EventOracle {
+    /** The property's name. */
+    public static final String EVENTS = "Events";
+
+    private final ClusterFacts cluster;
+    private final List<Event> published = new ArrayList<>();
+
+    EventOracle(ClusterFacts cluster) {
+        this.cluster = cluster;
+    }
+
+    /** The name of a topic. */
+    public static String topic(int number) {
+        return "topic" + number;
+    }
+
+    /** The application has published an event. */
+    public void published(String topic, byte[] payload) {
+        published.add(new Event(next(), topic, payload));
+    }
+
+    /** The sequence number of the next event. */
+    public long next() {
+        return published.size() + 1L;
+    }
+
+    /** A subscription from now, which was requested while {@link #next} was {@code least}, begins at {@code from}. */
+    public void started(int client, long least, long from) {
+        if (from < least || from > next()) {
+            report("WRONG_START", client, "begins at event " + from + ", although the next one was " + least);
+        }
+    }
+
+    /** A subscriber has advanced from one sequence number to another with these events. */
+    public void delivered(int client, String topic, long from, long to, List<Event> events) {
+        if (to < from || to > next()) {
+            report("WRONG_POSITION", client, "moves from event " + from + " to " + to + " of " + published.size());
+            return;
+        }
+        List<Event> expected = published.subList((int) from - 1, (int) to - 1).stream()
+                .filter(it -> it.topic().equals(topic))
+                .toList();
+        if (!sequences(expected).equals(sequences(events))) {
+            report("WRONG_EVENTS", client, "gets the events " + sequences(events) + ", not " + sequences(expected));
+        } else if (!Arrays.deepEquals(payloads(expected), payloads(events))) {
+            report("WRONG_PAYLOAD", client, "gets other payloads than those of " + sequences(events));
+        }
+    }
+
+    /** A subscriber cannot continue at this sequence number. */
+    public void missed(int client, long from) {
+        ApplicationSpec limits = cluster.spec().application();
+        List<Event> needed =
+                published.stream().filter(it -> it.sequence() >= from).toList();
+        long bytes = needed.stream().mapToLong(Event::footprint).sum();
+        if (needed.size() <= limits.eventsMax() && (needed.size() <= 1 || bytes <= limits.eventBytesMax())) {
+            report("WRONGLY_ENDED", client, "is ended at event " + from + ", which is retained");
+        }
+    }
+
+    private static List<Long> sequences(List<Event> events) {
+        return events.stream().map(Event::sequence).toList();
+    }
+
+    private static Object[] payloads(List<Event> events) {
+        return events.stream().map(Event::payload).toArray();
+    }
+
+    private void report(String code, int client, String what) {
+        cluster.report(EVENTS, code, "the subscription of c" + client + " " + what);
+    }
+}
