@@ -59,9 +59,6 @@
                         </goals>
                         <configuration>
                             <includes>
-                                <include>**/OrderedStoreContract.class</include>
-                                <include>**/OrderedStoreContract$*.class</include>
-                                <include>**/StoreMedium.class</include>
                                 <include>**/BlobStoreContract.class</include>
                                 <include>**/BlobStoreContract$*.class</include>
                                 <include>**/BlobMedium.class</include>

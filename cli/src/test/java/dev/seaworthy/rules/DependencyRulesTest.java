@@ -33,7 +33,7 @@ class DependencyRulesTest {
             entry("server", Set.of("engine", "kv")),
             entry("retry", Set.of()),
             entry("sim", Set.of("engine", "storage", "kv", "checker", "server", "retry")),
-            entry("junit", Set.of("sim")),
+            entry("junit", Set.of("engine", "storage", "sim")),
             entry("node", Set.of("engine", "storage")),
             entry("etcd", Set.of()),
             entry("client", Set.of("retry", "etcd")),

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
@@ -40,9 +41,10 @@ final class NodeDisk implements AutoCloseable {
                 Math.min(wanted.logCacheBytesMax, Runtime.getRuntime().maxMemory() / LOADED_HEAP_DIVISOR);
         StoreIdentity identity = new StoreIdentity(wanted.clusterId, wanted.member);
         Executor verifier = task -> new Thread(task, "seaworthy-verify-" + wanted.member.nodeId()).start();
-        directory = wanted.directoryLock == null
-                ? DataDirectory.open(wanted.directory, identity, loadedBytesMax, verifier)
-                : DataDirectory.open(wanted.directoryLock, identity, loadedBytesMax, verifier);
+        try (DirectoryLock own = wanted.directoryLock == null ? DataDirectory.lock(wanted.directory, identity) : null) {
+            directory = DataDirectory.open(
+                    own == null ? wanted.directoryLock : own, identity, loadedBytesMax, verifier, wanted.logStore);
+        }
         LOG.info("node {}: opened {}, {}", wanted.member.nodeId(), wanted.directory, describe(directory.verdict()));
         restored = directory.log().restored();
         storage = new ReplicaStorage(directory, inbox, wanted.storage, wanted.syncs);

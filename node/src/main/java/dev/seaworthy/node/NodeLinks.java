@@ -4,9 +4,15 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.node.transport.CustomNetwork;
+import dev.seaworthy.node.transport.FrameSink;
+import dev.seaworthy.node.transport.Identity;
 import dev.seaworthy.node.transport.NettyTransport;
+import dev.seaworthy.node.transport.PeerNetwork;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -19,19 +25,45 @@ final class NodeLinks implements NodeObserver.Links {
 
     private final Member self;
     private final Set<Long> addressed;
-    private final NettyTransport transport;
+    private final PeerNetwork transport;
     private final InitialMembership founding;
     private Configuration members = Configuration.NONE;
     private boolean compared;
 
-    NodeLinks(RaftNodeBuilder wanted, NettyTransport transport, InitialMembership founding) {
+    NodeLinks(RaftNodeBuilder wanted, PeerNetwork transport, InitialMembership founding) {
         self = wanted.member;
         addressed = new TreeSet<>(wanted.addresses.keySet());
         this.transport = transport;
         this.founding = founding;
     }
 
-    NettyTransport transport() {
+    /** Opens the network that the builder asks for. */
+    static PeerNetwork openNetwork(RaftNodeBuilder wanted, FrameSink sink, InitialMembership founding)
+            throws IOException {
+        Identity identity = new Identity(wanted.clusterId, wanted.member, wanted.capabilities());
+        if (wanted.customTransport == null) {
+            return listen(wanted, identity, sink, founding);
+        }
+        // Servers form and join clusters over TCP, before they have the ids by which a transport finds them.
+        Optional<PeerNetwork> bootstrap = wanted.service == null
+                ? Optional.empty()
+                : Optional.of(listen(wanted, identity, ignored -> true, founding));
+        CustomNetwork network =
+                new CustomNetwork(wanted.customTransport, identity, founding, wanted.required, bootstrap);
+        network.start(sink);
+        return network;
+    }
+
+    private static PeerNetwork listen(
+            RaftNodeBuilder wanted, Identity identity, FrameSink sink, InitialMembership founding) throws IOException {
+        NettyTransport tcp = new NettyTransport(
+                identity, wanted.listen, wanted.advertised, wanted.security, wanted.transport, sink, founding);
+        tcp.require(wanted.required);
+        tcp.addresses(wanted.addresses);
+        return tcp;
+    }
+
+    PeerNetwork transport() {
         return transport;
     }
 

@@ -16,9 +16,10 @@ import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.host.TransferOutcome;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.node.transport.Identity;
-import dev.seaworthy.node.transport.NettyTransport;
+import dev.seaworthy.node.transport.PeerNetwork;
+import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.LogStoreProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -65,7 +66,7 @@ public final class RaftNode implements AutoCloseable {
 
     private final Member self;
     private final NodeDisk disk;
-    private final NettyTransport transport;
+    private final PeerNetwork transport;
     private final Replica replica;
     private final ReplicaLoop loop;
     private final Inbox inbox;
@@ -120,6 +121,14 @@ public final class RaftNode implements AutoCloseable {
         NodeDisk.format(directory, clusterId, self, initial, logStore);
     }
 
+    /** The same with a custom store, which every start then needs as {@link RaftNodeBuilder#logStore}. */
+    public static void format(
+            Path directory, long clusterId, Member self, Configuration initial, LogStoreProvider logStore) {
+        Objects.requireNonNull(logStore, "logStore");
+        format(directory, clusterId, self, initial, LogStoreKind.SEGMENTS);
+        LogMigration.migrate(directory, logStore);
+    }
+
     static RaftNode start(RaftNodeBuilder wanted) throws IOException {
         wanted.security.requireCertificateOf(wanted.member.nodeId());
         UsedStateMachines.Use use = UsedStateMachines.acquire(wanted);
@@ -136,20 +145,11 @@ public final class RaftNode implements AutoCloseable {
         Inbox inbox = new Inbox(wanted.inboxBytesMax, wanted.announcer);
         ServiceChannel channel = wanted.service == null ? new ServiceChannel(new NoService()) : wanted.service;
         NodeDisk disk = new NodeDisk(wanted, inbox::add);
-        NettyTransport transport = null;
+        PeerNetwork transport = null;
         try {
-            Identity identity = new Identity(wanted.clusterId, wanted.member, wanted.capabilities());
             InitialMembership founding = new InitialMembership(disk, inbox);
-            transport = new NettyTransport(
-                    identity,
-                    wanted.listen,
-                    wanted.advertised,
-                    wanted.security,
-                    wanted.transport,
-                    frame -> inbox.addFrame(frame, channel.service()::receive),
-                    founding);
-            transport.require(wanted.required);
-            transport.addresses(wanted.addresses);
+            transport =
+                    NodeLinks.openNetwork(wanted, frame -> inbox.addFrame(frame, channel.service()::receive), founding);
             RaftNode node = new RaftNode(wanted, disk, new NodeLinks(wanted, transport, founding), inbox, use, channel);
             node.loop.start(wanted.leaseClock == null);
             transport.serveJoins(channel.joins());
@@ -251,7 +251,11 @@ public final class RaftNode implements AutoCloseable {
         return self;
     }
 
-    /** The address on which this node listens for the other members. */
+    /**
+     * The address on which this node listens for the other members.
+     *
+     * @throws IllegalStateException if it has a custom transport
+     */
     public HostPort listening() {
         return transport.listening();
     }
@@ -262,7 +266,7 @@ public final class RaftNode implements AutoCloseable {
      */
     public void addresses(Map<Long, HostPort> ofNodes) {
         Objects.requireNonNull(ofNodes, "ofNodes");
-        transport.addresses(ofNodes);
+        transport.addresses(ofNodes, Map.of());
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.ClockBound;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.host.PeerTransport;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.node.transport.HostPort;
@@ -11,6 +12,7 @@ import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.node.transport.TransportOptions;
 import dev.seaworthy.node.transport.TransportSecurity;
 import dev.seaworthy.storage.DirectoryLock;
+import dev.seaworthy.storage.LogStoreProvider;
 import dev.seaworthy.storage.thread.StorageLimits;
 import dev.seaworthy.storage.thread.SyncObserver;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 
@@ -46,6 +49,8 @@ public final class RaftNodeBuilder {
     TransportSecurity security = TransportSecurity.LOOPBACK;
     TransportOptions transport = TransportOptions.DEFAULT;
     StorageLimits storage = StorageLimits.DEFAULT;
+    PeerTransport customTransport;
+    Optional<LogStoreProvider> logStore = Optional.empty();
     private Limits limits;
     ClockBound leaseClock;
     int electionPriority;
@@ -148,6 +153,21 @@ public final class RaftNodeBuilder {
     /** Limits and timeouts of the network layer. */
     public RaftNodeBuilder transport(TransportOptions options) {
         transport = Objects.requireNonNull(options, "options");
+        return this;
+    }
+
+    /**
+     * Replaces TCP with a custom transport, which the node starts and closes; each start needs a new one. The node then
+     * opens no port, and ignores addresses and {@link TransportOptions}.
+     */
+    public RaftNodeBuilder peerTransport(PeerTransport custom) {
+        customTransport = Objects.requireNonNull(custom, "custom");
+        return this;
+    }
+
+    /** The custom log store with which the directory was formatted. A built-in store needs no option. */
+    public RaftNodeBuilder logStore(LogStoreProvider custom) {
+        logStore = Optional.of(custom);
         return this;
     }
 
@@ -331,6 +351,10 @@ public final class RaftNodeBuilder {
         Objects.requireNonNull(member, "a node needs its identity: identity(cluster, self)");
         Objects.requireNonNull(directory, "a node needs its data directory: directory(path)");
         Objects.requireNonNull(stateMachine, "a node needs a state machine of its own: stateMachine(machine)");
+        if (customTransport != null && service == null && security.files() != null) {
+            throw new IllegalArgumentException(
+                    "tls does not apply to a peerTransport: omit it, and encrypt in the transport");
+        }
         RaftNode node = RaftNode.start(this);
         // Another node would apply the log a second time to the state that this one leaves behind.
         stateMachine = null;

@@ -10,10 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  *   hard-state-a, hard-state-b    term and vote, in two copies
  *   mark-a, mark-b                marks of the last acknowledged batches
  *   log/ or segments/             the log, depending on its {@link LogStoreKind}
+ *   custom-log/                   the log instead, if it is in the store of a {@link LogStoreProvider}
  *   snapshots/                    one file per snapshot
  *   state/                        the database of a durable state machine, if there is one
  *   native/                       LevelDB's native library, unpacked
@@ -188,7 +190,7 @@ public final class DataDirectory implements AutoCloseable {
                 lock(path, expected),
                 expected,
                 markSync,
-                kind -> new LogFolder(path, kind, levelDb, segments),
+                () -> new LogFolder(path, logStoreOf(path), levelDb, segments),
                 Long.MAX_VALUE);
     }
 
@@ -199,15 +201,19 @@ public final class DataDirectory implements AutoCloseable {
      * @param loadedBytesMax the memory for the entries of {@link DurableLogStore#restored}
      */
     public static DataDirectory open(Path path, StoreIdentity expected, long loadedBytesMax) {
-        return open(lock(path, expected), expected, loadedBytesMax);
+        return open(lock(path, expected), expected, loadedBytesMax, Optional.empty());
     }
 
-    private static DataDirectory open(DirectoryLock lock, StoreIdentity expected, long loadedBytesMax) {
+    private static DataDirectory open(
+            DirectoryLock lock, StoreIdentity expected, long loadedBytesMax, Optional<LogStoreProvider> custom) {
+        Path path = lock.directory();
         return open(
                 lock,
                 expected,
                 MarkSync.LATER,
-                kind -> new LogFolder(lock.directory(), kind, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT),
+                () -> custom.isPresent()
+                        ? CustomLogFolder.existing(path, custom.get())
+                        : new LogFolder(path, logStoreOf(path)),
                 loadedBytesMax);
     }
 
@@ -219,7 +225,7 @@ public final class DataDirectory implements AutoCloseable {
      */
     public static DataDirectory open(Path path, StoreIdentity expected, long loadedBytesMax, Executor background) {
         try (DirectoryLock lock = lock(path, expected)) {
-            return open(lock, expected, loadedBytesMax, background);
+            return open(lock, expected, loadedBytesMax, background, Optional.empty());
         }
     }
 
@@ -227,7 +233,11 @@ public final class DataDirectory implements AutoCloseable {
      * The same for a caller that holds the lock, and still has to close it. Internal: not part of the supported API.
      */
     public static DataDirectory open(
-            DirectoryLock lock, StoreIdentity expected, long loadedBytesMax, Executor background) {
+            DirectoryLock lock,
+            StoreIdentity expected,
+            long loadedBytesMax,
+            Executor background,
+            Optional<LogStoreProvider> custom) {
         Path path = lock.directory();
         requireIdentity(path, expected);
         SnapshotArchive view = new SnapshotArchive(FileBlobStore.view(path.resolve(SNAPSHOTS)));
@@ -235,7 +245,7 @@ public final class DataDirectory implements AutoCloseable {
                 // If the snapshot is needed, opening it reports the failure.
                 .exceptionally(failure -> null);
         try {
-            DataDirectory opened = open(lock.share(), expected, loadedBytesMax);
+            DataDirectory opened = open(lock.share(), expected, loadedBytesMax, custom);
             opened.snapshots.setVerified(verified.join());
             return opened;
         } finally {
@@ -245,7 +255,8 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static DirectoryLock lock(Path path, StoreIdentity expected) {
+    /** Locks the directory of this member. Internal: not part of the supported API. */
+    public static DirectoryLock lock(Path path, StoreIdentity expected) {
         requireIdentity(path, expected);
         return DirectoryLock.acquire(path);
     }
@@ -263,14 +274,14 @@ public final class DataDirectory implements AutoCloseable {
             DirectoryLock lock,
             StoreIdentity identity,
             MarkSync markSync,
-            Function<LogStoreKind, LogFolder> folders,
+            Supplier<LogLocation> location,
             long loadedBytesMax) {
         Path path = lock.directory();
         try {
             Files.deleteIfExists(path.resolve(INITIALISING));
             FormationDirectory.deleteState(path);
             // Read under the lock, because a migration may just have ended.
-            LogFolder folder = folders.apply(logStoreOf(path));
+            LogLocation folder = location.get();
             DurableLogStore log = openLog(folder, markSync, loadedBytesMax);
             DataDirectory opened = new DataDirectory(folder.leftBytes(), identity, lock, log, openSnapshots(path, log));
             opened.findFounders();
@@ -306,9 +317,16 @@ public final class DataDirectory implements AutoCloseable {
         return StoreIdentity.decode(readIdentity(path));
     }
 
-    /** The kind of store in which a directory keeps its log. Throws what {@link #identityOf} does. */
+    /**
+     * The kind of store in which a directory keeps its log. Throws what {@link #identityOf} does, and
+     * {@link StoreException} for a custom store.
+     */
     public static LogStoreKind logStoreOf(Path path) {
         return StoreIdentity.logStoreOf(readIdentity(path));
+    }
+
+    static Optional<String> customLogStoreOf(Path path) {
+        return StoreIdentity.customLogStoreOf(readIdentity(path));
     }
 
     private static byte[] readIdentity(Path path) {
@@ -363,7 +381,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static DurableLogStore openLog(LogFolder folder, MarkSync markSync, long loadedBytesMax) {
+    private static DurableLogStore openLog(LogLocation folder, MarkSync markSync, long loadedBytesMax) {
         SlotStore slots = FileSlotStore.open(folder.data());
         LogFolder.OpenedStore files = null;
         try {

@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * The folder of a data directory that holds its log, and the one place that knows how each kind of store is made and
- * opened.
+ * The folder of a data directory that holds its log, and the one place that knows how each built-in kind of store is
+ * made and opened.
  *
  * @param data the data directory
  */
-record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOptions segments) {
+record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOptions segments) implements LogLocation {
     /** An open store, which the caller has to close, and the verdict on its files. */
     record OpenedStore(OrderedStore store, Verdict verdict) {}
 
@@ -18,19 +18,21 @@ record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOp
         this(data, kind, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
     }
 
-    Path path() {
+    @Override
+    public Path path() {
         return kind.in(data);
     }
 
-    OrderedStore create() {
+    @Override
+    public OrderedStore create() {
         return switch (kind) {
             case LEVELDB -> LevelDbStore.create(path(), levelDb);
             case SEGMENTS -> SegmentStore.create(SegmentDirectory.create(path()), segments);
         };
     }
 
-    /** Opens the store with everything that can be kept; a loss is recorded in the slots. */
-    OpenedStore open(SlotStore slots) {
+    @Override
+    public OpenedStore open(SlotStore slots) {
         return switch (kind) {
             case LEVELDB -> {
                 LevelDbLogFiles files = openLevelDb(slots);
@@ -69,24 +71,25 @@ record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOp
         return scan.verify(slots);
     }
 
-    /**
-     * Opens a store that was closed in good order. Its damage is no loss to the replica, and is recorded nowhere.
-     *
-     * @throws StoreException if it is damaged
-     */
-    OrderedStore openIntact() {
+    @Override
+    public OrderedStore openIntact() {
         return switch (kind) {
             case LEVELDB -> LevelDbStore.open(path(), levelDb);
             case SEGMENTS -> SegmentStore.open(SegmentDirectory.open(path()), segments, SegmentScan::requireIntact);
         };
     }
 
-    /** Reports, on any thread, how many bytes can be written before the store refuses a batch. */
-    LongSupplier leftBytes() {
+    @Override
+    public LongSupplier leftBytes() {
         Path folder = path();
         return switch (kind) {
             case LEVELDB -> new FreeSpaceGuard(folder, levelDb)::leftBytes;
             case SEGMENTS -> () -> SegmentDirectory.usableBytes(folder) - segments.reserveBytes();
         };
+    }
+
+    @Override
+    public byte[] encode(StoreIdentity identity) {
+        return identity.encode(kind);
     }
 }

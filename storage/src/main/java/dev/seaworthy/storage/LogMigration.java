@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -33,16 +33,41 @@ public final class LogMigration {
      * @throws StoreException if it is no data directory, its log is damaged, or the disk fails or is full
      */
     public static LogStoreKind migrate(Path data, LogStoreKind target) {
+        return migrate(() -> builtIn(data), new LogFolder(data, target)).kind();
+    }
+
+    /** Moves the log from a built-in store to a custom one; otherwise like {@link #migrate(Path, LogStoreKind)}. */
+    public static void migrate(Path data, LogStoreProvider target) {
+        migrate(() -> current(data, target), new CustomLogFolder(data, target));
+    }
+
+    /** Moves the log from a custom store to a built-in one; otherwise like {@link #migrate(Path, LogStoreKind)}. */
+    public static void migrate(Path data, LogStoreProvider source, LogStoreKind target) {
+        migrate(() -> current(data, source), new LogFolder(data, target));
+    }
+
+    /** A migration that is repeated may find the log in either store. */
+    private static LogLocation current(Path data, LogStoreProvider custom) {
+        return DataDirectory.customLogStoreOf(data).isPresent()
+                ? CustomLogFolder.existing(data, custom)
+                : builtIn(data);
+    }
+
+    private static LogFolder builtIn(Path data) {
+        return new LogFolder(data, DataDirectory.logStoreOf(data));
+    }
+
+    /** Returns the source, which is determined under the directory's lock. */
+    private static <L extends LogLocation> L migrate(Supplier<L> source, LogLocation to) {
+        Path data = to.data();
         StoreIdentity identity = DataDirectory.identityOf(data);
         DirectoryLock lock = DirectoryLock.acquire(data);
         try {
             FileOwner owner = FileOwner.of(data.resolve(DataDirectory.IDENTITY));
             try {
-                return migrate(
-                        new LogFolder(data, DataDirectory.logStoreOf(data)),
-                        new LogFolder(data, target),
-                        identity,
-                        owner);
+                L from = source.get();
+                migrate(from, to, identity, owner);
+                return from;
             } finally {
                 // Even opening a store creates files.
                 changeOwner(data, owner);
@@ -54,7 +79,7 @@ public final class LogMigration {
         }
     }
 
-    private static LogStoreKind migrate(LogFolder from, LogFolder to, StoreIdentity identity, FileOwner owner)
+    private static void migrate(LogLocation from, LogLocation to, StoreIdentity identity, FileOwner owner)
             throws IOException {
         Path data = from.data();
         // Opening the slots syncs the directory, and with it an identity that a killed migration has put there.
@@ -62,18 +87,26 @@ public final class LogMigration {
             LogFolder.OpenedStore source = from.open(slots);
             try (OrderedStore store = source.store()) {
                 requireSound(data, source, slots);
-                if (from.kind() != to.kind()) {
+                if (!from.path().equals(to.path())) {
                     copy(store, to);
                     changeOwner(data, owner);
-                    Directories.replace(data.resolve(DataDirectory.IDENTITY), identity.encode(to.kind()));
+                    Directories.replace(data.resolve(DataDirectory.IDENTITY), to.encode(identity));
                 }
             }
         }
-        for (LogStoreKind other : EnumSet.complementOf(EnumSet.of(to.kind()))) {
-            Directories.delete(other.in(data));
+        for (Path folder : folders(data)) {
+            if (!folder.equals(to.path())) {
+                Directories.delete(folder);
+            }
         }
         Directories.sync(data);
-        return from.kind();
+    }
+
+    private static List<Path> folders(Path data) {
+        return Stream.concat(
+                        Stream.of(LogStoreKind.values()).map(kind -> kind.in(data)),
+                        Stream.of(data.resolve(CustomLogFolder.FOLDER)))
+                .toList();
     }
 
     private static void requireSound(Path data, LogFolder.OpenedStore source, SlotStore slots) {
@@ -85,7 +118,7 @@ public final class LogMigration {
         }
     }
 
-    private static void copy(OrderedStore source, LogFolder to) throws IOException {
+    private static void copy(OrderedStore source, LogLocation to) throws IOException {
         Directories.delete(to.path());
         try {
             try (OrderedStore target = to.create()) {
@@ -119,7 +152,7 @@ public final class LogMigration {
     private static void changeOwner(Path data, FileOwner owner) throws IOException {
         List<Path> made =
                 new ArrayList<>(List.of(data.resolve(DataDirectory.NATIVE), data.resolve(DirectoryLock.FILE)));
-        Stream.of(LogStoreKind.values()).forEach(kind -> made.add(kind.in(data)));
+        made.addAll(folders(data));
         Stream.of(Slot.values()).forEach(slot -> made.add(data.resolve(slot.fileName())));
         for (Path path : made) {
             if (Files.exists(path)) {

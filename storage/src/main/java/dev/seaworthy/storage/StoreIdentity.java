@@ -3,6 +3,7 @@ package dev.seaworthy.storage;
 import dev.seaworthy.engine.core.Member;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -18,6 +19,10 @@ public record StoreIdentity(long clusterId, Member member) {
     /** The format of a data directory with its log in LevelDB. Each {@link LogStoreKind} has its own. */
     public static final int FORMAT = 1;
 
+    /** The format with a custom log store, whose name is in a further line. */
+    private static final int CUSTOM_FORMAT = 3;
+
+    private static final Pattern STORE = Pattern.compile("store (" + CustomLogFolder.NAME + ")\n\\z");
     private static final Pattern TEXT = Pattern.compile(
             "(seaworthy data directory\nformat ([0-9]{1,9})\n(.*))checksum ([0-9a-f]{8})\n", Pattern.DOTALL);
     private static final Pattern BODY =
@@ -25,9 +30,17 @@ public record StoreIdentity(long clusterId, Member member) {
 
     /** The content of its file. */
     byte[] encode(LogStoreKind logStore) {
-        String text = "seaworthy data directory\nformat " + logStore.format() + "\ncluster " + clusterId + "\nnode "
+        return encode(logStore.format(), "");
+    }
+
+    byte[] encodeCustom(String store) {
+        return encode(CUSTOM_FORMAT, "store " + store + "\n");
+    }
+
+    private byte[] encode(int format, String rest) {
+        String text = "seaworthy data directory\nformat " + format + "\ncluster " + clusterId + "\nnode "
                 + member.nodeId() + "\ndisk " + member.diskId() + "\n";
-        return withChecksum(text);
+        return withChecksum(text + rest);
     }
 
     /** The content of a file with this text, which need not be one that {@link #decode} understands. */
@@ -37,9 +50,15 @@ public record StoreIdentity(long clusterId, Member member) {
 
     /**
      * @throws AmnesiaException if it is damaged
-     * @throws StoreException if a newer release wrote it
+     * @throws StoreException if a newer release wrote it, or it names a custom store
      */
     static LogStoreKind logStoreOf(byte[] content) {
+        Optional<String> custom = customLogStoreOf(content);
+        if (custom.isPresent()) {
+            throw new StoreException("the log of the data directory is in the custom store '" + custom.get()
+                    + "': give its LogStoreProvider to the builder's logStore, or move the log to a built-in store"
+                    + " with LogMigration.migrate");
+        }
         int format = Integer.parseInt(verified(content).group(2));
         for (LogStoreKind kind : LogStoreKind.values()) {
             if (kind.format() == format) {
@@ -47,7 +66,16 @@ public record StoreIdentity(long clusterId, Member member) {
             }
         }
         throw new StoreException("the data directory has format " + format
-                + " while this release knows only 1 and 2: it was written by a newer release, run that one");
+                + " while this release knows only 1 to 3: it was written by a newer release, run that one");
+    }
+
+    /** The name of the custom log store, if there is one. */
+    static Optional<String> customLogStoreOf(byte[] content) {
+        Matcher text = verified(content);
+        Matcher store = STORE.matcher(text.group(3));
+        return Integer.parseInt(text.group(2)) == CUSTOM_FORMAT && store.find()
+                ? Optional.of(store.group(1))
+                : Optional.empty();
     }
 
     private static Matcher verified(byte[] content) {
@@ -58,11 +86,16 @@ public record StoreIdentity(long clusterId, Member member) {
         return text;
     }
 
-    /** Throws what {@link #logStoreOf} does. */
+    /** Throws what {@link #logStoreOf} does, but accepts a custom store. */
     static StoreIdentity decode(byte[] content) {
-        // An unknown format may have another body, which must not be taken for damage.
-        logStoreOf(content);
-        Matcher body = BODY.matcher(verified(content).group(3));
+        String lines = verified(content).group(3);
+        if (customLogStoreOf(content).isPresent()) {
+            lines = STORE.matcher(lines).replaceFirst("");
+        } else {
+            // An unknown format may have another body, which must not be taken for damage.
+            logStoreOf(content);
+        }
+        Matcher body = BODY.matcher(lines);
         try {
             if (body.matches()) {
                 return new StoreIdentity(

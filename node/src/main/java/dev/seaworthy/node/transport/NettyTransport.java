@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 @Deprecated(since = "0.3.0")
 // Failed writes and closes are reported by events of the channel.
 @SuppressWarnings("FutureReturnValueIgnored")
-public final class NettyTransport implements Transport, AutoCloseable {
+public final class NettyTransport implements PeerNetwork, Transport, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
 
     private static final long UNUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -183,11 +183,13 @@ public final class NettyTransport implements Transport, AutoCloseable {
     }
 
     /** Passes the requests to join to this handler, on connections that are accepted from now on. */
+    @Override
     public void serveJoins(JoinHandler handler) {
         joins = handler;
     }
 
     /** The address on which this node listens. */
+    @Override
     public HostPort listening() {
         return listening;
     }
@@ -208,6 +210,7 @@ public final class NettyTransport implements Transport, AutoCloseable {
      * @param otherwise where to look for a node that does not answer there. If it is not there either, this node uses
      *     the address that the other one advertises, while it is connected
      */
+    @Override
     public void addresses(Map<Long, HostPort> now, Map<Long, HostPort> otherwise) {
         addressBook.replace(now, otherwise);
         transportContext.onLoop(() -> links.values().forEach(PeerLink::onAddressesChanged));
@@ -225,6 +228,7 @@ public final class NettyTransport implements Transport, AutoCloseable {
      * Stays connected to these peers, even if there is nothing to send. Followers would otherwise connect to each other
      * only when their leader has failed, which delays the election, and would notice only then that they cannot.
      */
+    @Override
     public void stayConnected(Collection<Member> members) {
         List<Member> wanted = List.copyOf(members);
         transportContext.onLoop(() -> {
@@ -239,6 +243,7 @@ public final class NettyTransport implements Transport, AutoCloseable {
      * This node follows a leader. If it does not know which members the cluster began with, it learns that from the
      * leader. Must be called on the transport's {@link #thread}.
      */
+    @Override
     public void follows(long leaderId) {
         if (transportContext.founding().digest() == InitialMembersDigest.UNKNOWN) {
             long announced = inbounds.foundersOf(leaderId);
@@ -265,33 +270,25 @@ public final class NettyTransport implements Transport, AutoCloseable {
     }
 
     /** The thread that serves all connections. Work done there handles frames without a thread switch. */
+    @Override
     public EventExecutor thread() {
         return transportContext.loop();
     }
 
     /** Continues reading after {@link FrameSink#accept} has returned false. */
+    @Override
     public void resume() {
         transportContext.onLoop(inbounds::resume);
     }
 
     /** The state of the transport now. */
+    @Override
     public TransportStatus status() {
-        TransportCounters counters = transportContext.counters();
-        return new TransportStatus(
-                counters.accepted.sum(),
-                counters.refused.sum(),
-                counters.hostile.sum(),
-                counters.timedOut.sum(),
-                counters.crowdedOut.sum(),
-                counters.connected.sum(),
-                counters.connectFailed.sum(),
-                counters.framesSent.sum(),
-                counters.bytesSent.sum(),
-                counters.framesReceived.sum(),
-                counters.bytesReceived.sum(),
-                counters.framesDropped.sum(),
-                inbounds.members(),
-                links.values().stream().map(PeerLink::status).toList());
+        return transportContext
+                .counters()
+                .toStatus(
+                        inbounds.members(),
+                        links.values().stream().map(PeerLink::status).toList());
     }
 
     /** Closes all connections and waits until that is done. Further calls have no effect. */

@@ -1,5 +1,7 @@
 package dev.seaworthy.node.transport;
 
+import dev.seaworthy.engine.core.Member;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the events of a transport since it was opened. Thread-safe. */
@@ -16,4 +18,22 @@ final class TransportCounters {
     final LongAdder framesReceived = new LongAdder();
     final LongAdder bytesReceived = new LongAdder();
     final LongAdder framesDropped = new LongAdder();
+
+    TransportStatus toStatus(List<Member> inbound, List<TransportStatus.Peer> peers) {
+        return new TransportStatus(
+                accepted.sum(),
+                refused.sum(),
+                hostile.sum(),
+                timedOut.sum(),
+                crowdedOut.sum(),
+                connected.sum(),
+                connectFailed.sum(),
+                framesSent.sum(),
+                bytesSent.sum(),
+                framesReceived.sum(),
+                bytesReceived.sum(),
+                framesDropped.sum(),
+                inbound,
+                peers);
+    }
 }

@@ -4,11 +4,13 @@ import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.formation.MemberList;
+import dev.seaworthy.engine.host.PeerTransport;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.node.NodeHalt;
+import dev.seaworthy.node.RaftNodeBuilder;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
@@ -19,7 +21,9 @@ import dev.seaworthy.service.backup.MemberBootstrap;
 import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.FormationDirectory;
+import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.LogStoreProvider;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -61,6 +65,8 @@ public final class RaftServerBuilder {
     private boolean plaintextAnywhere;
     private Optional<OpsOptions> metrics = Optional.empty();
     private LogStoreKind logStore = LogStoreKind.LEVELDB;
+    private Optional<LogStoreProvider> customLogStore = Optional.empty();
+    private Optional<PeerTransport> transport = Optional.empty();
     private ServiceTuning tuning = ServiceTuning.DEFAULT;
     private int electionPriority;
     private Duration requestTimeout = Duration.ofSeconds(10);
@@ -185,6 +191,25 @@ public final class RaftServerBuilder {
     /** The store for the log of a new directory; LevelDB by default. An existing directory keeps its store. */
     public RaftServerBuilder logStore(LogStoreKind kind) {
         logStore = Objects.requireNonNull(kind, "kind");
+        customLogStore = Optional.empty();
+        return this;
+    }
+
+    /** A custom store for the log. An existing directory must have the same one; {@link LogMigration} changes it. */
+    public RaftServerBuilder logStore(LogStoreProvider custom) {
+        customLogStore = Optional.of(custom);
+        // New data is created in segments, which need no native code, and then moved.
+        logStore = LogStoreKind.SEGMENTS;
+        return this;
+    }
+
+    /**
+     * Carries the traffic between running members, all of which need it; {@link #tls} does not apply to it. Each start
+     * needs a new object. Forming and joining a cluster still use TCP at the {@link #members(String) members}'
+     * addresses.
+     */
+    public RaftServerBuilder peerTransport(PeerTransport custom) {
+        transport = Optional.of(custom);
         return this;
     }
 
@@ -274,6 +299,7 @@ public final class RaftServerBuilder {
         }
         if (FormationDirectory.isUnformed(directory)) {
             createData();
+            customLogStore.ifPresent(custom -> LogMigration.migrate(directory, custom));
         }
         long owner = DataDirectory.identityOf(directory).member().nodeId();
         require(
@@ -284,11 +310,7 @@ public final class RaftServerBuilder {
         LeadershipNotifier leadership = new LeadershipNotifier(nodeId);
         try {
             ServerSetup setup = new ServerSetup(
-                    machine,
-                    Set.copyOf(features),
-                    Optional.of(leadership),
-                    node -> node.electionPriority(electionPriority),
-                    Capabilities.NONE);
+                    machine, Set.copyOf(features), Optional.of(leadership), this::configure, Capabilities.NONE);
             RaftServer server =
                     new RaftServer(new KvServer(options(), tuning, setup), leadership, requestTimeout, tls.isPresent());
             leadershipListeners.forEach(leadership::add);
@@ -298,6 +320,12 @@ public final class RaftServerBuilder {
             leadership.close();
             throw e;
         }
+    }
+
+    private void configure(RaftNodeBuilder node) {
+        node.electionPriority(electionPriority);
+        customLogStore.ifPresent(node::logStore);
+        transport.ifPresent(node::peerTransport);
     }
 
     private void validate() {

@@ -1,4 +1,4 @@
-package dev.seaworthy.storage;
+package dev.seaworthy.junit.contract;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -6,82 +6,81 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.seaworthy.storage.LogStoreProvider;
+import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.WriteBatch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
  * The contract of {@link OrderedStore}, as tests that can run against any implementation:
  *
  * <pre>
  *   &#64;TestFactory
- *   Stream&lt;DynamicTest&gt; keepsTheContractOfAnOrderedStore() {
- *       return OrderedStoreContract.tests(MyMedium::new);
+ *   Stream&lt;DynamicTest&gt; keepsTheContractOfALogStore(&#64;TempDir Path directory) {
+ *       return LogStoreContract.tests(new MyProvider(), directory);
  *   }
  * </pre>
  *
- * <p>Disk failures are not covered: they need a medium that can be made to fail.
+ * <p>Crashes and disk failures are not covered, so the tests cannot show that a batch is atomic or a sync durable.
  */
-public final class OrderedStoreContract {
+public final class LogStoreContract {
     private static final byte[] LOWEST = {};
     private static final byte[] HIGHEST = bytes("ffffffff");
 
-    private OrderedStoreContract() {}
+    private LogStoreContract() {}
 
-    /** The tests. Each runs on a fresh medium, which is closed afterwards. */
-    public static Stream<DynamicTest> tests(Supplier<? extends StoreMedium> media) {
+    /** The tests. Each runs in a new folder below {@code directory}, which the caller deletes. */
+    public static Stream<DynamicTest> tests(LogStoreProvider provider, Path directory) {
         return Stream.of(
-                test("a new store is empty", media, OrderedStoreContract::aNewStoreIsEmpty),
-                test("keys are ordered as unsigned bytes", media, OrderedStoreContract::keysAreOrderedAsUnsignedBytes),
-                test(
-                        "a scan runs from its first bound up to, not including, its second",
-                        media,
-                        OrderedStoreContract::scanBounds),
-                test(
-                        "a later change of a key wins, within a batch and across",
-                        media,
-                        OrderedStoreContract::laterChangeWins),
-                test("an empty value is a value", media, OrderedStoreContract::emptyValuesAreValues),
-                test("an empty key is a key", media, OrderedStoreContract::emptyKeysAreKeys),
-                test("deleting what is absent does nothing", media, OrderedStoreContract::deletingTheAbsentDoesNothing),
-                test("an empty batch can be written", media, OrderedStoreContract::anEmptyBatchCanBeWritten),
-                test("all changes of a batch take effect", media, OrderedStoreContract::allChangesOfABatchTakeEffect),
-                test(
-                        "what was written is there after closing and opening, synced or not",
-                        media,
-                        OrderedStoreContract::reopening),
-                test("a large value comes back as it was", media, OrderedStoreContract::largeValues),
-                test(
-                        "what a visitor throws reaches the caller and the store stays usable",
-                        media,
-                        OrderedStoreContract::visitorThrows),
-                test("a store can be read within a scan", media, OrderedStoreContract::readingWithinAScan),
-                test(
-                        "a closed store refuses everything, and closing it again does nothing",
-                        media,
-                        OrderedStoreContract::closing));
+                        new Rule("a new store is empty", LogStoreContract::aNewStoreIsEmpty),
+                        new Rule("keys are ordered as unsigned bytes", LogStoreContract::keysAreOrderedAsUnsignedBytes),
+                        new Rule(
+                                "a scan runs from its first bound up to, not including, its second",
+                                LogStoreContract::scanBounds),
+                        new Rule(
+                                "a later change of a key wins, within a batch and across",
+                                LogStoreContract::laterChangeWins),
+                        new Rule("an empty value is a value", LogStoreContract::emptyValuesAreValues),
+                        new Rule("an empty key is a key", LogStoreContract::emptyKeysAreKeys),
+                        new Rule(
+                                "deleting what is absent does nothing", LogStoreContract::deletingTheAbsentDoesNothing),
+                        new Rule("an empty batch can be written", LogStoreContract::anEmptyBatchCanBeWritten),
+                        new Rule("all changes of a batch take effect", LogStoreContract::allChangesOfABatchTakeEffect),
+                        new Rule(
+                                "what was written is there after closing and opening, synced or not",
+                                LogStoreContract::reopening),
+                        new Rule("a large value comes back as it was", LogStoreContract::largeValues),
+                        new Rule(
+                                "what a visitor throws reaches the caller and the store stays usable",
+                                LogStoreContract::visitorThrows),
+                        new Rule("a store can be read within a scan", LogStoreContract::readingWithinAScan),
+                        new Rule(
+                                "a closed store refuses everything, and closing it again does nothing",
+                                LogStoreContract::closing))
+                .map(rule -> DynamicTest.dynamicTest(
+                        rule.name(),
+                        () -> rule.check()
+                                .accept(new Folder(provider, Files.createTempDirectory(directory, "store")))));
     }
 
-    private static DynamicTest test(String name, Supplier<? extends StoreMedium> media, Check check) {
-        return DynamicTest.dynamicTest(name, () -> {
-            try (StoreMedium medium = media.get()) {
-                check.on(medium);
-            }
-        });
-    }
-
-    private static void aNewStoreIsEmpty(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void aNewStoreIsEmpty(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             assertNull(store.get(bytes("61")));
             assertEquals(List.of(), pairs(store, LOWEST, HIGHEST));
         }
     }
 
-    private static void keysAreOrderedAsUnsignedBytes(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void keysAreOrderedAsUnsignedBytes(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             List<String> ascending =
                     List.of("00", "0000", "01", "7f", "7fff", "80", "8000", "fe", "ff", "ff00", "ffff");
             WriteBatch batch = new WriteBatch();
@@ -96,8 +95,8 @@ public final class OrderedStoreContract {
         }
     }
 
-    private static void scanBounds(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void scanBounds(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             store.write(
                     put("02", "0a")
                             .put(bytes("04"), bytes("0b"))
@@ -117,8 +116,8 @@ public final class OrderedStoreContract {
         }
     }
 
-    private static void laterChangeWins(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void laterChangeWins(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             byte[] key = bytes("6b");
             store.write(new WriteBatch().put(key, bytes("01")).put(key, bytes("02")), true);
             assertArrayEquals(bytes("02"), store.get(key));
@@ -131,40 +130,40 @@ public final class OrderedStoreContract {
         }
     }
 
-    private static void emptyValuesAreValues(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void emptyValuesAreValues(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             store.write(new WriteBatch().put(bytes("6b"), new byte[0]), true);
             assertArrayEquals(new byte[0], store.get(bytes("6b")));
             assertEquals(List.of("6b="), pairs(store, LOWEST, HIGHEST));
         }
     }
 
-    private static void emptyKeysAreKeys(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void emptyKeysAreKeys(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             store.write(new WriteBatch().put(new byte[0], bytes("01")).put(bytes("00"), bytes("02")), true);
             assertArrayEquals(bytes("01"), store.get(new byte[0]));
             assertEquals(List.of("=01", "00=02"), pairs(store, LOWEST, HIGHEST));
         }
     }
 
-    private static void deletingTheAbsentDoesNothing(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void deletingTheAbsentDoesNothing(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             store.write(put("6b", "01"), true);
             store.write(new WriteBatch().delete(bytes("6a")).delete(bytes("6b00")), true);
             assertEquals(List.of("6b=01"), pairs(store, LOWEST, HIGHEST));
         }
     }
 
-    private static void anEmptyBatchCanBeWritten(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void anEmptyBatchCanBeWritten(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             store.write(new WriteBatch(), true);
             store.write(new WriteBatch(), false);
             assertEquals(List.of(), pairs(store, LOWEST, HIGHEST));
         }
     }
 
-    private static void allChangesOfABatchTakeEffect(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void allChangesOfABatchTakeEffect(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             store.write(put("01", "01").put(bytes("02"), bytes("02")).put(bytes("03"), bytes("03")), false);
             store.write(
                     new WriteBatch()
@@ -174,14 +173,14 @@ public final class OrderedStoreContract {
                     true);
             assertEquals(List.of("02=12", "03=03", "04=14"), pairs(store, LOWEST, HIGHEST));
         }
-        try (OrderedStore store = medium.open()) {
+        try (OrderedStore store = folder.open()) {
             assertEquals(List.of("02=12", "03=03", "04=14"), pairs(store, LOWEST, HIGHEST));
         }
     }
 
-    private static void reopening(StoreMedium medium) {
+    private static void reopening(Folder folder) throws IOException {
         for (int i = 0; i < 5; i++) {
-            try (OrderedStore store = medium.open()) {
+            try (OrderedStore store = folder.open()) {
                 assertEquals(2 * i, pairs(store, LOWEST, HIGHEST).size());
                 store.write(new WriteBatch().put(new byte[] {(byte) i, 0}, new byte[] {(byte) i}), true);
                 store.write(new WriteBatch().put(new byte[] {(byte) i, 1}, new byte[] {(byte) i}), false);
@@ -189,22 +188,22 @@ public final class OrderedStoreContract {
         }
     }
 
-    private static void largeValues(StoreMedium medium) {
+    private static void largeValues(Folder folder) throws IOException {
         byte[] large = new byte[1 << 20];
         for (int i = 0; i < large.length; i++) {
             large[i] = (byte) (i * 31 >> 3);
         }
-        try (OrderedStore store = medium.open()) {
+        try (OrderedStore store = folder.open()) {
             store.write(new WriteBatch().put(bytes("6b"), large), true);
             assertArrayEquals(large, store.get(bytes("6b")));
         }
-        try (OrderedStore store = medium.open()) {
+        try (OrderedStore store = folder.open()) {
             assertArrayEquals(large, store.get(bytes("6b")));
         }
     }
 
-    private static void visitorThrows(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void visitorThrows(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             store.write(put("01", "01").put(bytes("02"), bytes("02")), true);
             IllegalStateException thrown = new IllegalStateException("enough");
             assertSame(
@@ -218,8 +217,8 @@ public final class OrderedStoreContract {
         }
     }
 
-    private static void readingWithinAScan(StoreMedium medium) {
-        try (OrderedStore store = medium.open()) {
+    private static void readingWithinAScan(Folder folder) throws IOException {
+        try (OrderedStore store = folder.open()) {
             store.write(put("01", "02").put(bytes("02"), bytes("01")), true);
             List<String> met = new ArrayList<>();
             store.scan(LOWEST, HIGHEST, (key, value) -> met.add(hex(key) + "->" + hex(store.get(value))));
@@ -227,8 +226,8 @@ public final class OrderedStoreContract {
         }
     }
 
-    private static void closing(StoreMedium medium) {
-        OrderedStore store = medium.open();
+    private static void closing(Folder folder) throws IOException {
+        OrderedStore store = folder.open();
         store.write(put("6b", "01"), true);
         store.close();
         store.close();
@@ -255,8 +254,11 @@ public final class OrderedStoreContract {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** One test on a fresh medium. */
-    private interface Check {
-        void on(StoreMedium medium);
+    private record Rule(String name, ThrowingConsumer<Folder> check) {}
+
+    private record Folder(LogStoreProvider provider, Path path) {
+        OrderedStore open() throws IOException {
+            return provider.open(path);
+        }
     }
 }
