@@ -9,8 +9,8 @@ import java.util.List;
  *
  * @param delayNanosMax the longest delay of a timer
  * @param subscribers how many of the clients subscribe to events
- * @param oldNodes the nodes that begin with version 1, and gain one with each restart. Ignored if the members may
- *     change, because an old node that is added after an upgrade halts
+ * @param oldNodes the nodes that begin with version 1, and gain one with each restart. Ignored if members may be
+ *     removed, because an old node that is added after an upgrade halts
  */
 public record ApplicationSpec(
         int eventsMax,

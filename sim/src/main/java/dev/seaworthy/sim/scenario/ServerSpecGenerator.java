@@ -8,6 +8,7 @@ import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.server.watch.WatchLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -73,7 +74,10 @@ final class ServerSpecGenerator {
                 percentOfUnit(30, 200),
                 percentOfUnit(20, 600),
                 random.between(1, 3),
-                random.chance(60) ? List.of(random.between(1, nodes)) : List.of());
+                IntStream.rangeClosed(1, nodes)
+                        .filter(any -> random.chance(40))
+                        .boxed()
+                        .toList());
     }
 
     private CompactionPolicy compaction() {

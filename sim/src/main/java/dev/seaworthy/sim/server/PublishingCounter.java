@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A {@link CounterMachine} that also publishes events and schedules timers. The first replica to apply an entry reports
@@ -21,6 +22,7 @@ import java.util.Arrays;
  */
 final class PublishingCounter implements InMemoryStateMachine {
     private static final int TIMERS = 4;
+    private static final List<ActionKind> REMOVALS = List.of(ActionKind.REMOVE, ActionKind.REPLACE, ActionKind.SWAP);
 
     private final CounterMachine counter;
     private final Environment world;
@@ -32,7 +34,7 @@ final class PublishingCounter implements InMemoryStateMachine {
         this.world = world;
         oracles = world.oracles();
         boolean keepsMembers = world.spec().memberPpm() == 0
-                && world.scenario().actions().stream().allMatch(it -> it.kind() == ActionKind.TRANSFER);
+                && world.scenario().actions().stream().noneMatch(it -> REMOVALS.contains(it.kind()));
         boolean old = keepsMembers
                 && node <= world.scenario().voters()
                 && world.spec().application().oldNodes().contains(node);

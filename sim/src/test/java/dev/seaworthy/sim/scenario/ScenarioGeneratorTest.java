@@ -231,6 +231,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("9d17af7397a4e02e27cc604415db4767", digest.hex());
+        assertEquals("b8a53a53c1327ec04eb153803a60e562", digest.hex());
     }
 }
