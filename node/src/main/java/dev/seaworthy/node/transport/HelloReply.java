@@ -16,8 +16,8 @@ enum HelloReply {
                     + " it to the cluster as a new member"),
     OLDER_RELEASE(
             9,
-            "one of the two runs a release that cannot apply what the cluster's log holds: upgrade it"
-                    + ", and start both with the same kind of state machine"),
+            "one of the two has another kind of state machine, or"
+                    + " runs a release that cannot apply what the cluster's log holds: upgrade it"),
     FORMING(10, "it has no data yet, and is waiting for a new cluster to form; its log says for whom"),
     NOT_ADDED(11, "no member has the caller's address"),
     HAS_RUN(12, "the member with the caller's address has run before"),
