@@ -61,6 +61,11 @@
             <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
+            <groupId>org.xerial</groupId>
+            <artifactId>sqlite-jdbc</artifactId>
+            <version>3.54.1.0</version>
+        </dependency>
+        <dependency>
             <groupId>org.hdrhistogram</groupId>
             <artifactId>HdrHistogram</artifactId>
         </dependency>
@@ -86,6 +91,11 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <configuration>
+                    <!-- The benchmark of state on disk runs the example as it is. -->
+                    <compileSourceRoots>
+                        <root>${project.basedir}/src/main/java</root>
+                        <root>${project.basedir}/../examples/job-queue/src/main/java</root>
+                    </compileSourceRoots>
                     <!-- The one module with an annotation processor: JMH's, which writes the loops around benchmarks. -->
                     <proc combine.self="override"/>
                     <annotationProcessorPaths combine.children="append">

@@ -2,6 +2,7 @@ package dev.seaworthy.bench;
 
 import dev.seaworthy.bench.checker.CheckerBench;
 import dev.seaworthy.bench.engine.EngineBench;
+import dev.seaworthy.bench.node.DurableBench;
 import dev.seaworthy.bench.node.FootprintBench;
 import dev.seaworthy.bench.node.ListsBench;
 import dev.seaworthy.bench.node.NodeBench;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Spec;
             NodeBench.class,
             StorageBench.class,
             StoreBench.class,
+            DurableBench.class,
             WatchBench.class
         })
 public final class Main implements Runnable {

@@ -77,7 +77,8 @@ class UserProjectsTest {
         String olderJqwik = jqwik.replaceFirst(
                 "(?s)(junit-bom</artifactId>\\s*<version>)[^<]+", "$1" + Matcher.quoteReplacement(OLDEST_JUNIT));
         write("as-shown", ours);
-        copySample();
+        copySample("box-office", "sample");
+        copySample("job-queue", "durable");
         write("jqwik", ours, jqwik);
         write("jqwik-junit-5", ours, olderJqwik);
 
@@ -93,15 +94,24 @@ class UserProjectsTest {
         String both = "PropertyTest 1 of 1, " + scores;
         assertEquals(
                 new TreeMap<>(Map.of(
-                        "as-shown", scores, "sample", "BoxOfficeTest 1 of 1", "jqwik", both, "jqwik-junit-5", both)),
+                        "durable",
+                        "JobQueueClusterTest 1 of 1, JobQueueTest 1 of 1",
+                        "as-shown",
+                        scores,
+                        "sample",
+                        "BoxOfficeTest 1 of 1",
+                        "jqwik",
+                        both,
+                        "jqwik-junit-5",
+                        both)),
                 ran,
                 said);
         theSampleServesItsClient();
     }
 
-    private void copySample() throws IOException {
-        Path example = ROOT.resolve("examples/box-office");
-        Path copy = Files.createDirectory(home.resolve("sample"));
+    private void copySample(String name, String project) throws IOException {
+        Path example = ROOT.resolve("examples").resolve(name);
+        Path copy = Files.createDirectory(home.resolve(project));
         Path pom = Files.copy(example.resolve("pom.xml"), copy.resolve("pom.xml"));
         assertTrue(Files.readString(pom).contains(OLDEST_JUNIT), "the sample stands for the oldest JUnit");
         try (Stream<Path> files = Files.walk(example.resolve("src"))) {
@@ -109,7 +119,7 @@ class UserProjectsTest {
                 Files.copy(file, copy.resolve(example.relativize(file)));
             }
         }
-        projects.add("sample");
+        projects.add(project);
     }
 
     /** Maven may choose other versions of gRPC and Netty for a user than for these sources. */

@@ -87,7 +87,7 @@ public final class ExtensionHost {
     /** Sends a message, which may be lost. The member must have announced a capability for its type. */
     public void send(Member to, ExtensionMessage type, Encodable body) {
         byte[] bytes = Encodable.toBytes(out -> {
-            out.writeByte(type.ordinal());
+            out.writeByte(TYPES.indexOf(type));
             body.writeTo(out);
         });
         ServiceFrame frame = new ServiceFrame(core().self(), to, core().term(), ByteBuffer.wrap(bytes), true);
