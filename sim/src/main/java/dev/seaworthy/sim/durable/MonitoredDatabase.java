@@ -63,22 +63,15 @@ final class MonitoredDatabase extends RecordedDatabase {
         } else if (!reference.isRight(content)) {
             diagnosis
                     .cause()
-                    .orElseGet(() ->
-                            opening == Opening.AFTER_FAILED_BATCH ? Mistake.CLOSE_COMMITS : commitMistake(content))
+                    .orElseGet(() -> opening == Opening.AFTER_FAILED_BATCH
+                            ? Mistake.CLOSE_COMMITS
+                            : reference.commitMistake(content))
                     .report(sink, found, ", but other data", reference.differenceAt(index, content.state()));
         } else if (opening != Opening.OF_CHECKPOINT && index < indexMin) {
             Mistake.SYNC_INCOMPLETE.report(sink, found, ", but it had synced ", Sentence.index(indexMin));
         } else {
             sink.report(DurableNode.DURABLE_STATE, "WRONG_INDEX", found, " instead of ", Sentence.index(indexMax));
         }
-    }
-
-    private Mistake commitMistake(ScratchDatabase.Content content) {
-        long dataIndex = reference.indexOfData(content);
-        if (dataIndex == index) {
-            return Mistake.PARTIAL_COMMIT;
-        }
-        return dataIndex > index ? Mistake.DATA_BEFORE_RECORD : Mistake.RECORD_BEFORE_DATA;
     }
 
     private void checkSessions(Database database) {

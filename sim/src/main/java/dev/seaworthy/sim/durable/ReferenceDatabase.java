@@ -47,8 +47,12 @@ public final class ReferenceDatabase {
     public void apply(LogEntry entry) {
         byte[] result;
         try {
+            FileImage before = hasChanged ? null : database.files();
             result = database.apply(List.of(entry)).get(0);
             recordState(entry.index());
+            if (before != null && hasChanged) {
+                checkTornCommit(before, entry.index());
+            }
         } catch (Exception e) {
             workspace.reportFailure(e, "while applying the command at ", Sentence.index(entry.index()));
             return;
@@ -76,6 +80,24 @@ public final class ReferenceDatabase {
         }
     }
 
+    /** Crashes rarely fall between two transactions of one commit, so each run tears its first change on purpose. */
+    private void checkTornCommit(FileImage before, long index) throws Exception {
+        ScratchDatabase.Content torn = workspace.onCopy(
+                workspace.code().current(), before.partWayTo(database.files(), 99), ScratchDatabase::content);
+        if (!isRight(torn)
+                && isRight(workspace.onCopy(workspace.code().current(), database.files(), ScratchDatabase::content))) {
+            commitMistake(torn)
+                    .report(
+                            workspace.sink(),
+                            "a crash just before the end of the commit of ",
+                            Sentence.index(index),
+                            " leaves the records up to ",
+                            Sentence.index(torn.index()),
+                            ", but other data",
+                            differenceAt(torn.index(), torn.state()));
+        }
+    }
+
     /** Instances that share state would make every later comparison misleading. */
     private void checkIsolation() throws Exception {
         ScratchDatabase.Content fresh =
@@ -95,6 +117,15 @@ public final class ReferenceDatabase {
     /** Whether the data is that of the index at which the records end. */
     boolean isRight(ScratchDatabase.Content content) {
         return content.state().equals(stateAt(content.index()));
+    }
+
+    /** Names the mistake that has left data and records at different indexes. */
+    Mistake commitMistake(ScratchDatabase.Content content) {
+        long dataIndex = indexOfData(content);
+        if (dataIndex == content.index()) {
+            return Mistake.PARTIAL_COMMIT;
+        }
+        return dataIndex > content.index() ? Mistake.DATA_BEFORE_RECORD : Mistake.RECORD_BEFORE_DATA;
     }
 
     /** The index nearest to the records' at which the data was right; the records' own if there is none. */

@@ -61,6 +61,10 @@ final class ScratchDatabase {
         return database.application();
     }
 
+    FileImage files() {
+        return FileImage.read(directory);
+    }
+
     boolean hasFilesBesideItsDirectory() {
         return FileImage.children(directory.getParent()).size() > 1;
     }

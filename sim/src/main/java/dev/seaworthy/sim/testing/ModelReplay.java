@@ -81,7 +81,16 @@ final class ModelReplay<S> implements Specification {
         Operation operation = completed(asked, observed);
         S before = stateAt(operation, index);
         S after = step(before, operation, index);
-        if (after == null) {
+        if (after == null && client == 0) {
+            sink.report(
+                    AS_SPECIFIED,
+                    "UNEXPECTED_TIMER",
+                    "the timer '",
+                    asked.describe(),
+                    "' fired at index " + index
+                            + ", which the model does not allow; cancel timers that no longer apply. At that point ",
+                    model.describeState(before));
+        } else if (after == null) {
             wrong(asked + ", executed at index " + index + ",", operation, before, index);
         } else if (!after.equals(before)) {
             states.computeIfAbsent(model.partitionOf(operation), partition -> new TreeMap<>())
