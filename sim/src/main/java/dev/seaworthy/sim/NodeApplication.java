@@ -31,7 +31,6 @@ import java.util.TreeMap;
  * The application on one machine, in memory or on disk, with the extensions that a server gives it. Not thread safe.
  */
 final class NodeApplication implements NodeHost {
-    private static final int BACKUP_PPM = 10_000;
 
     /** For so many quorum timeouts, a leader does not repeat a checkpoint that has failed. */
     private static final int CHECKPOINT_RETRY_TIMEOUTS = 8;
@@ -200,8 +199,8 @@ final class NodeApplication implements NodeHost {
     }
 
     @Override
-    public boolean startsBackup(long index) {
-        return world.draws().chance(BACKUP_PPM, RandomStream.DATABASE, id(), index, BACKUP);
+    public boolean startsBackup(int ppm, long index) {
+        return world.draws().chance(ppm, RandomStream.DATABASE, id(), index, BACKUP);
     }
 
     @Override

@@ -23,8 +23,8 @@ public final class PortfolioOptions {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description =
-                    "The kind of scenarios: calm, everything, swarm, triggered, slow, corpus, or default, a mixture.")
+            description = "The kind of scenarios: calm, everything, swarm, triggered, slow, durable, corpus, or"
+                    + " default, a mixture.")
     private String profile;
 
     @Option(

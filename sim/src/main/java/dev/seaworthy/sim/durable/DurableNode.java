@@ -22,6 +22,9 @@ import java.util.Objects;
 public final class DurableNode {
     static final String DURABLE_STATE = "DurableState";
 
+    private static final int BACKUP_AFTER_BATCH_PPM = 10_000;
+    private static final int BACKUP_DURING_FETCH_PPM = 200_000;
+
     /** Where a batch stops when its process ends. */
     private enum Interruption {
         BEFORE_APPLY,
@@ -46,8 +49,8 @@ public final class DurableNode {
     /** The newest instance; null while the machine is down. */
     private MonitoredDatabase instance;
 
-    /** The last command of the checkpoint that was fetched last. */
-    private long fetchedIndex;
+    /** The checkpoint that was fetched last. */
+    private Manifest fetched;
 
     /** The job of the write lane that has yet to run; null if there is none. */
     private Runnable pendingWrite;
@@ -100,21 +103,23 @@ public final class DurableNode {
 
     private DurableStateMachine open(Path directory) throws Exception {
         FileImage files = FileImage.read(directory);
-        if (disk.installing() != null && !files.differences(disk.installing()).isEmpty()) {
+        boolean hasOtherFiles = directory.equals(disk.files().incoming())
+                ? !disk.files().list(directory).equals(fetched.items())
+                : disk.installing() != null
+                        && !files.differences(disk.installing()).isEmpty();
+        if (hasOtherFiles) {
             workspace
                     .sink()
                     .report(
                             "Checkpoint",
                             "INSTALLED_OTHER_FILES",
-                            "the directory of ",
                             Sentence.node(host.id()),
-                            " differs from the checkpoint that it has installed in ",
-                            files.differences(disk.installing()));
+                            " installs other files than those of its leader's checkpoint");
         }
         instance = new MonitoredDatabase(this, reference, directory);
         switch (opening) {
             case ON_EMPTY_DISK -> instance.checkOpened(files, opening, 0, 0);
-            case OF_CHECKPOINT -> instance.checkOpened(files, opening, fetchedIndex, fetchedIndex);
+            case OF_CHECKPOINT -> instance.checkOpened(files, opening, fetched.lastCommand(), fetched.lastCommand());
             default -> instance.checkOpened(files, opening, syncedIndex, Long.MAX_VALUE);
         }
         host.trace("opens a database at index " + instance.index());
@@ -187,7 +192,11 @@ public final class DurableNode {
         }
         opening = powerFails ? Opening.AFTER_POWER_FAILURE : Opening.AFTER_KILL;
         if (beforeCommit != null && interruption == Interruption.FAILURE && !powerFails) {
-            close();
+            try {
+                application.close();
+            } catch (Exception e) {
+                workspace.reportFailure(e, "in close() after a batch had failed");
+            }
             opening = Opening.AFTER_FAILED_BATCH;
         }
         StateDisk.State left = disk.state();
@@ -235,7 +244,7 @@ public final class DurableNode {
         @Override
         public void onCommitted(long index, int commands) {
             host.trace("commits a batch of " + commands + " up to index " + index);
-            if (host.startsBackup(index)) {
+            if (host.startsBackup(BACKUP_AFTER_BATCH_PPM, index)) {
                 application.checkpoint(new Backup());
             }
         }
@@ -247,8 +256,11 @@ public final class DurableNode {
 
         @Override
         public void onFetching(Manifest manifest) {
-            fetchedIndex = manifest.lastCommand();
-            host.trace("fetches a checkpoint of index " + fetchedIndex);
+            fetched = manifest;
+            host.trace("fetches a checkpoint of index " + manifest.lastCommand());
+            if (host.startsBackup(BACKUP_DURING_FETCH_PPM, manifest.lastCommand())) {
+                application.checkpoint(new Backup());
+            }
             host.onEvent(TriggerEvent.CHECKPOINT_FETCHING);
         }
 

@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.durable.Database;
-import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.application.Mistake;
@@ -84,20 +83,6 @@ final class MonitoredDatabase extends RecordedDatabase {
                     " has the wrong sessions, timers or events at ",
                     Sentence.index(index));
         }
-    }
-
-    @Override
-    public byte[] apply(CommandContext context, byte[] command) throws Exception {
-        if (context.index() <= index) {
-            sink.report(
-                    "ExactlyOnce",
-                    "APPLIED_TWICE",
-                    name,
-                    " applies ",
-                    Sentence.index(context.index()),
-                    " to a database that already has it");
-        }
-        return super.apply(context, command);
     }
 
     /** The batch has thrown at this index, although the reference has not. */

@@ -20,8 +20,8 @@ public interface NodeHost {
     /** Whether a fault fails the checkpoint that begins now. */
     boolean failsCheckpoint();
 
-    /** Whether a backup is to begin after the batch that ends at this index. */
-    boolean startsBackup(long index);
+    /** Draws whether a backup begins now, with a probability in parts per million. The index keys the draw. */
+    boolean startsBackup(int ppm, long index);
 
     /** Fires the triggers of faults. */
     void onEvent(TriggerEvent event);

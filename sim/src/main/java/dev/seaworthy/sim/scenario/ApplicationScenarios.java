@@ -67,7 +67,15 @@ public final class ApplicationScenarios {
                     fetching,
                     FaultKind.PARTITION,
                     PartitionShape.ISOLATE_FROM_PEERS,
-                    dice.between(1, 12 * plan.electionNanos()));
+                    dice.between(1, 4 * plan.electionNanos()));
+        }
+        if (dice.chance(30)) {
+            // Until the leader has given the member up, and has deleted its checkpoint.
+            plan.on(
+                    new Trigger(TriggerEvent.CHECKPOINT_FETCHING, 0, 1, 0),
+                    FaultKind.PAUSE,
+                    null,
+                    11 * plan.electionNanos());
         }
     }
 

@@ -39,7 +39,7 @@ public final class ScenarioGenerator {
     private static final int RECIPE_PERCENT = 55;
 
     /** Of the mixture's seeds without a server, those in which the store is a durable state machine. */
-    private static final int DURABLE_PERCENT = 0;
+    private static final int DURABLE_PERCENT = 8;
 
     private static final int NODES_MAX = 9;
 
