@@ -19,6 +19,7 @@ import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.durable.ReferenceDatabase;
 import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.DiskSpec;
@@ -48,6 +49,9 @@ final class NodeApplication implements NodeHost {
     private final Map<StateWorkers.Lane, Long> steps = new TreeMap<>();
     private boolean previousCode;
     private HostedApplication hosted;
+
+    /** The term in which the last chunk of a snapshot arrived. */
+    private long snapshotTerm;
 
     /** Null for a state on disk. */
     private RecordedMachine recorded;
@@ -107,6 +111,8 @@ final class NodeApplication implements NodeHost {
     void onEffect(Effect effect) {
         if (effect instanceof Effect.AdvanceCommit) {
             driver.onCommitted(id());
+        } else if (effect instanceof Effect.FinishSnapshot) {
+            snapshotTerm = node.core().term();
         } else if (database != null && effect instanceof Effect.CompactLog compaction) {
             database.requireSynced(
                     compaction.snapshot().last().index(), "COMPACTED_UNSYNCED", " compacts its log after ");
@@ -207,6 +213,14 @@ final class NodeApplication implements NodeHost {
     public void onEvent(TriggerEvent event) {
         if (event == TriggerEvent.CHECKPOINT_FETCHING) {
             node.monitor().countChunk();
+            if (node.core().term() != snapshotTerm) {
+                // That leader may need this member before it can apply as much, so both could wait forever.
+                world.report(
+                        "Checkpoint",
+                        "FETCHED_FROM_NEXT_LEADER",
+                        Sentence.node(id()),
+                        " fetches a checkpoint for the snapshot of an earlier leader");
+            }
         }
         world.onEvent(event, id());
     }

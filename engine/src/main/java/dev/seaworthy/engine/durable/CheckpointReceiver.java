@@ -46,14 +46,15 @@ final class CheckpointReceiver {
     }
 
     /** See {@link ExternalState#catchUp}. The core awaits one snapshot at a time. */
-    void catchUp(long index, Consumer<Boolean> done) {
+    void catchUp(long index, long senderTerm, Consumer<Boolean> done) {
         assert phase == Phase.IDLE : "a second snapshot while " + phase;
         wantedIndex = index;
         listener = done;
         source = host.core().leader();
         term = host.core().term();
         phase = Phase.FETCHING;
-        if (source == null || source.equals(host.core().self())) {
+        if (source == null || term != senderTerm) {
+            // A later leader may be unable to apply this far before this member has taken its own, older snapshot.
             end(false);
         } else if (scheduler.lastCommand() >= index || !host.core().bothHave(source, Capabilities.CHECKPOINTS)) {
             // A leader without the state machine has applied no command for it.

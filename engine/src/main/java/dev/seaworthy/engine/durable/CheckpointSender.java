@@ -70,7 +70,7 @@ final class CheckpointSender implements CheckpointListener {
         }
         if (manifest == null && !creating && host.now() >= retryNanos) {
             creating = true;
-            scheduler.checkpoint(this);
+            scheduler.checkpointForMembers(this);
         } else if (manifest != null && manifest.id() != knownId) {
             host.send(from, ExtensionMessage.MANIFEST_REPLY, manifest);
         }

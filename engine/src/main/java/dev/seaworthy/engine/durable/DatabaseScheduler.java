@@ -28,6 +28,7 @@ final class DatabaseScheduler {
     private final JobLane checkpoints;
     private final SortedMap<Long, ReadOutcome.Listener> openQueries = new TreeMap<>();
     private final ArrayDeque<CheckpointListener> wantedCheckpoints = new ArrayDeque<>();
+    private final ArrayDeque<CheckpointListener> wantedForMembers = new ArrayDeque<>();
     private long lastQueryId;
     private long lastCheckpointId;
 
@@ -100,6 +101,16 @@ final class DatabaseScheduler {
         }
     }
 
+    /**
+     * Takes a checkpoint even if the database is ahead of the replica. A restarted leader may be unable to commit, and
+     * so to reach its database, until a member has installed that checkpoint.
+     */
+    void checkpointForMembers(CheckpointListener listener) {
+        wantedForMembers.add(listener);
+        host.execute(this::startWaiting);
+    }
+
+    /** Takes a checkpoint when the database and the replica have applied the same commands. */
     void checkpoint(CheckpointListener listener) {
         wantedCheckpoints.add(listener);
         host.execute(this::startWaiting);
@@ -149,14 +160,20 @@ final class DatabaseScheduler {
             waitingInstall = null;
             install.run();
         }
+        while (!wantedForMembers.isEmpty() && isBetweenBatches()) {
+            beginCheckpoint(wantedForMembers.remove());
+        }
         while (!wantedCheckpoints.isEmpty() && isLevelWithReplica()) {
             beginCheckpoint(wantedCheckpoints.remove());
         }
     }
 
+    private boolean isBetweenBatches() {
+        return !installing && !batches.isApplying();
+    }
+
     private boolean isLevelWithReplica() {
-        return !installing
-                && !batches.isApplying()
+        return isBetweenBatches()
                 && !host.isLoading()
                 && lastCommand() <= host.replica().appliedIndex();
     }
@@ -164,7 +181,7 @@ final class DatabaseScheduler {
     private void beginCheckpoint(CheckpointListener listener) {
         long id = ++lastCheckpointId;
         long lastCommand = lastCommand();
-        long coveredIndex = host.replica().appliedIndex();
+        long coveredIndex = Math.max(lastCommand, host.replica().appliedIndex());
         Path directory = ports.files().checkpoint(id);
         Consumer<Throwable> onFailure = cause -> {
             deleteCheckpoint(id);

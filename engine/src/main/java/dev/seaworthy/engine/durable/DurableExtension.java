@@ -102,8 +102,8 @@ final class DurableExtension implements ExternalState {
     }
 
     @Override
-    public void catchUp(SnapshotMeta snapshot, Consumer<Boolean> listener) {
-        receiver.catchUp(snapshot.last().index(), listener);
+    public void catchUp(SnapshotMeta snapshot, long senderTerm, Consumer<Boolean> listener) {
+        receiver.catchUp(snapshot.last().index(), senderTerm, listener);
     }
 
     @Override

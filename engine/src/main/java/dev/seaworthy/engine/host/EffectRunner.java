@@ -20,6 +20,10 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
 
     private final Ports ports;
     private final RaftCore core;
+
+    /** The term of the leader that sent the last complete snapshot. */
+    private long snapshotSenderTerm;
+
     private final LogCache log;
     private final BatchBuilder batch;
     private final Outbox outbox;
@@ -152,7 +156,12 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
 
     @Override
     public void finishSnapshot(Effect.FinishSnapshot effect) {
+        snapshotSenderTerm = core.term();
         ports.snapshots().finish(effect.snapshot());
+    }
+
+    long snapshotSenderTerm() {
+        return snapshotSenderTerm;
     }
 
     @Override

@@ -29,7 +29,8 @@ public interface ExternalState extends ReplicaExtension {
     /**
      * Makes this state durable up to the end of a snapshot that the leader has sent.
      *
+     * @param senderTerm the term of that leader, which may have ended
      * @param listener gets false if that was abandoned, so that the snapshot must not be installed
      */
-    void catchUp(SnapshotMeta snapshot, Consumer<Boolean> listener);
+    void catchUp(SnapshotMeta snapshot, long senderTerm, Consumer<Boolean> listener);
 }

@@ -157,7 +157,7 @@ final class InputHandler implements Input.Handler {
             replica.carryOut();
         };
         if (input.sound()) {
-            parts.applier().external().catchUp(input.snapshot(), finish);
+            parts.applier().external().catchUp(input.snapshot(), effects.snapshotSenderTerm(), finish);
         } else {
             finish.accept(false);
         }

@@ -32,7 +32,7 @@ enum NoExternalState implements ExternalState {
     }
 
     @Override
-    public void catchUp(SnapshotMeta snapshot, Consumer<Boolean> listener) {
+    public void catchUp(SnapshotMeta snapshot, long senderTerm, Consumer<Boolean> listener) {
         listener.accept(true);
     }
 }

@@ -77,6 +77,14 @@ public final class ApplicationScenarios {
                     null,
                     11 * plan.electionNanos());
         }
+        if (dice.chance(25)) {
+            // The leader may change before the snapshot is durable.
+            plan.on(
+                    new Trigger(TriggerEvent.CHUNK_STORED, 0, dice.between(1, 2), 0),
+                    FaultKind.STALL_DISK,
+                    null,
+                    3 * plan.electionNanos());
+        }
     }
 
     private void endProcesses(TriggerEvent event, int count, int nthMax) {
