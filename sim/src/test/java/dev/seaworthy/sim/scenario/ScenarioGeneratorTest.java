@@ -231,6 +231,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("b8a53a53c1327ec04eb153803a60e562", digest.hex());
+        assertEquals("c2da29fcd6578ba2c80d06ddfe009574", digest.hex());
     }
 }
