@@ -63,7 +63,9 @@ final class ApplicationDriver {
                 (int) draws.logUniform(50, 10_000),
                 (int) draws.logUniform(3, 200),
                 (int) draws.logUniform(1, 16),
-                (int) draws.logUniform(1, 8));
+                (int) draws.logUniform(1, 8),
+                (int) draws.logUniform(1, 4),
+                (int) draws.logUniform(2, 16));
     }
 
     /** Called before any node starts. {@link #close} must follow. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
 
 /**
  * A range of one file of a checkpoint. A request adds two hashes of what the member has there; the reply adds the right
@@ -17,6 +18,11 @@ import java.security.NoSuchAlgorithmException;
 record Block(long checkpointId, int item, long offset, int bytes) implements Encodable {
     /** The limit for a request, whatever the member's own chunk size. */
     static final int BYTES_MAX = 1 << 20;
+
+    /** The order in which blocks are fetched. */
+    static final Comparator<Block> ORDER = Comparator.comparingLong(Block::checkpointId)
+            .thenComparingInt(Block::item)
+            .thenComparingLong(Block::offset);
 
     @Override
     public void writeTo(DataOutputStream out) throws IOException {

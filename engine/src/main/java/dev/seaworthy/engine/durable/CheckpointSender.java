@@ -29,12 +29,17 @@ final class CheckpointSender implements CheckpointListener {
         private long wantedIndex;
         private long smallestLag = Long.MAX_VALUE;
         private int idleChecks;
+        private int stalledChecks;
+
+        /** The furthest block that it has asked for; null if none. */
+        private Block furthest;
     }
 
     private final ExtensionHost host;
     private final StateFiles files;
     private final DatabaseScheduler scheduler;
     private final JobLane transfers;
+    private final int stalledChecksMax;
     private final Map<Member, Receiver> receivers = new LinkedHashMap<>();
 
     /** Null if there is no complete checkpoint. */
@@ -44,7 +49,13 @@ final class CheckpointSender implements CheckpointListener {
     private long retryNanos;
     private long checkNanos = Long.MAX_VALUE;
 
-    CheckpointSender(ExtensionHost host, StateFiles files, DatabaseScheduler scheduler, JobLane transfers) {
+    CheckpointSender(
+            ExtensionHost host,
+            StateFiles files,
+            DatabaseScheduler scheduler,
+            JobLane transfers,
+            DurableLimits limits) {
+        stalledChecksMax = limits.stalledTimeoutsMax();
         this.host = host;
         this.files = files;
         this.scheduler = scheduler;
@@ -53,7 +64,8 @@ final class CheckpointSender implements CheckpointListener {
 
     /** Whether members will need the entries after the current snapshot. */
     boolean needsLog() {
-        return !receivers.isEmpty() && (creating || manifest != null);
+        return (creating || manifest != null)
+                && receivers.values().stream().anyMatch(receiver -> receiver.stalledChecks < stalledChecksMax);
     }
 
     /** @param knownId the checkpoint whose manifest the member has; 0 for none */
@@ -61,9 +73,10 @@ final class CheckpointSender implements CheckpointListener {
         if (!isLeader() || wantedIndex > host.replica().appliedIndex()) {
             return;
         }
-        Receiver receiver = new Receiver();
+        Receiver receiver = receivers.computeIfAbsent(from, member -> new Receiver());
         receiver.wantedIndex = wantedIndex;
-        receivers.put(from, receiver);
+        receiver.idleChecks = 0;
+        receiver.smallestLag = Long.MAX_VALUE;
         checkNanos = Math.min(checkNanos, host.now() + host.core().quorumTimeoutNanos());
         if (manifest != null && manifest.coveredIndex() < wantedIndex) {
             discard();
@@ -92,6 +105,11 @@ final class CheckpointSender implements CheckpointListener {
     void onBlockRequest(Member from, Block block, byte[] incomingHash, byte[] currentHash) {
         if (manifest == null || !block.isIn(manifest) || transfers.size() >= WAITING_BLOCKS_MAX) {
             return;
+        }
+        Receiver receiver = receivers.get(from);
+        if (receiver != null && (receiver.furthest == null || Block.ORDER.compare(block, receiver.furthest) > 0)) {
+            receiver.furthest = block;
+            receiver.stalledChecks = 0;
         }
         Path file = block.file(files.checkpoint(manifest.id()), manifest);
         transfers.attempt(
@@ -137,7 +155,14 @@ final class CheckpointSender implements CheckpointListener {
         long lag = host.core().commitIndex() - peer.matchIndex();
         receiver.idleChecks = lag < receiver.smallestLag ? 0 : receiver.idleChecks + 1;
         receiver.smallestLag = Math.min(lag, receiver.smallestLag);
-        boolean hasCaughtUp = peer.matchIndex() >= receiver.wantedIndex && peer.caughtUp();
+        boolean hasInstalled = peer.matchIndex() >= receiver.wantedIndex;
+        // A member with a hung disk keeps asking, and would fill the leader's disk with log.
+        if (hasInstalled || creating) {
+            receiver.stalledChecks = 0;
+        } else if (++receiver.stalledChecks == stalledChecksMax) {
+            host.probe(DurableProbe.RECEIVER_STALLED);
+        }
+        boolean hasCaughtUp = hasInstalled && peer.caughtUp();
         return !hasCaughtUp && receiver.idleChecks < IDLE_CHECKS_MAX;
     }
 

@@ -1,17 +1,11 @@
 package dev.seaworthy.engine.durable;
 
-import dev.seaworthy.engine.core.HardState;
-import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ExtensionHost;
-import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -24,12 +18,10 @@ final class DatabaseScheduler {
     private final DatabaseHandle database;
     private final BatchApplier batches;
     private final JobLane writes;
-    private final JobLane queries;
+    private final QueryQueue queries;
     private final JobLane checkpoints;
-    private final SortedMap<Long, ReadOutcome.Listener> openQueries = new TreeMap<>();
     private final ArrayDeque<CheckpointListener> wantedCheckpoints = new ArrayDeque<>();
     private final ArrayDeque<CheckpointListener> wantedForMembers = new ArrayDeque<>();
-    private long lastQueryId;
     private long lastCheckpointId;
 
     /** From the request for an installation until its end. */
@@ -38,13 +30,18 @@ final class DatabaseScheduler {
     /** Starts that installation; null unless it waits for other jobs. */
     private Runnable waitingInstall;
 
-    DatabaseScheduler(ExtensionHost host, DurablePorts ports, DatabaseHandle database, BatchApplier batches) {
+    DatabaseScheduler(
+            ExtensionHost host,
+            DurablePorts ports,
+            DatabaseHandle database,
+            BatchApplier batches,
+            DurableLimits limits) {
         this.host = host;
         this.ports = ports;
         this.database = database;
         this.batches = batches;
         writes = new JobLane(host, ports, StateWorkers.Lane.WRITE);
-        queries = new JobLane(host, ports, StateWorkers.Lane.QUERY);
+        queries = new QueryQueue(host, ports, database, limits);
         checkpoints = new JobLane(host, ports, StateWorkers.Lane.CHECKPOINT);
     }
 
@@ -69,36 +66,8 @@ final class DatabaseScheduler {
         });
     }
 
-    int queryCount() {
-        return openQueries.size();
-    }
-
-    void query(byte[] query, ReadOutcome.Listener listener) {
-        long id = ++lastQueryId;
-        long appliedIndex = host.replica().appliedIndex();
-        openQueries.put(id, listener);
-        queries.attempt(
-                "answering a query",
-                () -> {
-                    byte[] answer = Objects.requireNonNull(
-                            database.get().machine().query(query),
-                            "query returned null: return an empty array instead");
-                    return new ReadOutcome.Answered(
-                            Math.max(appliedIndex, database.get().visibleIndex()), answer.clone());
-                },
-                answered -> openQueries.remove(id).onOutcome(answered),
-                cause -> openQueries
-                        .remove(id)
-                        .onOutcome(new ReadOutcome.Failed(Reason.QUERY_FAILED, HardState.NOBODY)));
-    }
-
-    /** Called when no job will complete any more. */
-    void failQueries() {
-        while (!openQueries.isEmpty()) {
-            openQueries
-                    .remove(openQueries.firstKey())
-                    .onOutcome(new ReadOutcome.Failed(Reason.HALTED, host.core().leaderId()));
-        }
+    QueryQueue queries() {
+        return queries;
     }
 
     /**
@@ -130,13 +99,11 @@ final class DatabaseScheduler {
     /** Makes the database durable up to the incoming checkpoint, and then runs {@code then}. */
     void install(Manifest manifest, Runnable then) {
         installing = true;
-        queries.setPaused(true);
         if (queries.isRunning() || checkpoints.isRunning()) {
             host.probe(DurableProbe.INSTALL_WAITS_FOR_READERS);
         }
         Runnable resume = () -> {
             installing = false;
-            queries.setPaused(false);
             then.run();
         };
         waitingInstall = () -> {
@@ -153,8 +120,9 @@ final class DatabaseScheduler {
         };
     }
 
-    /** Starts the installation or the checkpoints whose turn has come. */
+    /** Starts the queries, the installation or the checkpoints whose turn has come. */
     void startWaiting() {
+        queries.advance(!installing);
         if (waitingInstall != null && !writes.isRunning() && !queries.isRunning() && !checkpoints.isRunning()) {
             Runnable install = waitingInstall;
             waitingInstall = null;

@@ -2,7 +2,6 @@ package dev.seaworthy.engine.durable;
 
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.Encodable;
@@ -48,9 +47,9 @@ final class DurableExtension implements ExternalState {
     @Override
     public void start(ExtensionHost started) {
         host = started;
-        scheduler = new DatabaseScheduler(host, ports, database, batches);
+        scheduler = new DatabaseScheduler(host, ports, database, batches, limits);
         JobLane transfers = new JobLane(host, ports, StateWorkers.Lane.TRANSFER);
-        sender = new CheckpointSender(host, ports.files(), scheduler, transfers);
+        sender = new CheckpointSender(host, ports.files(), scheduler, transfers, limits);
         receiver = new CheckpointReceiver(host, ports, scheduler, transfers);
     }
 
@@ -76,12 +75,7 @@ final class DurableExtension implements ExternalState {
         if (!prefix.matches(query)) {
             return false;
         }
-        if (scheduler.queryCount() < limits.waitingQueriesMax()) {
-            scheduler.query(prefix.remove(query), listener);
-        } else {
-            listener.onOutcome(
-                    new ReadOutcome.Failed(Reason.OVERLOADED, host.core().leaderId()));
-        }
+        scheduler.queries().add(prefix.remove(query), listener);
         return true;
     }
 
@@ -146,7 +140,7 @@ final class DurableExtension implements ExternalState {
     @Override
     public void stop() {
         if (scheduler != null) {
-            scheduler.failQueries();
+            scheduler.queries().failAll();
         }
     }
 }

@@ -11,14 +11,30 @@ import java.util.stream.IntStream;
  * @param waitingQueriesMax how many queries may wait or run
  * @param deltaRecordsMin how many transactions store only their changes of sessions, timers and events, before one may
  *     store all of them again
+ * @param runningQueriesMax how many queries are handed to the workers at a time
+ * @param stalledTimeoutsMax for how many election timeouts a leader keeps its log for a member whose fetch or
+ *     installation makes no progress
  */
 public record DurableLimits(
-        int batchCommandsMax, int batchBytesMax, int backlogEntriesMax, int waitingQueriesMax, int deltaRecordsMin) {
+        int batchCommandsMax,
+        int batchBytesMax,
+        int backlogEntriesMax,
+        int waitingQueriesMax,
+        int deltaRecordsMin,
+        int runningQueriesMax,
+        int stalledTimeoutsMax) {
     /** The limits of every server. */
-    public static final DurableLimits DEFAULT = new DurableLimits(1024, 4 << 20, 16_384, 8192, 256);
+    public static final DurableLimits DEFAULT = new DurableLimits(1024, 4 << 20, 16_384, 8192, 256, 64, 600);
 
     public DurableLimits {
-        if (IntStream.of(batchCommandsMax, batchBytesMax, backlogEntriesMax, waitingQueriesMax, deltaRecordsMin)
+        if (IntStream.of(
+                        batchCommandsMax,
+                        batchBytesMax,
+                        backlogEntriesMax,
+                        waitingQueriesMax,
+                        deltaRecordsMin,
+                        runningQueriesMax,
+                        stalledTimeoutsMax)
                 .anyMatch(limit -> limit < 1)) {
             throw new IllegalArgumentException("every limit of a durable state machine must be positive");
         }

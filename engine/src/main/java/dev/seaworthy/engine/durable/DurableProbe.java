@@ -8,6 +8,10 @@ public enum DurableProbe {
     COMMAND_WAITS_FOR_LOG,
     /** The leader postpones the compaction of its log for a member that catches up. */
     COMPACTION_POSTPONED,
+    /** The leader no longer keeps its log for a member that makes no progress. */
+    RECEIVER_STALLED,
+    /** A query fails because it has waited too long for its turn. */
+    QUERY_EXPIRED,
     /** The database already has all commands of a received snapshot. */
     CHECKPOINT_NOT_NEEDED,
     /** A fetch ends because the term has changed, or the log has overtaken it. */

@@ -21,7 +21,7 @@ final class JobLane {
     private final StateWorkers.Lane lane;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private int running;
-    private boolean paused;
+    private boolean failed;
 
     JobLane(ExtensionHost host, DurablePorts ports, StateWorkers.Lane lane) {
         this.host = host;
@@ -32,7 +32,7 @@ final class JobLane {
     /** Submits a job whose failure halts the replica. No later job of this lane starts then. */
     <T> void call(String action, Job<T> job, Consumer<T> onResult) {
         submit(job, onResult, cause -> {
-            paused = true;
+            failed = true;
             ports.observer().onFailure(action, cause, true);
             host.replica().stateMachineFailed("the durable state machine failed while " + action + ": " + cause);
         });
@@ -77,16 +77,10 @@ final class JobLane {
     }
 
     private void startWaiting() {
-        while (!paused && !waiting.isEmpty() && (running == 0 || lane == StateWorkers.Lane.QUERY)) {
+        while (!failed && !waiting.isEmpty() && (running == 0 || lane == StateWorkers.Lane.QUERY)) {
             running++;
             waiting.remove().run();
         }
-    }
-
-    /** While a lane is paused, no job starts. */
-    void setPaused(boolean pause) {
-        paused = pause;
-        startWaiting();
     }
 
     boolean isRunning() {

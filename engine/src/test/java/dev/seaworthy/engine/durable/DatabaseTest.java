@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class DatabaseTest {
-    private static final DurableLimits LIMITS = new DurableLimits(8, 1024, 8, 8, 2);
+    private static final DurableLimits LIMITS = new DurableLimits(8, 1024, 8, 8, 2, 1, 1);
     private static final ApplicationLimits APPLICATION = new ApplicationLimits(SessionLimits.DEFAULT, 3, 1 << 20, 2, 1);
 
     private final Map<Integer, byte[]> records = new TreeMap<>();
