@@ -160,6 +160,16 @@ final class NodeMonitor implements ReplicaObserver {
         onEvent(TriggerEvent.SNAPSHOT_SAVED);
     }
 
+    /** A snapshot from the leader has made the replica's own obsolete. */
+    void snapshotCancelled() {
+        if (snapshotSchedule != null) {
+            snapshotSchedule.cancelled();
+        }
+        if (snapshotDemand != null) {
+            snapshotDemand.saved();
+        }
+    }
+
     void turnEnded() {
         if (++turns % TURNS_PER_FORK == 0) {
             ForkOracle.check(node.id(), node.core(), world);

@@ -38,6 +38,8 @@ final class NodeSnapshots implements SnapshotStore {
     /** Whether a fault has affected the snapshot that is being received. */
     private boolean excused;
 
+    private boolean saveCancelled;
+
     NodeSnapshots(SimNode node, World world, SnapshotArchive archive) {
         this.node = node;
         this.world = world;
@@ -46,13 +48,14 @@ final class NodeSnapshots implements SnapshotStore {
         work = node.storage().work();
         errors = node.storage().errors();
         space = world.scenario().disk().limitsSnapshots() ? node.storage()::usableBytes : SpaceGauge.UNLIMITED;
-        saver = new SnapshotSaver(archive, space, StorageLimits.DEFAULT, () -> false);
+        saver = new SnapshotSaver(archive, space, StorageLimits.DEFAULT, () -> saveCancelled);
         receiver = new SnapshotReceiver(archive, space, StorageLimits.DEFAULT);
     }
 
     @Override
     public void save(
             EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view) {
+        saveCancelled = false;
         work.writeSnapshot(
                 last.index(),
                 () -> write(() -> {
@@ -73,6 +76,17 @@ final class NodeSnapshots implements SnapshotStore {
                 }));
     }
 
+    @Override
+    public void cancelSave() {
+        saveCancelled = true;
+    }
+
+    private void reportCancelled() {
+        node.monitor().snapshotCancelled();
+        node.replica().snapshotCancelled();
+        node.run();
+    }
+
     private void sync(SnapshotMeta snapshot, ByteArrayOutputStream content) {
         long operations = blobs.operations();
         world.onEvent(TriggerEvent.SNAPSHOT_WRITTEN, node.id());
@@ -88,7 +102,9 @@ final class NodeSnapshots implements SnapshotStore {
 
     private void awaitSpace(long bytes, Runnable then) {
         work.after(LogDevice.POLL_NANOS, () -> {
-            if (space.usableBytes() < bytes) {
+            if (saveCancelled) {
+                reportCancelled();
+            } else if (space.usableBytes() < bytes) {
                 awaitSpace(bytes, then);
             } else {
                 then.run();

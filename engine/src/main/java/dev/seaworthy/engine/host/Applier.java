@@ -135,6 +135,10 @@ final class Applier {
      * @return the reason for a failure; null on success
      */
     String startLoad() {
+        if (installed != null && saving != null) {
+            // It keeps the old state in memory, and may be waiting for disk space that never comes.
+            ports.snapshots().cancelSave();
+        }
         if (installed == null || loading != null || !work.snapshotLoader().freeMemory(saving != null)) {
             return null;
         }
@@ -286,8 +290,13 @@ final class Applier {
 
     /** Records that the snapshot was saved. Must be called before the core is notified. */
     void snapshotSaved(SnapshotMeta saved) {
-        saving = null;
         schedule.onSnapshotSize(saved.bytes());
+        endSave(saved);
+    }
+
+    /** @param saved null if the save was cancelled */
+    void endSave(SnapshotMeta saved) {
+        saving = null;
         for (SnapshotMeta snapshot : unneeded) {
             if (!snapshot.equals(saved)) {
                 ports.snapshots().drop(snapshot);

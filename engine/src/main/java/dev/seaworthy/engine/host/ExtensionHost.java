@@ -16,8 +16,6 @@ import java.util.List;
 /** What a replica offers to its {@link ReplicaExtension}s. Not thread safe, and not part of the supported API. */
 public final class ExtensionHost {
 
-    private static final List<ExtensionMessage> TYPES = List.of(ExtensionMessage.values());
-
     private final Replica replica;
     private final Ports ports;
     private final Limits limits;
@@ -87,7 +85,7 @@ public final class ExtensionHost {
     /** Sends a message, which may be lost. The member must have announced a capability for its type. */
     public void send(Member to, ExtensionMessage type, Encodable body) {
         byte[] bytes = Encodable.toBytes(out -> {
-            out.writeByte(TYPES.indexOf(type));
+            out.writeByte(type.code());
             body.writeTo(out);
         });
         ServiceFrame frame = new ServiceFrame(core().self(), to, core().term(), ByteBuffer.wrap(bytes), true);
@@ -100,15 +98,12 @@ public final class ExtensionHost {
             ServiceFrame frame = ServiceFrame.decode(bytes);
             byte[] body = new byte[frame.body().remaining()];
             frame.body().get(body);
-            int type = body.length == 0 ? -1 : body[0];
-            if (type < 0 || type >= TYPES.size()) {
-                return false;
-            }
+            ExtensionMessage type = ExtensionMessage.of(body.length == 0 ? -1 : body[0]);
             if (frame.to().equals(core().self()) && frame.term() == core().term() && !core().isHalted()) {
                 for (ReplicaExtension extension : extensions) {
                     extension.onMessage(
                             frame.from(),
-                            TYPES.get(type),
+                            type,
                             new DataInputStream(new ByteArrayInputStream(body, 1, body.length - 1)));
                 }
             }

@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.host;
 
+import java.util.List;
+
 /** The types of messages between {@link ReplicaExtension}s. Their order is part of the wire format. */
 public enum ExtensionMessage {
     /** The leader asks which version of the application a member supports. */
@@ -13,5 +15,20 @@ public enum ExtensionMessage {
     /** A member asks for a block of one of them. */
     BLOCK_REQUEST,
     /** The block's hash and, unless the member has it, its content. */
-    BLOCK_REPLY
+    BLOCK_REPLY;
+
+    private static final List<ExtensionMessage> BY_CODE = List.of(values());
+
+    /** The first byte of the message. */
+    int code() {
+        return BY_CODE.indexOf(this);
+    }
+
+    /** @throws IllegalArgumentException if no message begins with this byte */
+    public static ExtensionMessage of(int code) {
+        if (code < 0 || code >= BY_CODE.size()) {
+            throw new IllegalArgumentException("unknown type of message: " + code);
+        }
+        return BY_CODE.get(code);
+    }
 }

@@ -206,6 +206,11 @@ public final class Replica {
         inbox.add(new Input.SnapshotReceived(snapshot, sound));
     }
 
+    /** Answers {@link SnapshotStore#save} after {@link SnapshotStore#cancelSave}: nothing was saved. */
+    public void snapshotCancelled() {
+        inbox.add(new Input.Task(() -> applier.endSave(null)));
+    }
+
     /** Answers {@link SnapshotStore#load}: the task has ended. */
     public void snapshotLoaded() {
         inbox.add(new Input.Task(() -> haltOnFailure(HaltCode.STORAGE_FAILED, applier::finishLoad)));

@@ -26,6 +26,12 @@ public interface SnapshotStore {
     void save(EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view);
 
     /**
+     * Says that the save in progress is obsolete. The store may then give it up, and answer with
+     * {@link Replica#snapshotCancelled} instead. May be repeated; does not affect a later save.
+     */
+    default void cancelSave() {}
+
+    /**
      * Opens a durable snapshot. The caller closes the stream.
      *
      * @throws IllegalStateException if the snapshot cannot be read or is damaged

@@ -28,7 +28,7 @@ public final class PacketFactory implements Message.Handler {
     /** The type of an undamaged message between extensions, in words. */
     public static String extensionType(ByteBuffer frame) {
         try {
-            return ExtensionMessage.values()[ServiceFrame.decode(frame).body().get()]
+            return ExtensionMessage.of(ServiceFrame.decode(frame).body().get())
                     .name()
                     .toLowerCase(Locale.ROOT)
                     .replace('_', ' ');

@@ -139,6 +139,11 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
     }
 
     @Override
+    public void cancelSave() {
+        snapshotThreads.cancelSave();
+    }
+
+    @Override
     public boolean load(SnapshotMeta snapshot, Runnable task) {
         return snapshotThreads.load(snapshot, task);
     }

@@ -45,6 +45,8 @@ final class SnapshotThreads implements SnapshotStore {
     /** Completes when the last requested removal has ended. Used by the calling thread only. */
     private CompletableFuture<Void> removal = CompletableFuture.completedFuture(null);
 
+    private volatile boolean saveCancelled;
+
     private final AtomicLong saved = new AtomicLong();
     private final AtomicLong postponed = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
@@ -57,7 +59,7 @@ final class SnapshotThreads implements SnapshotStore {
         this.reporter = reporter;
         this.log = log;
         // Once closed, the log would never refer to the snapshot, and the next start would delete it.
-        saver = new SnapshotSaver(archive, space, limits, () -> closing.getCount() == 0);
+        saver = new SnapshotSaver(archive, space, limits, () -> saveCancelled || closing.getCount() == 0);
         receiver = new SnapshotReceiver(archive, space, limits);
     }
 
@@ -65,6 +67,7 @@ final class SnapshotThreads implements SnapshotStore {
     public void save(
             EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view) {
         CompletableFuture<Void> before = removal;
+        saveCancelled = false;
         runOn(saves, "a snapshot could not be written", () -> {
             // The snapshot to remove may be the same as this one, which has to stay.
             before.join();
@@ -81,9 +84,17 @@ final class SnapshotThreads implements SnapshotStore {
                 } else if (attempt instanceof SnapshotSaver.Postponed later) {
                     postponed.incrementAndGet();
                     again = awaitSpace(later.neededBytes());
+                    if (!again && saveCancelled) {
+                        reporter.report(StorageCompletions::snapshotCancelled);
+                    }
                 }
             }
         });
+    }
+
+    @Override
+    public void cancelSave() {
+        saveCancelled = true;
     }
 
     @Override
@@ -183,13 +194,16 @@ final class SnapshotThreads implements SnapshotStore {
         }
     }
 
-    /** Waits for a while, and until so many bytes are free. Returns false if the storage is closed first. */
+    /**
+     * Waits for a while, and until so many bytes are free. Returns false if the save is cancelled or the storage closed
+     * first.
+     */
     private boolean awaitSpace(long needed) {
         boolean open = sleepBeforeRetry();
-        while (open && space.usableBytes() < needed) {
+        while (open && !saveCancelled && space.usableBytes() < needed) {
             open = sleepBeforeRetry();
         }
-        return open;
+        return open && !saveCancelled;
     }
 
     /** Waits for a while. Returns false if the storage is closed. */

@@ -20,6 +20,8 @@ interface StorageCompletions {
 
     void snapshotLoaded();
 
+    void snapshotCancelled();
+
     void diskCondition(DiskCondition condition);
 
     void storageFailed(String evidence);
@@ -57,6 +59,11 @@ interface StorageCompletions {
             @Override
             public void snapshotLoaded() {
                 inbox.add(Replica::snapshotLoaded);
+            }
+
+            @Override
+            public void snapshotCancelled() {
+                inbox.add(Replica::snapshotCancelled);
             }
 
             @Override

@@ -197,6 +197,9 @@ class CloseUnderLoadTest {
         public void snapshotLoaded() {}
 
         @Override
+        public void snapshotCancelled() {}
+
+        @Override
         public void diskCondition(DiskCondition condition) {
             // A slow disk does not matter to this test.
         }

@@ -84,6 +84,11 @@ final class RecordedCompletions implements StorageCompletions {
     public void snapshotLoaded() {}
 
     @Override
+    public void snapshotCancelled() {
+        lines.add("cancelled");
+    }
+
+    @Override
     public void diskCondition(DiskCondition condition) {
         lines.add(condition.name());
     }

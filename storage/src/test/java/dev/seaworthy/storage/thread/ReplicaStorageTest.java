@@ -359,6 +359,17 @@ class ReplicaStorageTest {
     }
 
     @Test
+    void saveThatWaitsForSpaceIsCancelledWithoutAffectingTheNextOne() throws Exception {
+        space.set(501);
+        save(1, out -> out.write(new byte[5]));
+        storage.cancelSave();
+        heard.await("cancelled");
+        space.set(Long.MAX_VALUE);
+        save(2, out -> out.write(new byte[5]));
+        heard.await("saved 2");
+    }
+
+    @Test
     void aSnapshotRefusedForLackOfSpaceIsNoFailureThoughSpaceIsBackAtOnce() throws Exception {
         space.set(501);
         save(1, out -> {

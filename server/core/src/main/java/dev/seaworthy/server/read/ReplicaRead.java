@@ -77,7 +77,10 @@ public final class ReplicaRead {
         if (ended) {
             return;
         }
-        if (serializable) {
+        if (serializable && !server.view().hasPairs()) {
+            // The replica would keep the request in memory until the snapshot is loaded, also after the call has ended.
+            server.timers().scheduleAfter(server.limits().calls().pauseNanos(), this::attempt);
+        } else if (serializable) {
             server.replica().readAt(query, 0, this::onOutcome);
         } else {
             server.replica().read(query, this::onOutcome);

@@ -189,14 +189,17 @@ public final class ServedStore implements StateMachine, IncrementalWork {
             @Override
             public boolean freeMemory(boolean saving) {
                 applyClock.onStep(true);
+                if (view.hasPairs()) {
+                    // Backups end when they see this view.
+                    StoreView before = view;
+                    machine.store().unloadPairs();
+                    view = machine.store().view();
+                    observer.onStoreChanged(before, view);
+                }
                 if (saving || backups > 0) {
                     observer.onProbe(ServerProbe.SNAPSHOT_LOAD_WAITS_FOR_MEMORY);
                     return false;
                 }
-                StoreView before = view;
-                machine.store().unloadPairs();
-                view = machine.store().view();
-                observer.onStoreChanged(before, view);
                 return true;
             }
 

@@ -3,6 +3,7 @@ package dev.seaworthy.service.grpc;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.SnapshotResponse;
+import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.BackupOrigin;
@@ -16,6 +17,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,12 +30,20 @@ final class BackupStream {
     private final String version;
     private final boolean nativeFormat;
 
-    /** Must be created before the service's method returns. */
-    BackupStream(ServerCallStreamObserver<SnapshotResponse> client, String version, boolean nativeFormat) {
+    /**
+     * Must be created before the service's method returns.
+     *
+     * @param latest the member's current store
+     */
+    BackupStream(
+            ServerCallStreamObserver<SnapshotResponse> client,
+            String version,
+            boolean nativeFormat,
+            Supplier<StoreView> latest) {
         // Clients of 0.2.0 expect the native format without asking. Only gRPC's default user agent identifies them.
         this.nativeFormat = nativeFormat || call.origin().userAgent().startsWith("grpc-java");
         this.version = version;
-        blobs = new Blobs(client);
+        blobs = new Blobs(client, latest);
     }
 
     void start(MaintenanceRequest.Captured captured, ResponseHeader header) {
@@ -94,13 +104,15 @@ final class BackupStream {
         private static final long IDLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
         private final ServerCallStreamObserver<SnapshotResponse> client;
+        private final Supplier<StoreView> latest;
         private final Object moved = new Object();
         private final byte[] blob = new byte[BLOB_BYTES];
         private SnapshotResponse form;
         private long left;
         private int filled;
 
-        Blobs(ServerCallStreamObserver<SnapshotResponse> client) {
+        Blobs(ServerCallStreamObserver<SnapshotResponse> client, Supplier<StoreView> latest) {
+            this.latest = latest;
             this.client = client;
             client.setOnReadyHandler(this::signalProgress);
             client.setOnCancelHandler(this::signalProgress);
@@ -140,6 +152,9 @@ final class BackupStream {
         }
 
         private void send() throws IOException {
+            if (!latest.get().hasPairs()) {
+                throw new IOException("this member needs the memory for a snapshot from its leader");
+            }
             awaitReady();
             left -= filled;
             client.onNext(form.toBuilder()

@@ -33,7 +33,7 @@ public record GrpcServices(UnaryCalls calls, Supplier<StoreView> latest, int req
                 new LockService(calls, requestBytesMax),
                 new AuthService(calls),
                 new ElectionService(calls, requestBytesMax),
-                new MaintenanceService(calls, data, version, files),
+                new MaintenanceService(calls, data, version, files, latest),
                 new StateMachineService(calls),
                 new ClusterService(calls));
     }

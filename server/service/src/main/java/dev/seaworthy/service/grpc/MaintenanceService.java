@@ -26,6 +26,7 @@ import dev.seaworthy.etcd.TakeSnapshotRequest;
 import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.kv.HashAt;
 import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Outcome;
@@ -42,6 +43,7 @@ import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** etcd's Maintenance service. Each request concerns the member that receives it. */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
@@ -51,10 +53,12 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     private final Path data;
     private final String version;
     private final Executor files;
+    private final Supplier<StoreView> latest;
 
     /** @param files runs the scan of the data directory, which may take long */
-    MaintenanceService(UnaryCalls calls, Path data, String version, Executor files) {
+    MaintenanceService(UnaryCalls calls, Path data, String version, Executor files, Supplier<StoreView> latest) {
         this.calls = calls;
+        this.latest = latest;
         this.data = data;
         this.version = version;
         this.files = files;
@@ -64,7 +68,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     @Override
     public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> client) {
         BackupStream sending = new BackupStream(
-                (ServerCallStreamObserver<SnapshotResponse>) client, version, request.getNativeFormat());
+                (ServerCallStreamObserver<SnapshotResponse>) client, version, request.getNativeFormat(), latest);
         calls.submit(
                 request,
                 client,

@@ -80,6 +80,11 @@ public final class SnapshotScheduleOracle {
         saving = false;
     }
 
+    /** The captured snapshot will not be saved. */
+    public void cancelled() {
+        saving = false;
+    }
+
     /** The replica has run, and has not halted. */
     public void ran() {
         capturing = saving;
