@@ -307,6 +307,9 @@ final class NodeMonitor implements ReplicaObserver {
         byte[] known = node.application() == null || result == null
                 ? result
                 : node.application().onApplied(entry, result, state);
+        if (result != null && world.served() != null && world.served().databases() != null) {
+            known = world.served().databases().resultOf(entry.index(), result);
+        }
         boolean first = world.oracles().onApplied(node.id(), entry, known, state.high(), state.low());
         world.emit(() -> new ProtocolEvent.Applied(node.id(), entry.index()));
         reportSessions();
@@ -325,7 +328,7 @@ final class NodeMonitor implements ReplicaObserver {
             return;
         }
         if (first && world.served() != null) {
-            firstServed(entry, result);
+            firstServed(entry, known);
         } else if (first && result != null) {
             firstApplied(entry, result);
         }

@@ -59,7 +59,7 @@ final class NodeProcess {
         id = node.id();
         transport = new NodeTransport(id, world, node.monitor());
         Integer slowPpm = world.scenario().replica().slowTurnsPpm();
-        turns = new SlowApplyInjector(id, slowPpm == null ? 0 : slowPpm, world.draws());
+        turns = new SlowApplyInjector(id, slowPpm == null ? 0 : slowPpm, world.draws(), this::isInStep);
         server = world.served() == null ? null : new SimServer(world.served(), id, incarnation);
         if (node.application() != null) {
             machine = node.application().start();
@@ -286,6 +286,10 @@ final class NodeProcess {
         }
     }
 
+    private boolean isInStep() {
+        return server != null && world.now() < server.busyUntilNanos();
+    }
+
     private void noteLease() {
         boolean before = leased;
         leased = replica.core().holdsLease();
@@ -301,6 +305,7 @@ final class NodeProcess {
             return;
         }
         long at = Math.max(world.now() + turns.busyNanos(), node.clock().trueAt(deadline));
+        at = server == null ? at : Math.max(at, server.busyUntilNanos());
         // A later deadline is picked up when the earlier timer fires, so the queue mostly holds one timer per node.
         if (at < timerAtNanos) {
             timerAtNanos = at;

@@ -136,8 +136,14 @@ public final class ScenarioRun {
      */
     public RunResult run() {
         if (world.application() == null) {
-            runEvents();
-            return result();
+            try {
+                runEvents();
+                return result();
+            } finally {
+                if (world.served() != null && world.served().databases() != null) {
+                    world.served().databases().close();
+                }
+            }
         }
         try {
             world.application().start(clients);

@@ -15,6 +15,7 @@ import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.server.Environment;
+import dev.seaworthy.sim.server.ServedDatabases;
 import dev.seaworthy.sim.server.SimServer;
 import dev.seaworthy.sim.server.client.ServedClients;
 import dev.seaworthy.sim.server.oracle.ServerOracles;
@@ -32,6 +33,7 @@ final class ServedCluster implements Environment {
     private final CalmPeriod calm;
     private final ServerOracles oracles;
     private final ServedClients clients;
+    private final ServedDatabases databases;
     private final List<MembershipChange> asked = new ArrayList<>();
     private long restSinceNanos = -1;
 
@@ -42,6 +44,17 @@ final class ServedCluster implements Environment {
         oracles = new ServerOracles(this);
         oracles.configured(0, world.initialConfiguration());
         clients = new ServedClients(this);
+        databases = spec.hasDurableApplication() ? new ServedDatabases(this, world.oracles()::committedEntry) : null;
+    }
+
+    @Override
+    public ServedDatabases databases() {
+        return databases;
+    }
+
+    @Override
+    public void blockFetched(int node) {
+        world.node(node).monitor().countChunk();
     }
 
     ServedClients clients() {

@@ -3,6 +3,7 @@ package dev.seaworthy.sim;
 import dev.seaworthy.engine.host.WorkBudget;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
+import java.util.function.BooleanSupplier;
 
 /**
  * The turns of a state machine that is slow now and then: the replica applies or answers only a few operations, and has
@@ -18,12 +19,17 @@ final class SlowApplyInjector implements WorkBudget {
     private final KeyedRandom draws;
     private final int node;
     private final int slowPpm;
+    private final BooleanSupplier isInStep;
     private long appliedIndex;
     private int most;
     private boolean interrupted;
 
-    /** @param slowPpm how many turns are slow, in parts per million */
-    SlowApplyInjector(int node, int slowPpm, KeyedRandom draws) {
+    /**
+     * @param slowPpm how many turns are slow, in parts per million
+     * @param isInStep whether a slow step of a large command has yet to end
+     */
+    SlowApplyInjector(int node, int slowPpm, KeyedRandom draws, BooleanSupplier isInStep) {
+        this.isInStep = isInStep;
         this.node = node;
         this.slowPpm = slowPpm;
         this.draws = draws;
@@ -46,7 +52,7 @@ final class SlowApplyInjector implements WorkBudget {
 
     @Override
     public boolean mayApply(int done) {
-        return mayContinue(done);
+        return mayContinue(done) && !isInStep.getAsBoolean();
     }
 
     @Override

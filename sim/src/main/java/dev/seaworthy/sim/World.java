@@ -85,6 +85,8 @@ final class World implements ViolationSink {
                 : subject.application();
         probes = new ProbeHits(
                 code instanceof ApplicationCode.Durable
+                                || scenario.server() != null
+                                        && scenario.server().hasDurableApplication()
                         ? List.of(ReplicaProbe.class, subject.probes(), DurableProbe.class)
                         : List.of(ReplicaProbe.class, subject.probes()));
         draws = new KeyedRandom(scenario.seed());

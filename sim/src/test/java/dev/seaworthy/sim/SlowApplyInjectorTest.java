@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class SlowApplyInjectorTest {
-    private final SlowApplyInjector turns = new SlowApplyInjector(1, 100_000, new KeyedRandom(7));
+    private final SlowApplyInjector turns = new SlowApplyInjector(1, 100_000, new KeyedRandom(7), () -> false);
 
     @Test
     void someTurnsEndAfterAFewOperationsButNoneBeforeTheFirst() {

@@ -136,6 +136,6 @@ final class StateDisk implements StateDirectory.Syncer {
     }
 
     boolean hasCheckpoint() {
-        return !FileImage.children(files.checkpoint(0).getParent()).isEmpty();
+        return Workspace.hasCheckpoint(files);
     }
 }

@@ -40,14 +40,24 @@ public final class Workspace implements AutoCloseable {
         this.applicationLimits = applicationLimits;
         this.limits = limits;
         this.sink = sink;
+        root = createRoot();
+    }
+
+    /** Creates a temporary directory, which the caller must delete. */
+    public static Path createRoot() {
         String parent = System.getProperty(
                 "seaworthy.sim.tmpdir",
                 Files.isWritable(Path.of(MEMORY)) ? MEMORY : System.getProperty("java.io.tmpdir"));
         try {
-            root = Files.createTempDirectory(Path.of(parent).toRealPath(), PREFIX);
+            return Files.createTempDirectory(Path.of(parent).toRealPath(), PREFIX);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create a directory in " + parent + ": set seaworthy.sim.tmpdir", e);
         }
+    }
+
+    /** Whether a member has files of a checkpoint of its own. */
+    public static boolean hasCheckpoint(StateDirectory files) {
+        return !FileImage.children(files.checkpoint(0).getParent()).isEmpty();
     }
 
     ApplicationCode.Durable code() {

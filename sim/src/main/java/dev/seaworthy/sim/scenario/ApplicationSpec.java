@@ -11,6 +11,7 @@ import java.util.List;
  * @param subscribers how many of the clients subscribe to events
  * @param oldNodes the nodes that begin with version 1, and gain one with each restart. Ignored if members may be
  *     removed, because an old node that is added after an upgrade halts
+ * @param durable whether it keeps its state in files; null for no
  */
 public record ApplicationSpec(
         int eventsMax,
@@ -19,7 +20,8 @@ public record ApplicationSpec(
         long idleNanosMax,
         long delayNanosMax,
         int subscribers,
-        List<Integer> oldNodes) {
+        List<Integer> oldNodes,
+        Boolean durable) {
     /** The version of all other nodes. */
     public static final int NEWEST_VERSION = 3;
 

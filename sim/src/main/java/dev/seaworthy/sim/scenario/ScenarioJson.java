@@ -107,6 +107,7 @@ public final class ScenarioJson {
                     || type == StoreLimits.class
                     || type == CompactionPolicy.class
                     || type == ApplicationSpec.class
+                    || type == StressSpec.class
                     || type == Integer.class
                     || type == Long.class
                     || type == Boolean.class

@@ -34,6 +34,7 @@ import java.util.List;
  * @param compaction the automatic compaction of all members; null for none
  * @param newCluster whether the cluster was created with automatic compaction as its default; null for no
  * @param application the timers, events and versions of the state machine beside the store; null for none
+ * @param stress bursts, invalid calls and slow commands; null for none
  */
 public record ServerSpec(
         ServerLimits limits,
@@ -55,7 +56,8 @@ public record ServerSpec(
         StoreLimits storeLimits,
         CompactionPolicy compaction,
         Boolean newCluster,
-        ApplicationSpec application) {
+        ApplicationSpec application,
+        StressSpec stress) {
     /** A count or size from which on a limit is never reached in a simulation. */
     static final int AMPLE = 1 << 28;
 
@@ -137,6 +139,7 @@ public record ServerSpec(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -160,6 +163,11 @@ public record ServerSpec(
         return Boolean.TRUE.equals(newCluster);
     }
 
+    /** Whether the state machine beside the store keeps its state in files. */
+    public boolean hasDurableApplication() {
+        return application != null && Boolean.TRUE.equals(application.durable());
+    }
+
     /** Whether the cluster id has changed by this virtual time. */
     public boolean hasNewClusterIdAt(long nowNanos) {
         return clusterIdChangeNanos != null && nowNanos >= clusterIdChangeNanos;
@@ -167,14 +175,14 @@ public record ServerSpec(
 
     /** The same with other limits. */
     public ServerSpec with(ServerLimits server, WatchLimits watches) {
-        return with(server, watches, application);
+        return with(server, watches, application, stress);
     }
 
-    ServerSpec with(ApplicationSpec features) {
-        return with(limits, watchLimits, features);
+    ServerSpec with(ApplicationSpec features, StressSpec load) {
+        return with(limits, watchLimits, features, load);
     }
 
-    private ServerSpec with(ServerLimits server, WatchLimits watches, ApplicationSpec features) {
+    private ServerSpec with(ServerLimits server, WatchLimits watches, ApplicationSpec features, StressSpec load) {
         return new ServerSpec(
                 server,
                 watches,
@@ -195,6 +203,7 @@ public record ServerSpec(
                 storeLimits,
                 compaction,
                 newCluster,
-                features);
+                features,
+                load);
     }
 }

@@ -62,8 +62,29 @@ final class ServerSpecGenerator {
                 random.chance(70) ? storeLimits(valueBytesMax) : null,
                 random.chance(hasSmallQuota ? 60 : 15) ? compaction() : null,
                 random.chance(hasSmallQuota ? 70 : 15) ? true : null,
+                null,
                 null);
-        return drawn.applicationPpm() > 0 && random.chance(60) ? drawn.with(application(nodes)) : drawn;
+        ApplicationSpec application = drawn.applicationPpm() > 0 && random.chance(60) ? application(nodes) : null;
+        StressSpec stress = new StressSpec(random.between(10, 30), percentOfUnit(2, 8));
+        // One in 13. This outcome occurs in none of the seeds up to 100, which the documentation shows.
+        return random.between(1, 13) == 7
+                ? withSmallStore(drawn).with(application, stress)
+                : drawn.with(application, null);
+    }
+
+    /** Often lowers the quota to one that bursts of writes reach. */
+    private ServerSpec withSmallStore(ServerSpec spec) {
+        ServerLimits limits = spec.limits();
+        long quota = random.chance(50) ? random.logUniform(2_000, 20_000) : limits.storeBytesMax();
+        return spec.with(
+                new ServerLimits(
+                        limits.calls(),
+                        limits.responses(),
+                        limits.forwarding(),
+                        limits.leases(),
+                        limits.users(),
+                        quota),
+                spec.watchLimits());
     }
 
     private ApplicationSpec application(int nodes) {
@@ -77,7 +98,8 @@ final class ServerSpecGenerator {
                 IntStream.rangeClosed(1, nodes)
                         .filter(any -> random.chance(40))
                         .boxed()
-                        .toList());
+                        .toList(),
+                random.between(1, 4) == 4 ? true : null);
     }
 
     private CompactionPolicy compaction() {

@@ -21,6 +21,12 @@ public interface Environment extends ClusterFacts {
 
     ServerOracles oracles();
 
+    /** Null unless the application is durable. */
+    ServedDatabases databases();
+
+    /** A machine has fetched a block of a checkpoint, which counts as progress. */
+    void blockFetched(int node);
+
     /**
      * Schedules an action.
      *

@@ -28,18 +28,26 @@ final class PublishingCounter implements InMemoryStateMachine {
     private final Environment world;
     private final ServerOracles oracles;
     private final int version;
+    private final boolean reports;
 
-    PublishingCounter(CounterMachine counter, Environment world, int node, int incarnation) {
+    PublishingCounter(CounterMachine counter, Environment world, int version, boolean reports) {
         this.counter = counter;
         this.world = world;
         oracles = world.oracles();
+        this.version = version;
+        this.reports = reports;
+    }
+
+    /** Returns the version of a process that starts, and tells it to the oracles. */
+    static int startVersion(Environment world, int node, int incarnation) {
         boolean keepsMembers = world.spec().memberPpm() == 0
                 && world.scenario().actions().stream().noneMatch(it -> REMOVALS.contains(it.kind()));
         boolean old = keepsMembers
                 && node <= world.scenario().voters()
                 && world.spec().application().oldNodes().contains(node);
-        version = old ? Math.min(incarnation, ApplicationSpec.NEWEST_VERSION) : ApplicationSpec.NEWEST_VERSION;
-        oracles.versions().started(node, version);
+        int version = old ? Math.min(incarnation, ApplicationSpec.NEWEST_VERSION) : ApplicationSpec.NEWEST_VERSION;
+        world.oracles().versions().started(node, version);
+        return version;
     }
 
     @Override
@@ -73,7 +81,7 @@ final class PublishingCounter implements InMemoryStateMachine {
     }
 
     private void report(CommandContext context, Runnable call) {
-        if (context.index() > oracles.log().latest().index()) {
+        if (reports && context.index() > oracles.log().latest().index()) {
             call.run();
         }
     }

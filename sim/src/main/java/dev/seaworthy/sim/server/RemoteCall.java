@@ -182,6 +182,7 @@ public final class RemoteCall<R> {
         @Override
         public void onOutcome(Outcome<R> outcome, boolean reserved) {
             server.oracle().ended(record, outcome);
+            server.checkBackup(outcome);
             if (!reserved) {
                 handle = null;
             }

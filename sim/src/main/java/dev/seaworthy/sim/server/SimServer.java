@@ -13,6 +13,8 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberCodec;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.server.ServerCore;
+import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.compaction.NewClusterMarker;
 import dev.seaworthy.server.port.ServerObserver;
 import dev.seaworthy.server.port.ServerOptions;
@@ -44,11 +46,15 @@ public final class SimServer {
     private final ServerCore core;
     private final WatchThread watches;
     private final ProcessOracle oracle;
+
+    /** Null unless the application is durable. */
+    private final ServerDatabase database;
     /** The connections that end with the process: those of its clients, and its own to leaders. */
     private final List<Connection> connections = new ArrayList<>();
 
     private long membersDigest;
     private boolean ended;
+    private long busyUntilNanos;
 
     /** @param incarnation how many processes the machine has had, this one included */
     public SimServer(Environment world, int node, int incarnation) {
@@ -58,10 +64,15 @@ public final class SimServer {
         oracle = world.oracles().processStarted(node);
         ApplicationSpec features = world.spec().application();
         application = world.spec().applicationPpm() > 0 || features != null ? new CounterMachine() : null;
-        StateMachine hosted = features == null
-                ? application
-                : new ApplicationStateMachine(
-                        new PublishingCounter(application, world, node, incarnation), features.toLimits());
+        int version = features == null ? 1 : PublishingCounter.startVersion(world, node, incarnation);
+        database = world.databases() == null ? null : new ServerDatabase(world, this, draws, version);
+        StateMachine hosted = application;
+        if (database != null) {
+            hosted = database.application();
+        } else if (features != null) {
+            hosted = new ApplicationStateMachine(
+                    new PublishingCounter(application, world, version, /* reports= */ true), features.toLimits());
+        }
         machine = new CompositeStateMachine(
                 this::onMembersChanged, hosted, world.spec().effectiveStoreLimits());
         if (world.spec().hasNewClusterMarker()) {
@@ -132,6 +143,10 @@ public final class SimServer {
         Digest digest = new Digest(store.high(), store.low())
                 .add(membersDigest)
                 .add(application == null ? 0 : application.count());
+        if (database != null) {
+            // A database may be ahead of its replica, so it is compared after each batch instead.
+            return StateDigest.of(digest.add(database.application().lastApplied()));
+        }
         return StateDigest.of(
                 world.spec().application() == null
                         ? digest
@@ -146,6 +161,11 @@ public final class SimServer {
     public void ran(long localNanos) {
         oracle.ran(localNanos);
         watches.schedule();
+    }
+
+    /** When the last step of a large command ends, in virtual time. */
+    public long busyUntilNanos() {
+        return busyUntilNanos;
     }
 
     /** Stops the core, as a process does before it exits in an orderly way. */
@@ -163,12 +183,25 @@ public final class SimServer {
 
     /** What the server still holds, in words. */
     public String load() {
-        return core.usage() + (watches.isIdle() ? "" : " and watches");
+        return core.usage() + (watches.isIdle() ? "" : " and watches") + (hasCheckpoint() ? " and a checkpoint" : "");
     }
 
     /** Whether the server holds nothing. */
     public boolean isIdle() {
-        return core.usage().isIdle() && watches.isIdle();
+        return core.usage().isIdle() && watches.isIdle() && !hasCheckpoint();
+    }
+
+    private boolean hasCheckpoint() {
+        return database != null && database.hasCheckpoint();
+    }
+
+    /** If the outcome is a backup with a database, checks its files. */
+    void checkBackup(Outcome<?> outcome) {
+        if (database != null
+                && outcome instanceof Outcome.Done<?> done
+                && done.value() instanceof MaintenanceRequest.Captured backup) {
+            database.checkBackup(backup);
+        }
     }
 
     int node() {
@@ -251,6 +284,11 @@ public final class SimServer {
             world.probes().hit(probe);
             if (probe == ServerProbe.COMMAND_NEEDS_ANOTHER_STEP) {
                 oracle.commandLeftIncomplete();
+                if (world.spec().stress() != null
+                        && world.now() < world.scenario().healNanos()) {
+                    busyUntilNanos = world.now() + world.spec().stress().stepNanos();
+                    world.disturb();
+                }
             }
         }
 

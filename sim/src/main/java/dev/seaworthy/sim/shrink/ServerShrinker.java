@@ -9,7 +9,7 @@ import java.util.List;
 /** Simplifies the server of a scenario, one group of settings at a time, towards the plain one. */
 final class ServerShrinker {
     /** The number of shares that {@link #withoutShare} knows. */
-    private static final int SHARES = 17;
+    private static final int SHARES = 18;
 
     private ServerShrinker() {}
 
@@ -69,6 +69,7 @@ final class ServerShrinker {
                 share == 14 ? null : spec.storeLimits(),
                 share == 15 ? null : spec.compaction(),
                 share == 15 ? null : spec.newCluster(),
-                share == 5 || share == 16 ? null : spec.application());
+                share == 5 || share == 16 ? null : spec.application(),
+                share == 17 ? null : spec.stress());
     }
 }

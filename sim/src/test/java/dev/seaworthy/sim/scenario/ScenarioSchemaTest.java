@@ -59,7 +59,8 @@ class ScenarioSchemaTest {
             "storeLimits",
             "compaction",
             "newCluster",
-            "application");
+            "application",
+            "stress");
 
     /** The definitions of the schema and the records that they describe; "" is the scenario itself. */
     private static final Map<String, Class<?>> RECORDS = Map.ofEntries(
@@ -69,6 +70,7 @@ class ScenarioSchemaTest {
             Map.entry("internalLimits", InternalLimits.class),
             Map.entry("storeLimits", StoreLimits.class),
             Map.entry("compaction", CompactionPolicy.class),
+            Map.entry("stress", StressSpec.class),
             Map.entry("application", ApplicationSpec.class),
             Map.entry("network", NetworkSpec.class),
             Map.entry("disk", DiskSpec.class),

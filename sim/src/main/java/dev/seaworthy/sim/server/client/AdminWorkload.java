@@ -65,7 +65,8 @@ final class AdminWorkload {
         long diskId = diskOf(operation, node);
         return operation.number % 2 == 0
                 ? new MemberRequest.Rebind(node, diskId)
-                : new MemberRequest.Join(peerUrl, diskId, List.of());
+                : new MemberRequest.Join(
+                        peerUrl, diskId, operation.world.spec().stress() == null ? List.of() : List.of(node));
     }
 
     private static long diskOf(Operation operation, long node) {
@@ -81,6 +82,14 @@ final class AdminWorkload {
             case 3 -> List.of(SimServer.url(1, 2380));
             default -> List.of(SimServer.url(100L + operation.client, (int) operation.number));
         };
+    }
+
+    /** Takes a backup, and often cancels it while its checkpoint is written. */
+    static void backUp(Operation operation, ClientLibrary library) {
+        long cancelNanos =
+                operation.draws.between(1, operation.world.scenario().limits().electionTimeoutMinNanos()) / 3 + 1;
+        (operation.draws.percent(40) ? operation.withCancellation(cancelNanos) : operation)
+                .perform(library, new MaintenanceRequest.Capture());
     }
 
     static void maintain(Operation operation, ClientLibrary library) {

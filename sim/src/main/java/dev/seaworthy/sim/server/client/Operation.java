@@ -54,6 +54,12 @@ final class Operation {
         return this;
     }
 
+    /** Makes the operation cancel each call after this time. */
+    Operation withCancellation(long nanos) {
+        cancelNanos = nanos;
+        return this;
+    }
+
     /** Makes the operation use only current members, as an etcd client does after it has synced its endpoints. */
     Operation withSyncedEndpoints() {
         syncedEndpoints = true;

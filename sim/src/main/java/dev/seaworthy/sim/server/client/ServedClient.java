@@ -126,6 +126,10 @@ final class ServedClient {
         boolean members = draws.chance(spec.memberPpm());
         boolean maintenance = draws.chance(spec.maintenancePpm());
         boolean application = draws.chance(spec.applicationPpm());
+        if (spec.stress() != null && draws.percent(spec.stress().operationPercent())) {
+            StressWorkload.perform(operation, libraries.certifiedRoot());
+            return true;
+        }
         if (locks) {
             LockWorkload.perform(operation, libraries.draw(operation, 70));
         } else if (leases) {
@@ -136,6 +140,8 @@ final class ServedClient {
             AdminWorkload.changeMembers(operation, libraries.draw(operation, 80));
         } else if (maintenance) {
             AdminWorkload.maintain(operation, libraries.draw(operation, 50));
+        } else if (application && spec.hasDurableApplication() && draws.percent(25)) {
+            AdminWorkload.backUp(operation, libraries.draw(operation, 90));
         } else if (application) {
             ApplicationWorkload.perform(operation, libraries.application());
         }

@@ -124,6 +124,12 @@ final class AuthorizationOracle {
     }
 
     private boolean isJustified(CallRecord<?> call) {
+        if (call.request() instanceof MemberRequest.Join join
+                && !join.certifiedNodeIds().isEmpty()
+                && call.rejection() == Cause.PERMISSION_DENIED) {
+            // The URL may be that of another member by now, whether or not there are users.
+            return true;
+        }
         List<State> states = log.since(call.authenticatedIndex);
         if (states.stream().noneMatch(state -> state.store().auth().enabled())) {
             return false;

@@ -1,0 +1,95 @@
+package dev.seaworthy.sim.server;
+
+import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.durable.Database;
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.sim.durable.Workspace;
+import dev.seaworthy.sim.scenario.ApplicationSpec;
+import dev.seaworthy.storage.state.StateDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+
+/**
+ * The files of the durable applications of a served run, and the application in memory that they must equal. That one
+ * also informs the oracles, because a database applies commands before its replica does. Not thread safe.
+ */
+public final class ServedDatabases {
+    private final Environment world;
+    private final LongFunction<LogEntry> committed;
+    private final CounterMachine counter = new CounterMachine();
+    private final ApplicationStateMachine reference;
+
+    // By the index of a command.
+    private final Map<Long, byte[]> results = new TreeMap<>();
+    private final Map<Long, byte[]> states = new TreeMap<>();
+
+    private long reachedIndex;
+
+    /** Null until a process starts. */
+    private Path root;
+
+    /** @param committed the committed entry at an index */
+    public ServedDatabases(Environment world, LongFunction<LogEntry> committed) {
+        this.world = world;
+        this.committed = committed;
+        reference = new ApplicationStateMachine(
+                new PublishingCounter(counter, world, ApplicationSpec.NEWEST_VERSION, /* reports= */ true),
+                world.spec().application().toLimits());
+        states.put(0L, stateOf(reference, counter.query(new byte[0])));
+    }
+
+    /** The files on a machine's current disk. */
+    StateDirectory filesOf(int node) {
+        root = root == null ? Workspace.createRoot() : root;
+        Path disk = root.resolve(node + "-" + world.member(node).diskId());
+        return new StateDirectory(disk.resolve(StateDirectory.NAME), path -> {});
+    }
+
+    /** Whether a database has the count, timers, events and version that follow from its last command. */
+    boolean isCorrect(Database database) {
+        while (reachedIndex < database.lastCommand()) {
+            execute(committed.apply(++reachedIndex));
+        }
+        byte[] count = ((DurableCounter) database.machine()).query(new byte[0]);
+        return Arrays.equals(states.get(database.lastCommand()), stateOf(database.application(), count));
+    }
+
+    private void execute(LogEntry entry) {
+        if (entry.kind() == EntryKind.COMMAND && CompositeStateMachine.APPLICATION.matches(entry.payload())) {
+            byte[] command = CompositeStateMachine.APPLICATION.remove(entry.payload());
+            results.put(entry.index(), reference.apply(entry.index(), entry.timeNanos(), command));
+            states.put(entry.index(), stateOf(reference, counter.query(new byte[0])));
+        }
+    }
+
+    private static byte[] stateOf(ApplicationStateMachine application, byte[] count) {
+        return Encodable.toBytes(out -> {
+            out.write(count);
+            out.write(Encodable.toBytes(application.view()));
+        });
+    }
+
+    /** Returns the result of a command, which a replica lacks if its database had the command already. */
+    public byte[] resultOf(long index, byte[] ofReplica) {
+        return ofReplica.length == 0 ? results.getOrDefault(index, ofReplica) : ofReplica;
+    }
+
+    /** Deletes all files. */
+    public void close() {
+        try {
+            if (root != null) {
+                new StateDirectory(root).delete(root);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
