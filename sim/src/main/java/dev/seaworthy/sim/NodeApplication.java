@@ -34,7 +34,7 @@ import java.util.TreeMap;
 final class NodeApplication implements NodeHost {
 
     /** For so many quorum timeouts, a leader does not repeat a checkpoint that has failed. */
-    private static final int CHECKPOINT_RETRY_TIMEOUTS = 8;
+    static final int CHECKPOINT_RETRY_TIMEOUTS = 8;
 
     /** The last key of a draw, where a job has its lane. */
     private static final int BACKUP = -1;

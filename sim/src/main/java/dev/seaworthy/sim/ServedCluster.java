@@ -57,6 +57,13 @@ final class ServedCluster implements Environment {
         world.node(node).monitor().countChunk();
     }
 
+    @Override
+    public void checkpointFailed(int node) {
+        long timeoutNanos = world.node(node).core().quorumTimeoutNanos();
+        world.calm().busyUntil(now() + NodeApplication.CHECKPOINT_RETRY_TIMEOUTS * timeoutNanos);
+        disturb();
+    }
+
     ServedClients clients() {
         return clients;
     }

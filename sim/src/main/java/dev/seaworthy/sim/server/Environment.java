@@ -27,6 +27,9 @@ public interface Environment extends ClusterFacts {
     /** A machine has fetched a block of a checkpoint, which counts as progress. */
     void blockFetched(int node);
 
+    /** A fault has failed a machine's checkpoint, so members that need one wait until it tries again. */
+    void checkpointFailed(int node);
+
     /**
      * Schedules an action.
      *

@@ -123,7 +123,7 @@ final class ServerDatabase implements DurableObserver {
     @Override
     public void onFailure(String action, Throwable cause, boolean fatal) {
         if (cause instanceof InjectedFailure) {
-            world.disturb();
+            world.checkpointFailed(server.node());
         } else {
             report("DurableState", "FAILED", "gets " + cause.getClass().getSimpleName() + " while " + action);
         }
