@@ -60,8 +60,9 @@ final class ServedCluster implements Environment {
     @Override
     public void checkpointFailed(int node) {
         long timeoutNanos = world.node(node).core().quorumTimeoutNanos();
+        world.calm().faultBegins();
         world.calm().busyUntil(now() + NodeApplication.CHECKPOINT_RETRY_TIMEOUTS * timeoutNanos);
-        disturb();
+        world.calm().faultEnds();
     }
 
     ServedClients clients() {
