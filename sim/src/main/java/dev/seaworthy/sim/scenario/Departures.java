@@ -143,7 +143,7 @@ public final class Departures {
             words.add(name + " has election priority " + machine.electionPriority());
         }
         if (machine.capabilities() != Capabilities.ALL) {
-            words.add(name + " starts with an older release");
+            words.add(name + " starts with an older release of Seaworthy");
         }
     }
 

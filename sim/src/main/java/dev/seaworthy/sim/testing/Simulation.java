@@ -81,6 +81,9 @@ public final class Simulation {
     /** How often a shrunk scenario is repeated to check that its run is deterministic. */
     private static final int REPEATS = 3;
 
+    /** A report runs a scenario once without each of its faults, which takes too long for one that was not shrunk. */
+    private static final int EXAMINED_FAULTS_MAX = 16;
+
     private final Subject subject;
     private final Settings settings;
 
@@ -328,6 +331,7 @@ public final class Simulation {
         RunRecorder recorder = new RunRecorder(null);
         Optional<Violation> violation = runs().run(failure.scenario(), recorder);
         List<FaultNecessity> needs = violation
+                .filter(found -> failure.scenario().faults().size() <= EXAMINED_FAULTS_MAX)
                 .map(found -> FaultNecessity.ofFaults(runs(), failure.scenario(), found))
                 .orElse(List.of());
         RunFindings findings = new RunFindings(failure.scenario(), violation, command, null, needs, List.of());
