@@ -19,12 +19,16 @@ class DurableStoreRunTest {
     private static final Portfolio DURABLE = new Portfolio(0, Profile.DURABLE, Hazards.ALL);
 
     /** A checkpoint is replaced during its transfer in only about one of 200 seeds. */
-    private static final long REPLACES_A_CHECKPOINT = 190;
+    private static final long REPLACES_A_CHECKPOINT = 376;
+
+    /** A query expires in about one of 250 seeds. */
+    private static final long EXPIRES_A_QUERY = 64;
 
     @Test
     void seedsAreCleanAndHitEveryProbe() {
         EnumSet<DurableProbe> missed = EnumSet.allOf(DurableProbe.class);
-        for (long seed : LongStream.concat(LongStream.rangeClosed(1, 20), LongStream.of(REPLACES_A_CHECKPOINT))
+        for (long seed : LongStream.concat(
+                        LongStream.rangeClosed(1, 20), LongStream.of(REPLACES_A_CHECKPOINT, EXPIRES_A_QUERY))
                 .toArray()) {
             RunResult result = ScenarioRun.run(ScenarioGenerator.generate(seed, DURABLE), null);
 

@@ -9,6 +9,7 @@ import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.disk.BackingStoreFactory;
 import dev.seaworthy.sim.kernel.EventQueue;
+import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import java.nio.ByteBuffer;
@@ -40,9 +41,19 @@ class MismatchedInitialMembersTest {
                                     InFlightFrame.number(queue.argument()));
                 case EventKind.TIMER -> node.process().onTimer(queue.argument());
                 case EventKind.DISK -> node.storage().work().onDone(queue.payload());
+                case EventKind.SERVER_TASK -> ((Runnable) queue.payload()).run();
                 default -> throw new IllegalStateException("nobody asked for an event of kind " + queue.kind());
             }
         }
+    }
+
+    /** Only a whole run opens the databases of a durable scenario. */
+    private static Scenario inMemory(long seed) {
+        Portfolio portfolio = Portfolio.ofNodes(5);
+        Scenario scenario = ScenarioGenerator.generate(seed, portfolio);
+        return Boolean.TRUE.equals(scenario.durable())
+                ? ScenarioGenerator.generateWithoutServer(seed, portfolio)
+                : scenario;
     }
 
     private static boolean isHalted(SimNode node) {
@@ -52,7 +63,7 @@ class MismatchedInitialMembersTest {
     @Test
     void aMemberThatWasFormattedAloneStopsAnswering() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            Scenario scenario = ScenarioGenerator.generate(seed, 5);
+            Scenario scenario = inMemory(seed);
             World world = new World(scenario, new StoreSubject(), null, BackingStoreFactory.NONE);
             SimNode alone = world.node(1);
             alone.storage().replaceDisk();
