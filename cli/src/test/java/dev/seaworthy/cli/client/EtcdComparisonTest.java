@@ -54,6 +54,9 @@ class EtcdComparisonTest {
     private static final Pattern OPEN_DELETION =
             Pattern.compile("request_delete_range \\{[^}]* range_end: \"\\\\000\"");
 
+    private static final Pattern LEASED_PUT_OF_OLD_VALUE =
+            Pattern.compile("request_put \\{[^}]* lease: \\d+[^}]* ignore_value: true");
+
     @TempDir
     Path home;
 
@@ -150,6 +153,11 @@ class EtcdComparisonTest {
             boolean hasTwoErrors = request instanceof TxnRequest
                     && response.startsWith("OUT_OF_RANGE")
                     && (expected.endsWith("lease not found") || expected.endsWith("key not found"));
+            // A put can lack both its key and its lease. etcd 3.4 reports the lease, but in a transaction the key.
+            hasTwoErrors |= request instanceof TxnRequest
+                    && response.endsWith("lease not found")
+                    && expected.endsWith("key not found")
+                    && LEASED_PUT_OF_OLD_VALUE.matcher(text(request)).find();
             if (sortsUnstably(text(request), expected)) {
                 assertEquals(
                         withoutPairs(expected), withoutPairs(response), () -> "seed " + SEED + ": " + text(request));
