@@ -1,7 +1,9 @@
 package dev.seaworthy.engine.host;
 
+import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.util.Iterator;
 
@@ -23,6 +25,9 @@ final class ApplyLoop {
     /** Since when the next entry has waited for the external state; {@link Long#MAX_VALUE} if it does not. */
     private long preparingSinceNanos = Long.MAX_VALUE;
 
+    /** Since when this replica has led while it loads a snapshot; {@link Long#MAX_VALUE} if it does not. */
+    private long leadsUnloadedSinceNanos = Long.MAX_VALUE;
+
     ApplyLoop(ReplicaOptions options, Ports ports, RaftCore core, EffectRunner.Parts parts) {
         this.options = options;
         this.core = core;
@@ -43,6 +48,18 @@ final class ApplyLoop {
         if (now >= replayDeadlineNanos()) {
             waiting.reads().failBeyond(readableIndex(), Reason.READ_TIMED_OUT, core.leaderId());
         }
+    }
+
+    /**
+     * Begins a leadership transfer if this replica has led for an election timeout while loading a snapshot, because no
+     * write is answered on any member until the leader applies it. Returns whether it has begun one.
+     */
+    boolean transferIfLoading(long now) {
+        boolean leadsUnloaded = applier.isLoading() && core.role() == RoleName.LEADER;
+        leadsUnloadedSinceNanos = leadsUnloaded ? Math.min(leadsUnloadedSinceNanos, now) : Long.MAX_VALUE;
+        return leadsUnloaded
+                && now - leadsUnloadedSinceNanos >= options.core().limits().electionTimeoutMinNanos()
+                && core.onTransfer(now, HardState.NOBODY).isAccepted();
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -247,6 +248,10 @@ public final class Replica {
         }
         if (now >= core.nextDeadlineNanos()) {
             core.onTimer(now);
+            carryOut();
+        }
+        if (applyLoop.transferIfLoading(now)) {
+            ports.observer().onProbe(ReplicaProbe.TRANSFER_FOR_SNAPSHOT_LOAD);
             carryOut();
         }
         acceptReads();

@@ -91,6 +91,33 @@ class IncrementalWorkTest {
     }
 
     @Test
+    void leaderThatKeepsLoadingASnapshotTransfersTheLeadership() {
+        ReplicaHarness node = offered(recordingLoader());
+        SnapshotHostTest.install(node);
+        ReplicaHarness.elected(node);
+
+        assertFalse(transfersAfter(node, ReplicaHarness.LIMITS.electionTimeoutMinNanos() - 1));
+        assertTrue(transfersAfter(node, 1));
+    }
+
+    @Test
+    void leaderThatHasLoadedItsSnapshotInTimeStays() {
+        ReplicaHarness node = offered(recordingLoader());
+        SnapshotHostTest.install(node);
+        ReplicaHarness.elected(node);
+        node.disk.snapshots.completeLoad(node.replica);
+
+        assertFalse(transfersAfter(node, ReplicaHarness.LIMITS.electionTimeoutMinNanos()));
+    }
+
+    private static boolean transfersAfter(ReplicaHarness leader, long nanos) {
+        leader.now += nanos;
+        leader.acknowledge(2, leader.replica.core().lastEntry().index(), 0);
+        leader.run();
+        return leader.sent.stream().anyMatch(Message.TimeoutNow.class::isInstance);
+    }
+
+    @Test
     void snapshotIsNotLoadedIfTheLogHasOvertakenIt() {
         ReplicaHarness node = offered(recordingLoader());
         node.receive(append(2, 1, EntryId.ZERO, 9, "abcdefghi"));

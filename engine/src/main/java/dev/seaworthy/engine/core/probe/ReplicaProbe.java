@@ -53,5 +53,7 @@ public enum ReplicaProbe {
     /** A snapshot is dropped while an equal one is saved. */
     SNAPSHOT_DROPPED_WHILE_SAVED,
     /** Another snapshot is installed before the state machine has loaded the previous one. */
-    SNAPSHOT_INSTALLED_DURING_LOAD
+    SNAPSHOT_INSTALLED_DURING_LOAD,
+    /** A leader begins a transfer because its state machine is still loading a snapshot. */
+    TRANSFER_FOR_SNAPSHOT_LOAD
 }
