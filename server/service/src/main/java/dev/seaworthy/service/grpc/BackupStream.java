@@ -102,6 +102,8 @@ final class BackupStream {
         private static final int BLOB_BYTES = 64 << 10;
         /** A client that reads nothing for this long is disconnected, because its captured state occupies memory. */
         private static final long IDLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+        /** A member that has to load a snapshot waits for this thread, which nothing wakes for that. */
+        private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
         private final ServerCallStreamObserver<SnapshotResponse> client;
         private final Supplier<StoreView> latest;
@@ -152,9 +154,7 @@ final class BackupStream {
         }
 
         private void send() throws IOException {
-            if (!latest.get().hasPairs()) {
-                throw new IOException("this member needs the memory for a snapshot from its leader");
-            }
+            requireStore();
             awaitReady();
             left -= filled;
             client.onNext(form.toBuilder()
@@ -164,16 +164,23 @@ final class BackupStream {
             filled = 0;
         }
 
+        private void requireStore() throws IOException {
+            if (!latest.get().hasPairs()) {
+                throw new IOException("this member needs the memory for a snapshot from its leader");
+            }
+        }
+
         private void awaitReady() throws IOException {
             long deadline = System.nanoTime() + IDLE_TIMEOUT_NANOS;
             synchronized (moved) {
                 while (!client.isReady() && !client.isCancelled()) {
+                    requireStore();
                     long nanos = deadline - System.nanoTime();
                     if (nanos <= 0) {
                         throw new IOException("the client has not read for too long");
                     }
                     try {
-                        TimeUnit.NANOSECONDS.timedWait(moved, nanos);
+                        TimeUnit.NANOSECONDS.timedWait(moved, Math.min(nanos, POLL_NANOS));
                     } catch (InterruptedException e) {
                         throw new IOException("interrupted", e);
                     }

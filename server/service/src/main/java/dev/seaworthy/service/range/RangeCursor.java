@@ -124,7 +124,11 @@ public final class RangeCursor {
             return rest;
         }
         StoreView view = Objects.requireNonNullElseGet(first.get(), latest);
-        if (range.revision() < view.compacted() || !view.hasPairs()) {
+        if (!view.hasPairs()) {
+            // The member loads a snapshot. Clients retry this error, but not a compaction.
+            throw EtcdErrors.TIMED_OUT.asRuntimeException();
+        }
+        if (range.revision() < view.compacted()) {
             throw EtcdErrors.COMPACTED.asRuntimeException();
         }
         rest = view.pairs(range);

@@ -55,4 +55,12 @@ class RangeCursorTest {
         StatusRuntimeException failure = assertThrows(StatusRuntimeException.class, cursor::next);
         assertEquals(EtcdErrors.COMPACTED, failure.getStatus());
     }
+
+    @Test
+    void failsWithARetryableErrorIfItsViewIsReclaimedWhileASnapshotIsLoaded() {
+        store.unloadPairs();
+        cursor.releaseView();
+        StatusRuntimeException failure = assertThrows(StatusRuntimeException.class, cursor::next);
+        assertEquals(EtcdErrors.TIMED_OUT, failure.getStatus());
+    }
 }
