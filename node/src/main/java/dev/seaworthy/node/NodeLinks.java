@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,11 +48,25 @@ final class NodeLinks implements NodeObserver.Links {
         // Servers form and join clusters over TCP, before they have the ids by which a transport finds them.
         Optional<PeerNetwork> bootstrap = wanted.service == null
                 ? Optional.empty()
-                : Optional.of(listen(wanted, identity, ignored -> true, founding));
+                : Optional.of(listen(wanted, identity, discardingSink(wanted.member), founding));
         CustomNetwork network =
                 new CustomNetwork(wanted.customTransport, identity, founding, wanted.required, bootstrap);
         network.start(sink);
         return network;
+    }
+
+    /** Members with different transports form a cluster without an error, but then never hear from each other. */
+    private static FrameSink discardingSink(Member self) {
+        AtomicBoolean warned = new AtomicBoolean();
+        return frame -> {
+            if (!warned.getAndSet(true)) {
+                LOG.warn(
+                        "node {} uses a custom transport, and discards the messages that another member sends over"
+                                + " TCP: call peerTransport on all members or on none",
+                        self.nodeId());
+            }
+            return true;
+        };
     }
 
     private static PeerNetwork listen(

@@ -127,6 +127,8 @@ public final class FormationDirectory implements AutoCloseable {
     public void complete(Consumer<Path> format) {
         Path staged = path.resolve(FOLDER).resolve("data");
         try {
+            // First, because only the staged identity shows that the files of an interrupted join are this node's.
+            deleteMovedFiles(staged);
             Directories.delete(staged);
             format.accept(staged);
             for (String name : names(staged)) {
@@ -140,6 +142,17 @@ public final class FormationDirectory implements AutoCloseable {
             deleteState(path);
         } catch (IOException e) {
             throw new StoreException("no data directory could be made at " + path, e);
+        }
+    }
+
+    private void deleteMovedFiles(Path staged) throws IOException {
+        if (Files.exists(staged.resolve(DataDirectory.IDENTITY))) {
+            for (String name : names(path)) {
+                if (!IGNORED.contains(name)) {
+                    Directories.delete(path.resolve(name));
+                }
+            }
+            Directories.sync(path);
         }
     }
 

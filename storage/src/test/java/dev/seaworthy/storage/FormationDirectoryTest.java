@@ -134,6 +134,14 @@ class FormationDirectoryTest {
                 Files.createDirectories(data.resolve("formation/data")).resolve("identity"));
         store(joining);
         assertEquals(Optional.of(joining), read());
+        try (FormationDirectory directory = FormationDirectory.open(data)) {
+            assertThrows(
+                    IllegalStateException.class,
+                    () -> directory.complete(staged -> {
+                        throw new IllegalStateException("interrupted again");
+                    }));
+        }
+        assertEquals(Optional.of(joining), read());
         complete();
         DataDirectory.open(data, IDENTITY).close();
     }

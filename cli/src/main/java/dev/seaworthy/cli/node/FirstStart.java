@@ -8,6 +8,7 @@ import dev.seaworthy.service.backup.MemberBootstrap;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * The start of a node on an empty directory: forms or joins the cluster, and creates the same data as {@code init}.
@@ -36,7 +37,7 @@ record FirstStart(FormationOptions options, HostPort address, boolean existing) 
         Thread hook = new Thread(onSignal, "seaworthy-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            new MemberBootstrap(options, address, existing, LogStoreKind.LEVELDB)
+            new MemberBootstrap(options, address, existing, LogStoreKind.LEVELDB, Optional.empty())
                     .run()
                     .ifPresent(refusal -> {
                         throw new BadInputException(refusal.situation() + ". " + explain(refusal.reason()) + MANUAL);

@@ -13,6 +13,8 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.RaftNodeBuilder;
 import dev.seaworthy.service.EmbeddedCluster;
+import dev.seaworthy.service.RaftServer;
+import dev.seaworthy.service.RaftServerBuilder;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogMigration;
@@ -56,6 +58,19 @@ class CustomPartsTest {
             assertEquals(4, cluster.addMember().propose(NOTHING).join()[0]);
             assertTrue(Files.exists(cluster.directory(4).resolve("custom-log/pairs")));
             assertTrue(Files.exists(cluster.directory(4).resolve("founders")));
+        }
+    }
+
+    @Test
+    void firstStartIsRepeatedAfterItsStoreHasFailed() throws IOException {
+        RaftServerBuilder builder =
+                RaftServer.builder().directory(home).nodeId(1).members("1=127.0.0.1:0");
+        builder.stateMachine(new Counter()).logStore(new SingleFileStore.Provider("Not a name"));
+        assertThrows(IllegalArgumentException.class, builder::start);
+
+        try (RaftServer server =
+                builder.stateMachine(new Counter()).logStore(STORE).start()) {
+            assertEquals(1, server.propose(NOTHING).join()[0]);
         }
     }
 

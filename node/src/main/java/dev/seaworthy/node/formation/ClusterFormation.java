@@ -28,7 +28,7 @@ public final class ClusterFormation {
     /** Holds the replies of two rounds of the largest cluster. Further replies are dropped, as by the network. */
     private static final int REPLIES_MAX = 2 * Configuration.MEMBERS_MAX;
 
-    /** Creates the data directory of an initial member. */
+    /** Creates the data directory of a member. */
     public interface Formatter {
         /** @param directory does not exist yet */
         void format(Path directory, StoreIdentity identity, Configuration initial);

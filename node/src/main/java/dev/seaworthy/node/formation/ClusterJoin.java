@@ -3,12 +3,11 @@ package dev.seaworthy.node.formation;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.formation.FormationState;
-import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.FormationTransport;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
 import dev.seaworthy.storage.FormationDirectory;
-import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -30,18 +29,14 @@ public final class ClusterJoin {
      *
      * @param options must list another member; the node ids in them need not be the real ones
      * @param address the peer address with which this node was added
+     * @param formatter gets {@link Configuration#NONE} as the initial configuration
      * @return why the cluster has refused this node; empty if its data directory is now complete
      * @throws IOException if it cannot listen, or cannot use the certificates
      * @throws IllegalArgumentException if the directory holds a promise to form a cluster
      * @throws dev.seaworthy.storage.StoreException if the directory has data, is in use, or cannot be written
      */
-    public static Optional<JoinReply.Refused> run(FormationOptions options, HostPort address)
-            throws IOException, InterruptedException {
-        return run(options, address, LogStoreKind.LEVELDB);
-    }
-
-    /** The same, with the log in this kind of store instead of LevelDB. */
-    public static Optional<JoinReply.Refused> run(FormationOptions options, HostPort address, LogStoreKind logStore)
+    public static Optional<JoinReply.Refused> run(
+            FormationOptions options, HostPort address, ClusterFormation.Formatter formatter)
             throws IOException, InterruptedException {
         try (FormationTransport transport = new FormationTransport(
                         FormationTransport.UNKNOWN_NODE,
@@ -61,8 +56,8 @@ public final class ClusterJoin {
             JoinReply decision = awaitDecision(transport, peers, address, diskId);
             if (decision instanceof JoinReply.Admitted admitted) {
                 Member self = new Member(admitted.nodeId(), diskId);
-                directory.complete(
-                        path -> RaftNode.format(path, admitted.clusterId(), self, Configuration.NONE, logStore));
+                StoreIdentity identity = new StoreIdentity(admitted.clusterId(), self);
+                directory.complete(path -> formatter.format(path, identity, Configuration.NONE));
                 LOG.info("node {}: joined cluster {}", self.nodeId(), admitted.clusterId());
                 return Optional.empty();
             }

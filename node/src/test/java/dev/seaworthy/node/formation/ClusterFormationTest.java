@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -145,7 +146,9 @@ class ClusterFormationTest {
             certified.add(nodeIds);
             reply.accept(certified.size() == 1 ? new JoinReply.Failed("no leader") : JoinReply.Refused.HAS_RUN);
         }));
-        assertEquals(Optional.of(JoinReply.Refused.HAS_RUN), ClusterJoin.run(joining, addresses.get(2L)));
+        assertEquals(
+                Optional.of(JoinReply.Refused.HAS_RUN),
+                ClusterJoin.run(joining, addresses.get(2L), (data, identity, initial) -> fail("it was admitted")));
         assertEquals(List.of(List.of(2L), List.of(2L)), certified);
     }
 

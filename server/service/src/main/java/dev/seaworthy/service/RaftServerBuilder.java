@@ -299,7 +299,6 @@ public final class RaftServerBuilder {
         }
         if (FormationDirectory.isUnformed(directory)) {
             createData();
-            customLogStore.ifPresent(custom -> LogMigration.migrate(directory, custom));
         }
         long owner = DataDirectory.identityOf(directory).member().nodeId();
         require(
@@ -380,9 +379,11 @@ public final class RaftServerBuilder {
         FormationOptions options = new FormationOptions(
                 directory, MemberList.of(nodeId, members, ""), bound(own), members, tls, plaintextAnywhere);
         try {
-            new MemberBootstrap(options, own, joinOnly, logStore).run().ifPresent(refusal -> {
-                throw new IllegalStateException(refusal.situation() + ". " + explain(refusal.reason(), own));
-            });
+            new MemberBootstrap(options, own, joinOnly, logStore, customLogStore)
+                    .run()
+                    .ifPresent(refusal -> {
+                        throw new IllegalStateException(refusal.situation() + ". " + explain(refusal.reason(), own));
+                    });
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException(

@@ -1,13 +1,17 @@
 package dev.seaworthy.service.backup;
 
+import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.formation.ClusterExistsException;
 import dev.seaworthy.node.formation.ClusterFormation;
 import dev.seaworthy.node.formation.ClusterJoin;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
+import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.LogStoreProvider;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -15,8 +19,14 @@ import java.util.Optional;
  *
  * @param address the member's advertised peer address
  * @param joinOnly whether it must not form a cluster
+ * @param customLogStore replaces {@code logStore} before the directory is complete, so that a failure can be retried
  */
-public record MemberBootstrap(FormationOptions options, HostPort address, boolean joinOnly, LogStoreKind logStore) {
+public record MemberBootstrap(
+        FormationOptions options,
+        HostPort address,
+        boolean joinOnly,
+        LogStoreKind logStore,
+        Optional<LogStoreProvider> customLogStore) {
     /**
      * A running cluster has refused the member.
      *
@@ -30,8 +40,10 @@ public record MemberBootstrap(FormationOptions options, HostPort address, boolea
             return join(options.data() + " holds no data");
         }
         try {
-            ClusterFormation.run(
-                    options, (data, identity, initial) -> InitialState.format(data, identity, initial, logStore));
+            ClusterFormation.run(options, (data, identity, initial) -> {
+                InitialState.format(data, identity, initial, logStore);
+                moveLog(data);
+            });
             return Optional.empty();
         } catch (ClusterExistsException e) {
             // The pods of a StatefulSet share their flags, so a replacement cannot be started with others.
@@ -40,6 +52,14 @@ public record MemberBootstrap(FormationOptions options, HostPort address, boolea
     }
 
     private Optional<Refusal> join(String situation) throws IOException, InterruptedException {
-        return ClusterJoin.run(options, address, logStore).map(reason -> new Refusal(situation, reason));
+        ClusterFormation.Formatter formatter = (data, identity, initial) -> {
+            RaftNode.format(data, identity.clusterId(), identity.member(), initial, logStore);
+            moveLog(data);
+        };
+        return ClusterJoin.run(options, address, formatter).map(reason -> new Refusal(situation, reason));
+    }
+
+    private void moveLog(Path data) {
+        customLogStore.ifPresent(custom -> LogMigration.migrate(data, custom));
     }
 }
