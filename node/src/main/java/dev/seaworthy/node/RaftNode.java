@@ -195,7 +195,8 @@ public final class RaftNode implements AutoCloseable {
                 new SecureRandom().nextLong(),
                 wanted.electionPriority,
                 wanted.leaseClock,
-                wanted.capabilities());
+                wanted.capabilities(),
+                wanted.internalLimits);
         replica = new Replica(
                 new ReplicaOptions(core, wanted.snapshotEntries, wanted.logCacheBytesMax, wanted.snapshotLogBytesMax),
                 new Ports(disk.log(), disk.snapshots(), transport, new LoggedStateMachine(wanted), observer),

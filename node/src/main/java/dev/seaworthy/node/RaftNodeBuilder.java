@@ -2,6 +2,7 @@ package dev.seaworthy.node;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.ClockBound;
+import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.PeerTransport;
@@ -59,6 +60,7 @@ public final class RaftNodeBuilder {
     int snapshotEntries = 100_000;
     long snapshotLogBytesMax = Runtime.getRuntime().maxMemory() / 16;
     long logCacheBytesMax = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 16);
+    InternalLimits internalLimits = InternalLimits.DEFAULT;
     int requestsMax = 16_384;
     long requestBytesMax = 64L << 20;
     long inboxBytesMax = 64L << 20;
@@ -220,6 +222,17 @@ public final class RaftNodeBuilder {
     public RaftNodeBuilder snapshotEntries(int entries) {
         snapshotEntries = entries;
         snapshotLogBytesMax = 0;
+        return this;
+    }
+
+    /**
+     * How many payload bytes of the {@linkplain Limits#trailingEntries trailing entries} stay on disk behind a
+     * snapshot, for followers that lag; 32 MiB by default.
+     *
+     * @throws IllegalArgumentException if that is not positive
+     */
+    public RaftNodeBuilder trailingBytesMax(long bytes) {
+        internalLimits = internalLimits.withTrailingBytesMax(bytes);
         return this;
     }
 

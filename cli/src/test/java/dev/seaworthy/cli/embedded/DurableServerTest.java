@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.SnapshotRequest;
@@ -25,6 +26,7 @@ import dev.seaworthy.storage.DirectoryInUseException;
 import dev.seaworthy.storage.DirectoryLock;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -45,6 +47,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("e2e")
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -140,6 +144,71 @@ class DurableServerTest {
     }
 
     @Test
+    void memberThatHasMissedASyncCatchesUpFromTheLog() throws Exception {
+        int missed = Limits.DEFAULT.trailingEntries() + 500;
+        try (EmbeddedCluster cluster = EmbeddedCluster.start(
+                home,
+                3,
+                (id, server) ->
+                        server.durableStateMachine(LevelDbCounter::new).requestTimeout(Duration.ofMinutes(1)))) {
+            propose(cluster.server(3), "add");
+            cluster.stop(3);
+            add(cluster.server(1), missed).forEach(CompletableFuture::join);
+            assertEquals(1 + missed, read(cluster.server(2)));
+            cluster.server(1).takeSnapshot().join();
+            cluster.server(2).takeSnapshot().join();
+
+            RaftServer restarted = cluster.restart(3);
+
+            assertEquals(1 + missed, read(restarted));
+            assertEquals(0, metric(restarted, "durable_checkpoints_installed"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void checkpointThatWouldFillTheDiskIsNotBegun(boolean linksFiles) throws Exception {
+        AtomicLong begun = new AtomicLong();
+        DurableStateMachine.Factory factory = directory -> {
+            try (RandomAccessFile sparse =
+                    new RandomAccessFile(directory.resolve("sparse").toFile(), "rw")) {
+                sparse.setLength(Files.getFileStore(directory).getTotalSpace());
+            }
+            return new LevelDbCounter(directory) {
+                @Override
+                public boolean checkpointsLinkFiles() {
+                    return linksFiles;
+                }
+
+                @Override
+                public CheckpointWriter checkpoint(Path target) {
+                    begun.incrementAndGet();
+                    return super.checkpoint(target);
+                }
+            };
+        };
+        try (RaftServer server = alone(factory).clientAddress("127.0.0.1:0").start()) {
+            propose(server, "add");
+            ManagedChannel channel =
+                    GrpcEndpoints.connect(server.clientAddress().orElseThrow(), Optional.empty());
+            boolean saved = CompletableFuture.runAsync(() -> backUp(channel))
+                    .handle((none, failure) -> failure == null)
+                    .join();
+            channel.shutdownNow();
+
+            assertEquals(linksFiles, saved);
+            assertEquals(linksFiles ? 1 : 0, begun.get());
+            assertEquals(2, propose(server, "add"));
+        }
+    }
+
+    private static void backUp(ManagedChannel channel) {
+        MaintenanceGrpc.newBlockingStub(channel)
+                .snapshot(SnapshotRequest.getDefaultInstance())
+                .forEachRemaining(blob -> {});
+    }
+
+    @Test
     void restartAppliesNoCommandAgainAndAFailedQueryHaltsNothing() throws Exception {
         try (RaftServer server = alone(LevelDbCounter::new).start()) {
             add(server, 100).forEach(CompletableFuture::join);
@@ -209,10 +278,8 @@ class DurableServerTest {
                 .start();
         propose(server, "add");
         ManagedChannel channel = GrpcEndpoints.connect(server.clientAddress().orElseThrow(), Optional.empty());
-        CompletableFuture<Void> backup = CompletableFuture.runAsync(() -> MaintenanceGrpc.newBlockingStub(channel)
-                        .snapshot(SnapshotRequest.getDefaultInstance())
-                        .forEachRemaining(blob -> {}))
-                .whenComplete((none, failure) -> stopped.release());
+        CompletableFuture<Void> backup =
+                CompletableFuture.runAsync(() -> backUp(channel)).whenComplete((none, failure) -> stopped.release());
         assertEquals("begin", calls.take());
 
         server.close();

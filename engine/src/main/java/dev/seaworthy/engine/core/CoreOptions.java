@@ -12,7 +12,7 @@ package dev.seaworthy.engine.core;
  * @param leaseClock the clock drift bound if leases may answer reads; null to disable leases
  * @param capabilities the {@link Capabilities} that the replica uses; {@link Capabilities#LEASE} is removed if there is
  *     no lease clock
- * @param internalLimits {@link InternalLimits#DEFAULT}, except in the simulator
+ * @param internalLimits usually {@link InternalLimits#DEFAULT}
  */
 public record CoreOptions(
         Member self,

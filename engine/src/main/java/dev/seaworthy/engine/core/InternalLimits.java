@@ -1,8 +1,7 @@
 package dev.seaworthy.engine.core;
 
 /**
- * The bounds of a replica that no deployment needs to tune. Only the simulator changes them: it lowers them, so that
- * short runs reach them.
+ * The bounds of a replica that few deployments need to tune. The simulator lowers them, so that short runs reach them.
  *
  * @param trailingBytesMax the maximum payload bytes of the {@linkplain Limits#trailingEntries trailing entries}
  * @param recentEntries how many applied and durable entries stay in memory although no follower lacks them, for the
@@ -17,5 +16,10 @@ public record InternalLimits(long trailingBytesMax, int recentEntries, int appli
         if (Math.min(trailingBytesMax, Math.min(recentEntries, appliedPerRunMax)) < 1) {
             throw new IllegalArgumentException("trailingBytesMax, recentEntries and appliedPerRunMax must be positive");
         }
+    }
+
+    /** A copy with another {@code trailingBytesMax}. */
+    public InternalLimits withTrailingBytesMax(long bytes) {
+        return new InternalLimits(bytes, recentEntries, appliedPerRunMax);
     }
 }

@@ -75,7 +75,7 @@ final class BatchApplier {
                     "applying entries " + batch.get(0).index() + " to "
                             + batch.get(batch.size() - 1).index(),
                     () -> database.get().apply(batch, prefix),
-                    answers -> onCommitted(batch, answers));
+                    answers -> onCommitted(batch.subList(0, answers.size()), answers));
         }
         return applying;
     }

@@ -28,7 +28,7 @@ public final class Database {
     private final DurableStateMachine machine;
     private final CallJournal journal;
     private final ApplicationStateMachine application;
-    private final int deltaRecordsMin;
+    private final DurableLimits limits;
     private int nextSlot;
     private long snapshotBytes;
     private long deltaBytes;
@@ -38,7 +38,7 @@ public final class Database {
         this.machine = machine;
         journal = new CallJournal(machine);
         application = new ApplicationStateMachine(journal, applicationLimits);
-        deltaRecordsMin = limits.deltaRecordsMin();
+        this.limits = limits;
     }
 
     /** Reads the records of a state machine that has just been opened. Closes it if that fails. */
@@ -95,11 +95,24 @@ public final class Database {
     }
 
     /**
-     * Applies commands after {@link #lastCommand} in one transaction, and returns their results.
+     * Applies commands after {@link #lastCommand}, in as many transactions as their output needs, and returns their
+     * results.
+     */
+    public List<byte[]> applyAll(List<LogEntry> commands, CommandPrefix prefix) throws Exception {
+        List<byte[]> results = new ArrayList<>(commands.size());
+        while (results.size() < commands.size()) {
+            results.addAll(apply(commands.subList(results.size(), commands.size()), prefix));
+        }
+        return results;
+    }
+
+    /**
+     * Applies the first commands of a batch in one transaction, and returns their results. Small commands can have
+     * large results and events, so the transaction ends when those reach {@link DurableLimits#batchBytesMax}.
      *
      * @param batch at least one entry, each with an {@link ApplicationCommand} after the prefix
      */
-    public List<byte[]> apply(List<LogEntry> batch, CommandPrefix prefix) throws Exception {
+    List<byte[]> apply(List<LogEntry> batch, CommandPrefix prefix) throws Exception {
         long previousIndex = lastCommand();
         List<byte[]> results = new ArrayList<>(batch.size());
         ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -111,9 +124,13 @@ public final class Database {
             delta.writeLong(entry.timeNanos());
             Encodable.writeBytes(delta, withoutUserBytes(command));
             journal.drainTo(delta);
+            if (body.size() >= limits.batchBytesMax()) {
+                break;
+            }
         }
         // Snapshots thus take at most as many bytes as the deltas between them.
-        boolean isSnapshotDue = nextSlot > deltaRecordsMin && deltaBytes >= snapshotBytes;
+        boolean isSnapshotDue = deltaBytes >= snapshotBytes
+                && (nextSlot > limits.deltaRecordsMin() || deltaBytes >= limits.batchBytesMax());
         int slot = isSnapshotDue || nextSlot > CommitRecord.SLOT_MAX ? 0 : nextSlot;
         if (slot == 0) {
             body.reset();

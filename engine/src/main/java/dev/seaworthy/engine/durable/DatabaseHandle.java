@@ -86,6 +86,10 @@ final class DatabaseHandle {
     }
 
     DurableStateMachine.CheckpointWriter beginCheckpoint(Path directory) throws Exception {
+        if (!database.machine().checkpointsLinkFiles()) {
+            // A copy that fills the disk would fail, and could halt this member by failing a commit.
+            ports.files().requireSpaceForCopy();
+        }
         BegunCheckpoint begun = new BegunCheckpoint(database.machine().checkpoint(directory));
         checkpoints.removeIf(earlier -> earlier.called);
         checkpoints.add(begun);

@@ -6,11 +6,11 @@ import java.util.stream.IntStream;
  * The bounds of a durable state machine. Members need not agree on them; the simulator lowers them.
  *
  * @param batchCommandsMax the commands in one transaction
- * @param batchBytesMax the bytes of commands after which a transaction takes no more
+ * @param batchBytesMax the bytes of commands, or of their results and events, after which a transaction takes no more
  * @param backlogEntriesMax how many entries of its log a leader may have left to apply, before it refuses proposals
  * @param waitingQueriesMax how many queries may wait or run
  * @param deltaRecordsMin how many transactions store only their changes of sessions, timers and events, before one may
- *     store all of them again
+ *     store all of them again; fewer if they take {@code batchBytesMax}
  * @param runningQueriesMax how many queries are handed to the workers at a time
  * @param stalledTimeoutsMax for how many election timeouts a leader keeps its log for a member whose fetch or
  *     installation makes no progress

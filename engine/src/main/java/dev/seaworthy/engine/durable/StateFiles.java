@@ -21,6 +21,9 @@ public interface StateFiles {
     /** Everything below a directory, in order of names. */
     List<Manifest.Item> list(Path directory) throws IOException;
 
+    /** Throws an exception that names the remedy if the disk lacks the space for a copy of the database. */
+    void requireSpaceForCopy() throws IOException;
+
     /** Leaves exactly these items in a directory, which it creates. Files are created empty, or cut to their size. */
     void allocate(Path directory, List<Manifest.Item> items) throws IOException;
 

@@ -43,7 +43,8 @@ public interface DurableStateMachine extends CommandHandler {
      * hold the applied index, the clients' sessions, timers and events. The transaction need not be durable yet.
      *
      * @param slot the record's key, from 0 to 65,535; the record replaces an earlier one in that slot
-     * @param record opaque bytes; usually few, but sometimes as many as all sessions, timers and events take
+     * @param record opaque bytes; usually few, but sometimes as many as the results and events of the batch take, or
+     *     all sessions, timers and events
      */
     void commit(int slot, byte[] record) throws Exception;
 
@@ -65,6 +66,14 @@ public interface DurableStateMachine extends CommandHandler {
      *     files need no sync, and must not change afterwards
      */
     CheckpointWriter checkpoint(Path directory) throws Exception;
+
+    /**
+     * Whether checkpoints consist mostly of hard links, as RocksDB's do. Otherwise, which is the default, a checkpoint
+     * fails without a call of {@link #checkpoint} if a copy of the state's directory would fill the disk.
+     */
+    default boolean checkpointsLinkFiles() {
+        return false;
+    }
 
     /** Discards an uncommitted batch, and closes the database. No query or checkpoint is in progress. */
     void close() throws Exception;

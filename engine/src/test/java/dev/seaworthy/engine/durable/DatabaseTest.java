@@ -100,12 +100,16 @@ class DatabaseTest {
     }
 
     private byte[] apply(Database database, ApplicationCommand... commands) throws Exception {
+        return database.apply(entries(commands), CommandPrefix.NONE).get(0);
+    }
+
+    private List<LogEntry> entries(ApplicationCommand... commands) {
         List<LogEntry> batch = new ArrayList<>();
         for (ApplicationCommand command : commands) {
             index++;
             batch.add(new LogEntry(index, 1, EntryKind.COMMAND, index, command.encode()));
         }
-        return database.apply(batch, CommandPrefix.NONE).get(0);
+        return batch;
     }
 
     private static ApplicationCommand command(int version, long sequence, String text) {
@@ -136,6 +140,31 @@ class DatabaseTest {
         assertEquals(SessionReply.Status.REPEATED, reply.status());
         assertEquals("a v1", new String(reply.result(), UTF_8));
         assertEquals(List.of("a"), calls);
+    }
+
+    @Test
+    void transactionEndsWhenItsResultsAndEventsReachTheLimit() throws Exception {
+        Database database = withSession();
+        String large = "x".repeat(LIMITS.batchBytesMax() / 2);
+        List<LogEntry> batch =
+                entries(command(1, 1, "a"), command(1, 2, large), command(1, 3, large), command(1, 4, "b"));
+
+        assertEquals(2, database.apply(batch, CommandPrefix.NONE).size());
+        assertEquals(batch.get(1).index(), open().lastCommand());
+        assertEquals(
+                2, database.applyAll(batch.subList(2, 4), CommandPrefix.NONE).size());
+
+        assertEquals(List.of("a", large, large, "b"), calls);
+        assertEquals(database.application().digest(), open().application().digest());
+    }
+
+    @Test
+    void largeRecordIsReplacedByTheNextTransaction() throws Exception {
+        Database database = withSession();
+        apply(database, command(1, 1, "x".repeat(LIMITS.batchBytesMax())));
+        apply(database, command(1, 2, "a"));
+
+        assertEquals(List.of(0, 1), List.copyOf(records.keySet()));
     }
 
     @Test

@@ -328,6 +328,9 @@ public final class KvServer implements AutoCloseable {
                 .announcer(work -> threads.currentClientThread().execute(work));
         if (!tuning.snapshotsByCost()) {
             builder.snapshotEntries(tuning.snapshotEntries());
+        } else if (member.setup().machine() instanceof UserMachine.Durable) {
+            builder.limits(tuning.limits().withTrailingEntries(ServiceTuning.DURABLE_TRAILING_ENTRIES))
+                    .trailingBytesMax(ServiceTuning.DURABLE_TRAILING_BYTES);
         }
         if (options.tls().isPresent()) {
             builder.tls(options.tls().get());

@@ -43,6 +43,11 @@ class RecordedDatabase extends CallRecorder implements DurableStateMachine {
         return machine.checkpoint(directory);
     }
 
+    @Override
+    public boolean checkpointsLinkFiles() {
+        return machine.checkpointsLinkFiles();
+    }
+
     /** May be repeated. */
     @Override
     public void close() throws Exception {

@@ -54,7 +54,7 @@ final class ScratchDatabase {
 
     /** Applies one batch. */
     List<byte[]> apply(List<LogEntry> batch) throws Exception {
-        return database.apply(batch, CommandPrefix.NONE);
+        return database.applyAll(batch, CommandPrefix.NONE);
     }
 
     ApplicationStateMachine application() {

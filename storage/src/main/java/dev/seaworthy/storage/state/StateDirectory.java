@@ -3,6 +3,7 @@ package dev.seaworthy.storage.state;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.storage.Directories;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -113,6 +114,27 @@ public final class StateDirectory implements StateFiles {
             }
         }
         return items;
+    }
+
+    @Override
+    public void requireSpaceForCopy() throws IOException {
+        long bytes = bytesBelow(current().toFile());
+        // The log and the database grow during the copy.
+        long needed = bytes + bytes / 8;
+        long usable = Files.getFileStore(root).getUsableSpace();
+        if (usable < needed) {
+            throw new IOException("a checkpoint needs " + (needed >> 20) + " MiB in " + root + ", but only "
+                    + (usable >> 20) + " MiB are free: enlarge the disk. If checkpoints consist of hard links,"
+                    + " override DurableStateMachine.checkpointsLinkFiles");
+        }
+    }
+
+    /** Uses {@link File}, which takes a file that the database has just deleted for an empty one. */
+    private static long bytesBelow(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.length()
+                : Stream.of(children).mapToLong(StateDirectory::bytesBelow).sum();
     }
 
     @Override

@@ -85,9 +85,7 @@ public final class DurableReplay {
                     batch.add(new LogEntry(entry.index(), entry.term(), entry.kind(), timeNanos, entry.payload()));
                 }
             }
-            if (!batch.isEmpty()) {
-                database.apply(batch, CompositeStateMachine.APPLICATION);
-            }
+            database.applyAll(batch, CompositeStateMachine.APPLICATION);
         }
         if (database.lastCommand() == 0) {
             return log.last();
