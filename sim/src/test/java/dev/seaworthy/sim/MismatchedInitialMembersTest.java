@@ -47,13 +47,13 @@ class MismatchedInitialMembersTest {
         }
     }
 
-    /** Only a whole run opens the databases of a durable scenario. */
+    /** The oracles of a database need a whole run, and a single committed log. */
     private static Scenario inMemory(long seed) {
         Portfolio portfolio = Portfolio.ofNodes(5);
         Scenario scenario = ScenarioGenerator.generate(seed, portfolio);
-        return Boolean.TRUE.equals(scenario.durable())
-                ? ScenarioGenerator.generateWithoutServer(seed, portfolio)
-                : scenario;
+        boolean hasDatabase = Boolean.TRUE.equals(scenario.durable())
+                || (scenario.server() != null && scenario.server().hasDurableApplication());
+        return hasDatabase ? ScenarioGenerator.generateWithoutServer(seed, portfolio) : scenario;
     }
 
     private static boolean isHalted(SimNode node) {
