@@ -250,6 +250,8 @@ class DurableServerTest {
                     .getCause();
             assertEquals(StateMachineException.Kind.UNKNOWN, ((StateMachineException) failure).kind());
             assertTrue(halted.get().evidence().contains("no command bad"));
+            assertTrue(
+                    failure.getMessage().contains("has halted: " + halted.get().evidence()), failure::getMessage);
 
             assertEquals(List.of("open true", "close true", "open true", "close true"), calls);
             assertFalse(isLocked());

@@ -56,7 +56,8 @@ class RaftServerTest {
     void wrongUseNamesTheFixAndCreatesNothing() throws IOException {
         assertNames("directory(", RaftServer.builder()::start);
         assertNames("nodeId(", RaftServer.builder().directory(home)::start);
-        assertNames("members(", alone().nodeId(2)::start);
+        assertNames("call members(", RaftServer.builder().directory(home).nodeId(1)::start);
+        assertNames("node 2 is not among the members [1]", alone().nodeId(2)::start);
         assertNames(
                 "stateMachine", RaftServer.builder().directory(home).nodeId(1).members("1=127.0.0.1:0")::start);
         assertNames("not both", () -> alone().durableStateMachine(LevelDbCounter::new));

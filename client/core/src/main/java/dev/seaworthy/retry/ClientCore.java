@@ -27,6 +27,9 @@ import java.util.OptionalLong;
  * deadline. Not thread-safe.
  */
 public final class ClientCore {
+    /** The reason with which {@link #close()} fails requests. */
+    public static final String CLOSED = "the client was closed";
+
     /** How many sequences are in use at most, from the first unanswered one on. Further commands wait. */
     public static final int SEQUENCES_MAX = 64;
 
@@ -184,7 +187,12 @@ public final class ClientCore {
      * @return the session, which the caller should end; empty if none is open
      */
     public Optional<SessionId> close() {
-        scheduler.giveUpAll("the client was closed");
+        return close(CLOSED);
+    }
+
+    /** The same, with another reason in the requests' failures. */
+    public Optional<SessionId> close(String reason) {
+        scheduler.giveUpAll(reason);
         return commands.close();
     }
 

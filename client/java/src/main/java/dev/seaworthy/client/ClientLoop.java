@@ -48,6 +48,7 @@ public final class ClientLoop {
     /** Null until {@link #close} is called. Guarded by this object's lock. */
     private CompletableFuture<Void> closed;
 
+    private volatile String closeReason = ClientCore.CLOSED;
     private volatile int preferredMember;
 
     // Only the thread uses what follows.
@@ -116,7 +117,7 @@ public final class ClientLoop {
             listeners.put(request.number, listener);
         });
         if (!posted) {
-            listener.onNotification(new ClientEffect.Complete(0, new RequestOutcome.Refused("the client is closed")));
+            listener.onNotification(new ClientEffect.Complete(0, new RequestOutcome.Refused(closeReason)));
         }
         return request;
     }
@@ -241,15 +242,21 @@ public final class ClientLoop {
     }
 
     /** Ends all requests, then the session and the thread. */
-    public synchronized CompletableFuture<Void> close() {
+    public CompletableFuture<Void> close() {
+        return close(ClientCore.CLOSED);
+    }
+
+    /** The same, with another reason in the failures of pending and later requests. */
+    synchronized CompletableFuture<Void> close(String reason) {
         if (closed == null) {
+            closeReason = reason;
             closed = CompletableFuture.runAsync(this::end, thread);
         }
         return closed;
     }
 
     private void end() {
-        Optional<SessionId> session = core.close();
+        Optional<SessionId> session = core.close(closeReason);
         carryOut();
         session.ifPresent(members.get(core.preferredMember(now()))::closeSession);
         thread.shutdownNow();

@@ -20,9 +20,15 @@ public final class InProcessClient {
         stateMachine = new StateMachineClient(runtime, timeout);
     }
 
-    /** The calls of the state machine. Closing it closes this client and its channel. */
+    /** The calls of the state machine. */
     public StateMachineClient stateMachine() {
         return stateMachine;
+    }
+
+    /** Closes this client and its channel. Pending and later requests fail with this reason. */
+    public void close(String reason) {
+        runtime.loop().close(reason).join();
+        runtime.close();
     }
 
     /** Calls any other unary method. The future fails with a {@link StateMachineException}. */

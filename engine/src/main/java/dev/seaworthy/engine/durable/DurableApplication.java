@@ -109,8 +109,8 @@ public final class DurableApplication implements HostedApplication {
             throw new IllegalArgumentException(
                     "the durable state machine ends at entry " + batches.lastCommand() + ", but was synced up to entry "
                             + index
-                            + ": sync must make every commit and its record durable. If it does, files"
-                            + " were lost, so replace this member");
+                            + ": commit must store its record, readRecord return it, and sync make it durable."
+                            + " If they do, files were lost, so replace this member");
         }
         lastApplied = index;
     }

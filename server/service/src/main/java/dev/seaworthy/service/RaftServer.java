@@ -82,7 +82,7 @@ public final class RaftServer implements AutoCloseable {
     }
 
     private void onHalt(NodeHalt halt, Consumer<NodeHalt> listener) {
-        close();
+        closeAfter(halt);
         try {
             listener.accept(halt);
         } catch (RuntimeException e) {
@@ -232,7 +232,7 @@ public final class RaftServer implements AutoCloseable {
      */
     public NodeHalt awaitHalt() throws InterruptedException {
         NodeHalt halt = server.awaitHalt();
-        close();
+        closeAfter(halt);
         return halt;
     }
 
@@ -243,10 +243,18 @@ public final class RaftServer implements AutoCloseable {
      */
     @Override
     public void close() {
+        close("the server was closed");
+    }
+
+    private void closeAfter(NodeHalt halt) {
+        close("node " + nodeId() + " has halted: " + halt.evidence());
+    }
+
+    private void close(String reason) {
         synchronized (closeLock) {
             if (!closed) {
                 closed = true;
-                client.stateMachine().close();
+                client.close(reason);
                 server.close();
             }
         }

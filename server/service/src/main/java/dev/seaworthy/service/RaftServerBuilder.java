@@ -331,9 +331,12 @@ public final class RaftServerBuilder {
         require(directory != null, "a server needs its data directory: call directory(path)");
         require(nodeId != 0, "a server needs its id: call nodeId(id)");
         require(
+                !members.isEmpty(),
+                "a server needs the members' addresses: call members(\"" + nodeId + "=host:port,...\")");
+        require(
                 members.containsKey(nodeId),
-                "a server needs the members' addresses, including its own: call members(\"" + nodeId
-                        + "=host:port,...\")");
+                "node " + nodeId + " is not among the members " + members.keySet()
+                        + ": correct nodeId(id), or add its address to members(list)");
         require(
                 !machine.equals(UserMachine.NONE),
                 "a server needs a state machine: call stateMachine or durableStateMachine");

@@ -216,8 +216,8 @@ class SeaworthyClientTest {
         own.close();
         assertEquals("the client was closed", failureOf(lease.end()).getMessage());
         assertEquals("the client was closed", failureOf(watch.end()).getMessage());
-        assertEquals("the client is closed", failureOf(own.put("k", "v")).getMessage());
-        assertEquals("the client is closed", failureOf(own.lease(PATIENCE)).getMessage());
+        assertEquals("the client was closed", failureOf(own.put("k", "v")).getMessage());
+        assertEquals("the client was closed", failureOf(own.lease(PATIENCE)).getMessage());
         lease.close();
     }
 
