@@ -46,7 +46,7 @@ public final class Turn {
 
     /**
      * The client's most recent answer as the history holds it, so every whole number is a {@link Long}; null if there
-     * is none or if its call ignores the answer.
+     * is none or if its call ignores the answer. A call that ends without an answer does not change it.
      */
     public Object lastAnswer() {
         return observed.lastAnswer();
