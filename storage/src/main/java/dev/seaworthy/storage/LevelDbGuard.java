@@ -20,6 +20,7 @@ final class LevelDbGuard {
     private final LevelDbInfoLog infoLog;
     private long writtenBytes;
     private boolean due = true;
+    private boolean compactsManually;
     private boolean closed;
 
     /**
@@ -84,6 +85,30 @@ final class LevelDbGuard {
         return infoLog.failure() == null ? null : hiddenErrorException(infoLog.failure());
     }
 
+    /**
+     * A manual compaction makes the current log file obsolete however short it is, so until it ends, every check gives
+     * new files their second names.
+     *
+     * @return false if it must not begin, because LevelDB has failed or the files cannot be examined
+     */
+    synchronized boolean beginManualCompaction() {
+        due = true;
+        try {
+            checkForErrors();
+        } catch (IOException e) {
+            // The next write reports this error.
+            return false;
+        }
+        compactsManually = infoLog.failure() == null && infoLog.shortage() == null;
+        return compactsManually;
+    }
+
+    synchronized void endManualCompaction() {
+        compactsManually = false;
+        // A write that is in progress may have gone to a log file without a second name.
+        due = true;
+    }
+
     private StoreException hiddenErrorException(String reason) {
         return new StoreException("LevelDB could not write its files in " + directory + " (" + reason + "): "
                 + OsErrorAdvice.remedy(reason) + ", then open the store again");
@@ -97,7 +122,7 @@ final class LevelDbGuard {
         if (closed) {
             return;
         }
-        due |= infoLog.read() || writtenBytes >= checkIntervalBytes;
+        due |= infoLog.read() || compactsManually || writtenBytes >= checkIntervalBytes;
         if (due) {
             List<Path> deleted = LevelDbHardLinks.update(directory);
             writtenBytes = 0;

@@ -64,6 +64,7 @@ public final class LevelDbStore implements OrderedStore {
     private final Path held;
     private final DB db;
     private final LevelDbGuard guard;
+    private final LevelDbReclaimer reclaimer;
     private final FreeSpaceGuard space;
     private final TornTail tornTail;
     private boolean unsynced;
@@ -76,12 +77,13 @@ public final class LevelDbStore implements OrderedStore {
         this.held = held;
         this.db = opened.db();
         this.guard = opened.guard();
+        this.reclaimer = new LevelDbReclaimer(db, guard, opened.options());
         this.space = space;
         this.tornTail = tornTail;
     }
 
     /** A store that LevelDB has opened, and what watches over it. */
-    private record Opened(Path directory, DB db, LevelDbGuard guard) {}
+    private record Opened(Path directory, LevelDbOptions options, DB db, LevelDbGuard guard) {}
 
     /** Files that LevelDB can open: their torn end, which was cut off, or null; and the number of log files. */
     private record Prepared(TornTail tornTail, int logs) {}
@@ -223,7 +225,7 @@ public final class LevelDbStore implements OrderedStore {
         DB db = null;
         try {
             db = database(directory, options, create);
-            return new Opened(directory, db, new LevelDbGuard(directory, options, logs));
+            return new Opened(directory, options, db, new LevelDbGuard(directory, options, logs));
         } catch (IOException e) {
             undo(directory, db);
             throw new StoreException("the store in " + directory + " could not be watched", e);
@@ -356,6 +358,12 @@ public final class LevelDbStore implements OrderedStore {
     }
 
     @Override
+    public void reclaimEntriesBefore(byte[] entryKey) {
+        requireUsable();
+        reclaimer.reclaimBefore(KeyLayout.indexOf(entryKey));
+    }
+
+    @Override
     public StoreException failure() {
         return guard.failure();
     }
@@ -417,6 +425,7 @@ public final class LevelDbStore implements OrderedStore {
         }
         closed = true;
         try {
+            reclaimer.close();
             db.close();
             guard.close();
         } catch (IOException | RuntimeException e) {

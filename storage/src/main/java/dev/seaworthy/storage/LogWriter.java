@@ -161,6 +161,10 @@ final class LogWriter {
     }
 
     private void updateState(StorageBatch batch, long kept, BatchHeader next) {
+        if (next.garbageFrom() > Math.max(garbageFrom, next.base().entry().index())) {
+            // This batch has deleted the rest of the compacted prefix.
+            store.reclaimEntriesBefore(KeyLayout.entryKey(next.garbageFrom()));
+        }
         terms.keepTo(kept);
         if (batch.start() != null) {
             start = batch.start();

@@ -40,6 +40,12 @@ public interface OrderedStore extends AutoCloseable {
     void scan(byte[] from, byte[] to, Visitor visitor);
 
     /**
+     * Tells the store that all log entries with a key below this one are deleted, so that it can free their space. Must
+     * not block, and changes no contents. By default, does nothing.
+     */
+    default void reclaimEntriesBefore(byte[] entryKey) {}
+
+    /**
      * Why the store must not be used any longer although no write has failed, because work in the background has; null
      * if there is no reason. From then on, every write fails. May be called by any thread, also while a write is
      * blocked and after closing.

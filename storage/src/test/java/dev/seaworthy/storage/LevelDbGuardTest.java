@@ -93,6 +93,21 @@ class LevelDbGuardTest {
     }
 
     @Test
+    void newLogFilesAreLookedForAtOnceAroundAManualCompaction() throws IOException {
+        Files.createFile(directory.resolve("000005.log"));
+        assertTrue(guard.beginManualCompaction());
+        assertTrue(hasSpare("000005.log"));
+
+        Files.createFile(directory.resolve("000006.log"));
+        guard.beforeWrite(1);
+        assertTrue(hasSpare("000006.log"));
+
+        guard.endManualCompaction();
+        say("MANIFEST write: broken");
+        assertFalse(guard.beginManualCompaction());
+    }
+
+    @Test
     void filesThatLevelDbDeletesAreRemovedUnlessAnErrorCameBefore() throws IOException {
         Path obsolete = Files.createFile(directory.resolve("000005.log"));
         Path needed = Files.writeString(directory.resolve("000006.log"), "acknowledged");
