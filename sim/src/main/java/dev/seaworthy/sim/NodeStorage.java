@@ -123,12 +123,23 @@ final class NodeStorage {
         DiskSpec spec = world.scenario().disk();
         log = spec.mergeBytesMax() == null ? new UnqueuedLog(node, device) : new QueuedLog(node, device, spec);
         archive = new SnapshotArchive(blobs.open());
+        verifyNewestSnapshot();
         archive.keepOnly(restored.start() == null ? null : restored.start().snapshot());
         // Opening includes a sync, which takes no virtual time.
         disk.syncThrough(disk.written());
         blobs.syncThrough(blobs.operations());
         disk.setFull(usableBytes == 0);
         return restored;
+    }
+
+    /** Production does this while it opens the log. */
+    private void verifyNewestSnapshot() {
+        try {
+            archive.setVerified(archive.verifyNewest());
+        } catch (StoreException damaged) {
+            // If the snapshot is needed, opening it reports the failure.
+            archive.setVerified(null);
+        }
     }
 
     /** What {@link #open} has just returned, with all payloads, for the oracles and the timeline. */

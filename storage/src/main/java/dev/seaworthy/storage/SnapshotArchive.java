@@ -208,8 +208,12 @@ public final class SnapshotArchive implements AutoCloseable {
         blobs.close();
     }
 
-    /** Verifies the newest snapshot as {@link #open} does, and returns it; null if there is none. */
-    SnapshotMeta verifyNewest() {
+    /**
+     * Verifies the newest snapshot as {@link #open} does, and returns it; null if there is none.
+     *
+     * @throws StoreException if it is damaged, or the manifest of any snapshot is
+     */
+    public SnapshotMeta verifyNewest() {
         List<SnapshotMeta> snapshots = list();
         if (snapshots.isEmpty()) {
             return null;
@@ -220,7 +224,7 @@ public final class SnapshotArchive implements AutoCloseable {
     }
 
     /** Lets the next {@link #open} use a result that {@link #verifyNewest} has just returned for the same blobs. */
-    void setVerified(SnapshotMeta snapshot) {
+    public void setVerified(SnapshotMeta snapshot) {
         verified = snapshot;
     }
 

@@ -11,6 +11,7 @@ import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -49,6 +50,9 @@ public final class DurableNode {
     /** The newest instance; null while the machine is down. */
     private MonitoredDatabase instance;
 
+    /** The files that an offline tool would have read just before the last start. */
+    private FileImage offlineFiles;
+
     /** The checkpoint that was fetched last. */
     private Manifest fetched;
 
@@ -85,6 +89,8 @@ public final class DurableNode {
      */
     public DurableApplication start(boolean previousCode) {
         factory = previousCode ? workspace.code().previous() : workspace.code().current();
+        Path latest = disk.files().latest();
+        offlineFiles = Files.exists(latest) ? FileImage.read(latest) : FileImage.EMPTY;
         try {
             application =
                     workspace.openApplication(new DurablePorts(this::open, disk.files(), this::submit, new Observer()));
@@ -115,6 +121,15 @@ public final class DurableNode {
                             "INSTALLED_OTHER_FILES",
                             Sentence.node(host.id()),
                             " installs other files than those of its leader's checkpoint");
+        }
+        if (opening != Opening.OF_CHECKPOINT && !files.differences(offlineFiles).isEmpty()) {
+            workspace
+                    .sink()
+                    .report(
+                            "Checkpoint",
+                            "OFFLINE_FILES_DIFFER",
+                            Sentence.node(host.id()),
+                            " starts on other files than those that recover would have read");
         }
         instance = new MonitoredDatabase(this, reference, directory);
         switch (opening) {
