@@ -75,7 +75,10 @@ final class StoreLoad {
             @Override
             public void onNext(WatchResponse response) {
                 events += response.getEventsCount();
-                if (events >= count) {
+                if (response.getCompactRevision() != 0) {
+                    done.completeExceptionally(new IllegalStateException("the store has compacted its history for lack"
+                            + " of memory: give it a larger heap, or set SEAWORTHY_NODE_AUTO_COMPACTION_RETENTION=0"));
+                } else if (events >= count) {
                     done.complete(null);
                 }
             }
