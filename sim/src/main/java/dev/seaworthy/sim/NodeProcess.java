@@ -1,6 +1,7 @@
 package dev.seaworthy.sim;
 
 import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaExtension;
@@ -57,7 +58,7 @@ final class NodeProcess {
         this.world = world;
         this.incarnation = incarnation;
         id = node.id();
-        transport = new NodeTransport(id, world, node.monitor());
+        transport = new NodeTransport(id, world, node.monitor(), this);
         Integer slowPpm = world.scenario().replica().slowTurnsPpm();
         turns = new SlowApplyInjector(id, slowPpm == null ? 0 : slowPpm, world.draws(), this::isInStep);
         server = world.served() == null ? null : new SimServer(world.served(), id, incarnation);
@@ -172,6 +173,16 @@ final class NodeProcess {
         return replica;
     }
 
+    /** The capabilities that the restored replica announces. */
+    int capabilities() {
+        return replica.capabilities();
+    }
+
+    /** The capabilities that a peer must have now. As in production, only a server requires any. */
+    int requiredCapabilities() {
+        return server == null ? Capabilities.NONE : server.core().requiredCapabilities();
+    }
+
     StateDigest stateDigest() {
         if (node.application() != null && node.application().hosted() instanceof Digested inMemory) {
             return inMemory.digest();
@@ -220,7 +231,6 @@ final class NodeProcess {
     }
 
     void onFrame(ByteBuffer frame, boolean damaged, long number) {
-
         if (damaged) {
             damagedFrames++;
             world.network().counts().metDamage();

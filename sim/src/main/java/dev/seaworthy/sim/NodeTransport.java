@@ -19,11 +19,13 @@ final class NodeTransport implements Transport {
     private final World world;
     private final SimNetwork network;
     private final NodeMonitor monitor;
+    private final NodeProcess process;
 
-    NodeTransport(int node, World world, NodeMonitor monitor) {
+    NodeTransport(int node, World world, NodeMonitor monitor, NodeProcess process) {
         this.node = node;
         this.world = world;
         this.monitor = monitor;
+        this.process = process;
         network = world.network();
     }
 
@@ -88,7 +90,7 @@ final class NodeTransport implements Transport {
                             EventKind.FRAME,
                             to,
                             damaged ? flight | InFlightFrame.DAMAGED : flight,
-                            bytes);
+                            new FrameEnvelope(bytes, process.capabilities(), process.requiredCapabilities()));
         }
         return copies > 0;
     }

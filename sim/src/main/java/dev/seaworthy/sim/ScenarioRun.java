@@ -21,7 +21,6 @@ import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
-import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -229,7 +228,7 @@ public final class ScenarioRun {
     private boolean dispatch(int kind, int target, long argument, Object payload) {
         switch (kind) {
             case EventKind.FRAME -> {
-                return arrive(world.node(target), argument, (ByteBuffer) payload);
+                return arrive(world.node(target), argument, (FrameEnvelope) payload);
             }
             case EventKind.TIMER -> {
                 SimNode node = world.node(target);
@@ -266,8 +265,8 @@ public final class ScenarioRun {
         return true;
     }
 
-    /** A frame arrives, unless the connection it was sent over has been reset. */
-    private boolean arrive(SimNode node, long flight, ByteBuffer frame) {
+    /** A frame arrives, unless the connection it was sent over has been reset or the transport refuses the peer. */
+    private boolean arrive(SimNode node, long flight, FrameEnvelope envelope) {
         int from = InFlightFrame.from(flight);
         if (InFlightFrame.connection(flight) != world.network().connection(from, node.id())) {
             world.network().lostWithItsConnection();
@@ -275,7 +274,11 @@ public final class ScenarioRun {
             return false;
         }
         if (node.isUp()) {
-            node.process().onFrame(frame, InFlightFrame.isDamaged(flight), InFlightFrame.number(flight));
+            if (!envelope.isCompatibleWith(node.process())) {
+                world.emit(() -> new MessageEvent.Incompatible(from, node.id()));
+                return false;
+            }
+            node.process().onFrame(envelope.frame(), InFlightFrame.isDamaged(flight), InFlightFrame.number(flight));
         }
         return true;
     }
@@ -284,7 +287,7 @@ public final class ScenarioRun {
         // A frame is identified by its checksum, which follows its length.
         // Those of an application may depend on the files of a native database, which differ between runs.
         return kind == EventKind.FRAME && world.application() == null
-                ? ((ByteBuffer) queue.payload()).getInt(Integer.BYTES)
+                ? ((FrameEnvelope) queue.payload()).frame().getInt(Integer.BYTES)
                 : queue.argument();
     }
 

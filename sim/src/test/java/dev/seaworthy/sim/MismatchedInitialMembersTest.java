@@ -12,7 +12,6 @@ import dev.seaworthy.sim.kernel.EventQueue;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -36,7 +35,7 @@ class MismatchedInitialMembersTest {
                 case EventKind.FRAME ->
                     node.process()
                             .onFrame(
-                                    (ByteBuffer) queue.payload(),
+                                    ((FrameEnvelope) queue.payload()).frame(),
                                     InFlightFrame.isDamaged(queue.argument()),
                                     InFlightFrame.number(queue.argument()));
                 case EventKind.TIMER -> node.process().onTimer(queue.argument());

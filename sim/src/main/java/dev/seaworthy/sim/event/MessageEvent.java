@@ -113,6 +113,19 @@ public sealed interface MessageEvent extends RunEvent {
         }
     }
 
+    /** The transport drops a frame, because one side lacks capabilities that the other's state requires. */
+    record Incompatible(int from, int to) implements MessageEvent {
+        @Override
+        public String place() {
+            return "net";
+        }
+
+        @Override
+        public String line() {
+            return "drops what n" + from + " sent to n" + to + ": one runs a release too old for the other's state";
+        }
+    }
+
     /** A frame reaches a node, which handles it next. */
     record Arrived(int node, long frame) implements MessageEvent, NodeEvent {
         @Override

@@ -1,0 +1,18 @@
+package dev.seaworthy.sim;
+
+import dev.seaworthy.engine.core.Capabilities;
+import java.nio.ByteBuffer;
+
+/**
+ * A frame in flight, with what a transport in production knows about its sender from the handshake or the envelope.
+ *
+ * @param capabilities those that the sender announces
+ * @param required those that the sender required of its peers when it sent the frame
+ */
+record FrameEnvelope(ByteBuffer frame, int capabilities, int required) {
+    /** The rule of production's transports: each side must have the capabilities that the other's state requires. */
+    boolean isCompatibleWith(NodeProcess receiver) {
+        return Capabilities.have(capabilities, receiver.requiredCapabilities())
+                && Capabilities.have(receiver.capabilities(), required);
+    }
+}
