@@ -1,5 +1,8 @@
 package dev.seaworthy.engine.core;
 
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
 /**
  * The consensus logic of one replica, without clocks, threads, I/O or payload bytes.
  *
@@ -246,6 +249,29 @@ public final class RaftCore {
             transfers.leaveFullDisk(leader);
         }
         finish();
+    }
+
+    /**
+     * Counts the heartbeats of other hosts as those of their members. A follower treats them as contact with its
+     * leader, whose host must report when it no longer leads. A leader treats them as replies, and skips its next
+     * heartbeat.
+     *
+     * @param contactNanos when a member's host was last heard from, on this replica's clock
+     */
+    public void onHostContact(long nowNanos, ToLongFunction<Member> contactNanos) {
+        if (!refusesEvents(nowNanos)) {
+            Quiescence.onHostContact(state, contactNanos);
+        }
+    }
+
+    /**
+     * Whether {@link #onHostContact} can replace this replica's timers: a follower knows its leader and awaits no read;
+     * a leader has nothing pending and a reachable quorum, and every reachable member is up to date.
+     *
+     * @param rollCall a number from {@link #onRollCall} that these members must have answered, or 0
+     */
+    public boolean isIdle(Predicate<Member> reachable, long rollCall) {
+        return !state.halted && Quiescence.isIdle(state, reachable, rollCall);
     }
 
     /** The host has no more events for the moment: sends what is due. */

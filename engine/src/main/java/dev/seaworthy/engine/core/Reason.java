@@ -90,7 +90,11 @@ public enum Reason {
     /** Backpressure: too many requests are waiting at this node. Wait and retry. */
     OVERLOADED("too many requests are already waiting"),
     /** The node has been stopped or is stopping, as requested; {@link #HALTED} means that it ended by itself. */
-    STOPPED("the node has stopped");
+    STOPPED("the node has stopped"),
+    /** This host knows no group with the id. It may not have learned of a new one yet: check the id, or retry. */
+    UNKNOWN_GROUP("this host knows no such group"),
+    /** The group was deleted. A retry would be refused, too. */
+    GROUP_DELETED("the group was deleted");
 
     private final String sentence;
 

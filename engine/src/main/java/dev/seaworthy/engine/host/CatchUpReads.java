@@ -59,6 +59,9 @@ final class CatchUpReads {
     }
 
     void send(Effect.SendChunk effect) {
+        if (!ports.transport().admitsChunk(effect.header().to(), effect.bytes())) {
+            return;
+        }
         chunks.add(effect.header());
         ports.snapshots().read(effect.header().snapshot(), effect.header().offset(), effect.bytes());
     }

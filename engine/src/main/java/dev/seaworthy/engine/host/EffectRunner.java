@@ -41,6 +41,7 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
     private long leaderTimeNanos;
 
     private long leaderSinceNanos;
+    private Effect.Halt haltCause;
 
     EffectRunner(Ports ports, RaftCore core, Parts parts) {
         this.ports = ports;
@@ -238,6 +239,12 @@ final class EffectRunner implements Consumer<Effect>, Effect.Handler {
     @Override
     public void halt(Effect.Halt effect) {
         // The replica ends all requests at the end of its run.
+        haltCause = effect;
+    }
+
+    /** Null until the core has halted. */
+    Effect.Halt haltCause() {
+        return haltCause;
     }
 
     private void append(LogEntry entry, long ioSeq) {

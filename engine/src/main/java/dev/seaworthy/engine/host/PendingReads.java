@@ -15,6 +15,9 @@ import java.util.PriorityQueue;
  * that arrive before the same flush share one read of the core.
  */
 final class PendingReads {
+    /** The query, recognized by its identity, of a read that does not call the state machine. */
+    static final byte[] BARRIER = new byte[0];
+
     /** A query and its caller's listener. */
     record Read(byte[] query, ReadOutcome.Listener listener) {}
 
@@ -120,7 +123,9 @@ final class PendingReads {
         }
         for (int done = 0; !ready.isEmpty() && budget.mayAnswer(done); done++) {
             Read read = ready.remove();
-            if (!external.query(read.query(), read.listener())) {
+            if (read.query() == BARRIER) {
+                read.listener().onOutcome(new ReadOutcome.Answered(appliedIndex, BARRIER));
+            } else if (!external.query(read.query(), read.listener())) {
                 answer(read, appliedIndex, stateMachine);
             }
         }

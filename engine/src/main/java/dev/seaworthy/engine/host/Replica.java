@@ -3,6 +3,7 @@ package dev.seaworthy.engine.host;
 import dev.seaworthy.engine.core.Admission;
 import dev.seaworthy.engine.core.CoreStart;
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.MembershipChange;
@@ -44,6 +45,7 @@ public final class Replica {
     private final InputHandler inputs;
     private final List<ReplicaExtension> extensions;
     private final ExtensionHost host;
+    private final EffectRunner.Parts parts;
     private final EffectRunner effects;
     private final RequestedChanges changes;
 
@@ -83,8 +85,7 @@ public final class Replica {
         core.reportProbesTo(ports.observer()::onProbe);
         CatchUpReads catchUp = new CatchUpReads(ports, outbox, core, logReads);
         changes = new RequestedChanges(core, ports.observer(), waiting.changes());
-        EffectRunner.Parts parts =
-                new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting, logReads, changes);
+        parts = new EffectRunner.Parts(log, batch, outbox, catchUp, applier, waiting, logReads, changes);
         effects = new EffectRunner(ports, core, parts);
         applyLoop = new ApplyLoop(options, ports, core, parts);
         inputs = new InputHandler(this, ports, options.core().limits(), effects, parts);
@@ -94,11 +95,15 @@ public final class Replica {
 
     /** Starts the replica. Must be called once, before {@link #run}. */
     public void start(long now) {
+        begin(now);
+        run(now);
+    }
+
+    void begin(long now) {
         nowNanos = now;
         extensions.forEach(extension -> extension.start(host));
         core.onStart(now);
         carryOut();
-        run(now);
     }
 
     /** Receives one whole frame from another replica. The frame must not be changed afterwards. */
@@ -265,10 +270,14 @@ public final class Replica {
 
     /** The latest time at which to call {@link #run}, in nanoseconds; {@link Long#MAX_VALUE} for never. */
     public long nextDeadlineNanos() {
+        return deadlineWith(core.nextDeadlineNanos());
+    }
+
+    long deadlineWith(long coreNanos) {
         boolean behind = !core.isHalted() && applyLoop.hasWork();
         long hostNanos = core.isHalted() ? Long.MAX_VALUE : hostDeadlineNanos();
         // A listener may have made a request during the last run.
-        return behind || !inbox.isEmpty() ? nowNanos : Math.min(core.nextDeadlineNanos(), hostNanos);
+        return behind || !inbox.isEmpty() ? nowNanos : Math.min(coreNanos, hostNanos);
     }
 
     private long hostDeadlineNanos() {
@@ -307,6 +316,14 @@ public final class Replica {
     /** Number of frames refused as malformed. */
     public long refusedFrames() {
         return inputs.refusedFrames();
+    }
+
+    EffectRunner.Parts parts() {
+        return parts;
+    }
+
+    Effect.Halt haltCause() {
+        return effects.haltCause();
     }
 
     long nowNanos() {

@@ -35,6 +35,10 @@ final class RequestedChanges {
         }
     }
 
+    boolean isEmpty() {
+        return requested.isEmpty();
+    }
+
     /** Passes the waiting changes to the core again. To be called in every run. */
     void admit(long nowNanos) {
         requested.removeIf(next -> isDecided(nowNanos, next));

@@ -16,4 +16,12 @@ public interface Transport {
      *     should be written without copying
      */
     void send(Member to, ByteBuffer[] frame);
+
+    /**
+     * Whether a snapshot chunk of so many bytes may be read and sent now, for rate limiting. After a refusal, the
+     * replica asks again with its next heartbeat.
+     */
+    default boolean admitsChunk(Member to, int bytes) {
+        return true;
+    }
 }

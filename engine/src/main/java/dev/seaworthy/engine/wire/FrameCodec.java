@@ -129,6 +129,11 @@ public final class FrameCodec {
         return LENGTH_BYTES + following;
     }
 
+    /** Whether a frame, or its first buffer, says that it is an AppendEntriesReply. */
+    public static boolean isAppendReply(ByteBuffer first) {
+        return first.get(first.position() + TYPE_AT) == APPEND_ENTRIES_REPLY;
+    }
+
     /** Whether a frame carries a chunk of a snapshot, given the first of the buffers from {@link #encode}. */
     public static boolean isSnapshotChunk(ByteBuffer first) {
         return first.get(first.position() + TYPE_AT) == INSTALL_SNAPSHOT;

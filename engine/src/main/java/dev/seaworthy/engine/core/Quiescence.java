@@ -1,0 +1,49 @@
+package dev.seaworthy.engine.core;
+
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * Lets the heartbeats between two hosts stand in for those of the groups that they share. They only postpone timeouts:
+ * they confirm no read, renew no lease and acknowledge no entry, so safety does not depend on them.
+ */
+final class Quiescence {
+    private Quiescence() {}
+
+    static void onHostContact(CoreState state, ToLongFunction<Member> contactNanos) {
+        if (state.role instanceof Leader leader) {
+            for (Progress peer : leader.peers()) {
+                peer.onReply(contactNanos.applyAsLong(peer.member()), 0, Long.MIN_VALUE);
+            }
+            leader.heartbeatDeadlineNanos = state.nowNanos + state.limits().heartbeatNanos();
+        } else if (state.role.leader() != null) {
+            long nanos = contactNanos.applyAsLong(state.role.leader());
+            long promisedUntilNanos = nanos + state.limits().electionTimeoutMinNanos();
+            if (promisedUntilNanos > state.promisedUntilNanos) {
+                state.promisedUntilNanos = promisedUntilNanos;
+                state.electionDeadlineNanos = nanos + state.drawElectionTimeoutNanos();
+            }
+        }
+    }
+
+    static boolean isIdle(CoreState state, Predicate<Member> reachable, long rollCall) {
+        if (!(state.role instanceof Leader leader)) {
+            return state.role.leader() != null && state.askedReads.pending() == 0;
+        }
+        long lastIndex = state.log.lastIndex();
+        if (state.commitIndex < lastIndex
+                || state.durability.durableIndex() < lastIndex
+                || state.disk != DiskCondition.OK
+                || leader.transfer() != null
+                || !leader.reads().isEmpty()) {
+            return false;
+        }
+        for (Progress peer : leader.peers()) {
+            boolean upToDate = peer.matchIndex() == lastIndex && peer.mayVote() && peer.readSequence() >= rollCall;
+            if (!upToDate && reachable.test(peer.member())) {
+                return false;
+            }
+        }
+        return Quorum.reached(state.configuration(), it -> it.equals(state.self()) || reachable.test(it) ? 1 : 0) == 1;
+    }
+}

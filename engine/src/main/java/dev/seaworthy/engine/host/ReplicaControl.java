@@ -1,0 +1,72 @@
+package dev.seaworthy.engine.host;
+
+import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.RaftCore;
+
+/**
+ * What a host of many groups needs of each replica, beyond its inputs. Not thread safe, and not part of the supported
+ * API.
+ */
+public final class ReplicaControl {
+    private final Replica replica;
+    private final RaftCore core;
+
+    /** Controls this replica. */
+    public ReplicaControl(Replica replica) {
+        this.replica = replica;
+        core = replica.core();
+    }
+
+    /** Like {@link Replica#start}, but leaves the first run to the caller. */
+    public void start(long now) {
+        replica.begin(now);
+    }
+
+    /** Queues a task for the next run. It is dropped if the replica has halted. */
+    public void execute(Runnable task) {
+        replica.execute(task);
+    }
+
+    /** Like a linearizable read that does not call the state machine. The answer is empty. */
+    public void readBarrier(ReadOutcome.Listener listener) {
+        replica.read(PendingReads.BARRIER, listener);
+    }
+
+    /** Like {@link Replica#nextDeadlineNanos}, without the heartbeats and timeouts of the core. */
+    public long deadlineWhileIdleNanos() {
+        return replica.deadlineWith(Long.MAX_VALUE);
+    }
+
+    /** Whether a membership change waits for its roll call, and so for the core's timers. */
+    public boolean awaitsRollCall() {
+        return !replica.parts().changes().isEmpty();
+    }
+
+    /**
+     * Evicts entries from memory. Entries that are not yet committed and durable always stay.
+     *
+     * @param bytesMax how many payload bytes may stay
+     * @param keepsApplied whether applied entries may stay, for followers that lack them
+     * @return whether any entry stays
+     */
+    public boolean trimLogCache(long bytesMax, boolean keepsApplied) {
+        LogCache log = replica.parts().log();
+        if (!keepsApplied) {
+            log.compactTo(Math.min(replica.appliedIndex(), core.durableIndex()));
+        }
+        log.evict(Math.min(core.commitIndex(), core.durableIndex()), bytesMax);
+        return log.firstIndex() <= log.lastIndex();
+    }
+
+    /** Halts the replica before it handles any further input, and ends all its requests. */
+    public void halt(long now, HaltCode code, String evidence) {
+        core.onFailure(now, code, evidence);
+        replica.run(now);
+    }
+
+    /** Why the replica has halted; null if it has not. */
+    public Effect.Halt haltCause() {
+        return replica.haltCause();
+    }
+}
