@@ -61,27 +61,19 @@ class DependencyRulesTest {
             entry("bench", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "cli")));
 
     /** What each package of the engine, with the packages below it, may use of the engine. */
-    private static final Map<String, Set<String>> ENGINE = Map.of(
-            "core",
-            Set.of(),
-            "entry",
-            Set.of("core"),
-            "formation",
-            Set.of("core"),
-            "wire",
-            Set.of("core", "entry"),
-            "host",
-            Set.of("core", "entry", "wire"),
-            "session",
-            Set.of("core", "entry", "host"),
-            "machine",
-            Set.of("host"),
-            "application",
-            Set.of("core", "entry", "host", "session", "machine"),
-            "durable",
-            Set.of("core", "entry", "host", "session", "machine", "application"),
-            "trace",
-            Set.of("core", "entry", "host"));
+    private static final Map<String, Set<String>> ENGINE = Map.ofEntries(
+            entry("core", Set.of()),
+            entry("entry", Set.of("core")),
+            entry("formation", Set.of("core")),
+            entry("wire", Set.of("core", "entry")),
+            entry("host", Set.of("core", "entry", "wire")),
+            entry("session", Set.of("core", "entry", "host")),
+            entry("machine", Set.of("host")),
+            entry("application", Set.of("core", "entry", "host", "session", "machine")),
+            entry("durable", Set.of("core", "entry", "host", "session", "machine", "application")),
+            entry("catalog", Set.of("core", "entry", "host")),
+            entry("group", Set.of("core", "entry", "wire", "host", "catalog")),
+            entry("trace", Set.of("core", "entry", "host")));
 
     /** What each package of the command may use of the command; the entry point uses all, and none uses it. */
     private static final Map<String, Set<String>> COMMAND = Map.ofEntries(

@@ -1,0 +1,97 @@
+package dev.seaworthy.engine.catalog;
+
+import dev.seaworthy.engine.core.Member;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+
+/** A change of the catalog. Limits are part of the commands, so that all hosts apply the same ones. */
+public sealed interface CatalogCommand {
+    /** The group that it concerns. */
+    long groupId();
+
+    /** Writes a letter for the kind, then the fields. */
+    void writeTo(DataOutputStream out) throws IOException;
+
+    /** Creates a group with one voter on each host. */
+    record Create(long groupId, List<Member> hosts, int groupsPerHostMax) implements CatalogCommand {
+        public Create {
+            requireValid(groupId, hosts.stream().map(Member::nodeId).toList());
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeByte('C');
+            writePlacement(out, groupId, hosts, groupsPerHostMax);
+        }
+    }
+
+    /** Begins to move a group to these hosts, in place of any move in progress. */
+    record Move(long groupId, List<Member> hosts, int groupsPerHostMax) implements CatalogCommand {
+        public Move {
+            requireValid(groupId, hosts.stream().map(Member::nodeId).toList());
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeByte('M');
+            writePlacement(out, groupId, hosts, groupsPerHostMax);
+        }
+    }
+
+    /** Ends the move of this {@link GroupPlacement#version}, unless a later one has replaced it. */
+    record FinishMove(long groupId, long version) implements CatalogCommand {
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeByte('F');
+            out.writeLong(groupId);
+            out.writeLong(version);
+        }
+    }
+
+    /** Deletes a group for good. */
+    record Delete(long groupId) implements CatalogCommand {
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeByte('D');
+            out.writeLong(groupId);
+        }
+    }
+
+    /**
+     * Checks the arguments with which a group is placed.
+     *
+     * @throws IllegalArgumentException if they are not valid
+     */
+    static void requireValid(long groupId, List<Long> nodeIds) {
+        if (groupId <= GroupCatalog.GROUP_ID) {
+            throw new IllegalArgumentException("a group id is at least 1, not " + groupId);
+        }
+        if (nodeIds.isEmpty()
+                || nodeIds.size() > GroupPlacement.HOSTS_MAX
+                || nodeIds.stream().distinct().count() < nodeIds.size()) {
+            throw new IllegalArgumentException("group " + groupId + " needs 1 to " + GroupPlacement.HOSTS_MAX
+                    + " different hosts, not " + nodeIds);
+        }
+    }
+
+    /** The inverse of {@link #writeTo}. */
+    static CatalogCommand read(DataInputStream in) throws IOException {
+        int kind = in.readUnsignedByte();
+        return switch (kind) {
+            case 'C' -> new Create(in.readLong(), MemberCodec.readList(in), in.readInt());
+            case 'M' -> new Move(in.readLong(), MemberCodec.readList(in), in.readInt());
+            case 'F' -> new FinishMove(in.readLong(), in.readLong());
+            case 'D' -> new Delete(in.readLong());
+            default -> throw new IOException("a catalog command of the unknown kind " + kind);
+        };
+    }
+
+    private static void writePlacement(DataOutputStream out, long groupId, List<Member> hosts, int groupsPerHostMax)
+            throws IOException {
+        out.writeLong(groupId);
+        MemberCodec.write(out, hosts);
+        out.writeInt(groupsPerHostMax);
+    }
+}

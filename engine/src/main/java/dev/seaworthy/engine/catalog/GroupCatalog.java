@@ -1,0 +1,216 @@
+package dev.seaworthy.engine.catalog;
+
+import dev.seaworthy.engine.catalog.GroupOutcome.Cause;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
+
+/** The state machine of the catalog. Not thread safe, and not part of the supported API. */
+public final class GroupCatalog implements StateMachine {
+    /** The id of the group that replicates the catalog. */
+    public static final long GROUP_ID = 0;
+
+    private static final int SNAPSHOT_FORMAT = 1;
+    private static final byte[] NOTHING = {};
+
+    /**
+     * A host's last batch.
+     *
+     * @param results for each command, 0 if it was executed, otherwise the code of its {@link Cause}
+     */
+    private record LastBatch(long boot, long sequence, byte[] results) {}
+
+    private final LongConsumer changed;
+    private final TreeMap<Long, GroupPlacement> groups = new TreeMap<>();
+    private final TreeSet<Long> deleted = new TreeSet<>();
+    private final TreeMap<Member, LastBatch> lastBatches = new TreeMap<>();
+    private final TreeMap<Member, Integer> replicaCounts = new TreeMap<>();
+    private long version;
+
+    /** @param changed gets the id of each group whose placement may have changed */
+    public GroupCatalog(LongConsumer changed) {
+        this.changed = changed;
+    }
+
+    /** The number of commands that have changed the catalog. */
+    public long version() {
+        return version;
+    }
+
+    /** Where a group is placed; null if it does not exist. */
+    public GroupPlacement placement(long groupId) {
+        return groups.get(groupId);
+    }
+
+    /** A view of the groups with an id above this one, in ascending order. */
+    public Collection<GroupPlacement> placementsAfter(long groupId) {
+        return Collections.unmodifiableCollection(groups.tailMap(groupId, false).values());
+    }
+
+    /** Whether the group has existed, and was deleted. */
+    public boolean isDeleted(long groupId) {
+        return deleted.contains(groupId);
+    }
+
+    /** The outcomes of a batch's commands; null unless it is the last one of its host that was executed. */
+    public List<GroupOutcome> outcomes(CatalogBatch batch) {
+        LastBatch last = lastBatches.get(batch.host());
+        if (last == null || last.boot() != batch.boot() || last.sequence() != batch.sequence()) {
+            return null;
+        }
+        List<GroupOutcome> outcomes = new ArrayList<>();
+        for (int i = 0; i < last.results().length; i++) {
+            byte result = last.results()[i];
+            long groupId = batch.commands().get(i).groupId();
+            outcomes.add(result == 0 ? new GroupOutcome.Done() : new GroupOutcome.Refused(groupId, Cause.of(result)));
+        }
+        return outcomes;
+    }
+
+    @Override
+    public byte[] apply(long index, long timeNanos, byte[] command) {
+        CatalogBatch batch = CatalogBatch.decode(command);
+        LastBatch last = lastBatches.get(batch.host());
+        if (last == null
+                || batch.boot() > last.boot()
+                || batch.boot() == last.boot() && batch.sequence() > last.sequence()) {
+            byte[] results = new byte[batch.commands().size()];
+            for (int i = 0; i < results.length; i++) {
+                Cause refusal = execute(batch.commands().get(i));
+                results[i] = refusal == null ? 0 : refusal.code;
+            }
+            lastBatches.put(batch.host(), new LastBatch(batch.boot(), batch.sequence(), results));
+        }
+        return NOTHING;
+    }
+
+    /** Returns why the command is refused; null if it is not. */
+    private Cause execute(CatalogCommand command) {
+        long groupId = command.groupId();
+        GroupPlacement current = groups.get(groupId);
+        if (deleted.contains(groupId)) {
+            return Cause.GROUP_DELETED;
+        } else if (command instanceof CatalogCommand.Create create) {
+            return current != null
+                    ? Cause.DUPLICATE_GROUP
+                    : place(GroupPlacement.created(groupId, version + 1, create.hosts()), create.groupsPerHostMax());
+        } else if (current == null) {
+            return Cause.UNKNOWN_GROUP;
+        } else if (command instanceof CatalogCommand.Move move) {
+            return place(current.movedTo(move.hosts(), version + 1), move.groupsPerHostMax());
+        } else if (command instanceof CatalogCommand.FinishMove finish) {
+            if (current.moving() && current.version() == finish.version()) {
+                replace(groupId, current.finished());
+            }
+        } else {
+            deleted.add(groupId);
+            replace(groupId, null);
+        }
+        return null;
+    }
+
+    private Cause place(GroupPlacement next, int groupsPerHostMax) {
+        for (GroupPlacement.Assignment replica : next.replicas()) {
+            boolean isNew = replica.replicaId() == next.version();
+            if (isNew && replicaCounts.getOrDefault(replica.host(), 0) >= groupsPerHostMax) {
+                return Cause.TOO_MANY_GROUPS;
+            }
+        }
+        replace(next.groupId(), next);
+        return null;
+    }
+
+    /** @param next null to remove the group */
+    private void replace(long groupId, GroupPlacement next) {
+        version++;
+        count(next == null ? groups.remove(groupId) : groups.put(groupId, next), -1);
+        count(next, 1);
+        changed.accept(groupId);
+    }
+
+    private void count(GroupPlacement placement, int difference) {
+        if (placement != null) {
+            placement.replicas().forEach(replica -> replicaCounts.merge(replica.host(), difference, Integer::sum));
+        }
+    }
+
+    /** The catalog is read through its methods, so every query fails. */
+    @Override
+    public byte[] query(byte[] query) {
+        throw new UnsupportedOperationException("the catalog answers no queries");
+    }
+
+    @Override
+    public SnapshotView snapshot() {
+        long capturedVersion = version;
+        List<GroupPlacement> placements = List.copyOf(groups.values());
+        List<Long> tombstones = List.copyOf(deleted);
+        Map<Member, LastBatch> batches = new TreeMap<>(lastBatches);
+        return stream -> {
+            DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
+            out.writeByte(SNAPSHOT_FORMAT);
+            out.writeLong(capturedVersion);
+            out.writeInt(placements.size());
+            for (GroupPlacement placement : placements) {
+                placement.writeTo(out);
+            }
+            out.writeInt(tombstones.size());
+            for (long groupId : tombstones) {
+                out.writeLong(groupId);
+            }
+            out.writeInt(batches.size());
+            for (Map.Entry<Member, LastBatch> batch : batches.entrySet()) {
+                MemberCodec.write(out, batch.getKey());
+                out.writeLong(batch.getValue().boot());
+                out.writeLong(batch.getValue().sequence());
+                Encodable.writeBytes(out, batch.getValue().results());
+            }
+            out.flush();
+        };
+    }
+
+    /** A failure leaves the state incomplete. That is harmless, because the host then stops. */
+    @Override
+    public void restore(InputStream stream) throws IOException {
+        DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
+        int format = in.readUnsignedByte();
+        if (format != SNAPSHOT_FORMAT) {
+            throw new IllegalArgumentException(
+                    "the catalog's snapshot has format " + format + ": run the newer release that wrote it");
+        }
+        groups.clear();
+        deleted.clear();
+        lastBatches.clear();
+        replicaCounts.clear();
+        version = in.readLong();
+        for (int left = in.readInt(); left > 0; left--) {
+            GroupPlacement placement = GroupPlacement.read(in);
+            groups.put(placement.groupId(), placement);
+            count(placement, 1);
+            changed.accept(placement.groupId());
+        }
+        for (int left = in.readInt(); left > 0; left--) {
+            long groupId = in.readLong();
+            deleted.add(groupId);
+            changed.accept(groupId);
+        }
+        for (int left = in.readInt(); left > 0; left--) {
+            lastBatches.put(MemberCodec.read(in), new LastBatch(in.readLong(), in.readLong(), Encodable.readBytes(in)));
+        }
+    }
+}

@@ -1,0 +1,314 @@
+package dev.seaworthy.engine.group;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.CoreOptions;
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.InternalLimits;
+import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.host.Ports;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaControl;
+import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.host.ReplicaOptions;
+import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.engine.host.WorkBudget;
+import dev.seaworthy.engine.wire.FrameCodec;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/**
+ * One replica in a host: opens it in its first turn, runs it, and contains its failures. It is first waiting for its
+ * storage, then running, and finally halted or stopped.
+ */
+final class Group implements Transport {
+    /** So much log makes a snapshot due, however few entries it has. */
+    private static final long SNAPSHOT_LOG_BYTES = 64L << 20;
+
+    private static final InternalLimits INTERNAL_LIMITS = new InternalLimits(8L << 20, 256, 1024);
+
+    /** Followers of the catalog learn of a commit after this part of a heartbeat, because requests wait for that. */
+    private static final int CATALOG_COMMIT_DELAY_DIVISOR = 50;
+
+    final ReplicaId id;
+
+    // Owned by GroupScheduler.
+    boolean queued;
+    long timerNanos = Long.MAX_VALUE;
+
+    /** The bytes of its pending requests. Owned by {@link GroupRequests}. */
+    long requestBytes;
+
+    /** Before this time, its leadership is not transferred for the sake of balance. */
+    long pinnedUntilNanos;
+
+    private final HostContext host;
+    private final GroupApplication.Factory factory;
+
+    /** Not null only while the replica waits to be opened. */
+    private HostStorage.Stored stored;
+
+    /** Null unless the replica is running. */
+    private Replica replica;
+
+    private ReplicaControl control;
+    private GroupLiveness liveness;
+    private GroupApplication application;
+    private HostStorage.ReplicaStores stores;
+    private DiskCondition disk = DiskCondition.OK;
+    private long leaderId;
+    private long leaderTerm;
+    private boolean caches;
+    private boolean halted;
+    private boolean stopped;
+    private String detail = "";
+
+    Group(HostContext host, ReplicaId id, GroupApplication.Factory factory) {
+        this.host = host;
+        this.id = id;
+        this.factory = factory;
+    }
+
+    long groupId() {
+        return id.groupId();
+    }
+
+    boolean isRunning() {
+        return replica != null;
+    }
+
+    boolean isHalted() {
+        return halted;
+    }
+
+    boolean leads() {
+        return leaderId == host.self.nodeId();
+    }
+
+    /** The leader as of the last turn; 0 if unknown. */
+    long leaderId() {
+        return leaderId;
+    }
+
+    boolean isQuiet() {
+        return replica != null && liveness.isQuiet();
+    }
+
+    /** Why it has halted, or what was wrong with its data; empty otherwise. */
+    String detail() {
+        return detail;
+    }
+
+    /** The core of a running replica. */
+    RaftCore core() {
+        return replica.core();
+    }
+
+    /** The last entry that a running replica has applied. */
+    long appliedIndex() {
+        return replica.appliedIndex();
+    }
+
+    /** Returns a running replica, to give it an input, and schedules its turn. */
+    Replica input() {
+        reportDisk();
+        host.groups.markReady(this);
+        return replica;
+    }
+
+    /** The same for the inputs of {@link ReplicaControl}. */
+    ReplicaControl control() {
+        input();
+        return control;
+    }
+
+    /** The condition is passed on only when it matters, so that a change does not wake thousands of groups. */
+    private void reportDisk() {
+        DiskCondition condition = stores.condition();
+        if (condition != disk) {
+            disk = condition;
+            replica.diskCondition(condition);
+        }
+    }
+
+    private void post(Consumer<Replica> input) {
+        if (replica != null) {
+            input.accept(input());
+        }
+    }
+
+    void onStored(HostStorage.Stored found) {
+        if (!stopped) {
+            stored = found;
+            host.groups.markReady(this);
+        }
+    }
+
+    /** @param claimant the sender, if its claim of leadership can be relied on; otherwise null */
+    void receive(Bundle.Frame frame, PeerProcess claimant) {
+        if (replica == null) {
+            return;
+        }
+        if (claimant != null && frame.leaderTerm() != 0) {
+            liveness.onClaim(claimant, frame.leaderTerm());
+        }
+        // A late reply must not wake a leader, or a slow link would keep it awake for good.
+        if (!FrameCodec.isAppendReply(frame.parts()[0])) {
+            liveness.wake();
+        }
+        input().receive(frame.parts()[0]);
+    }
+
+    void onResigned(PeerProcess process, long term) {
+        runIf(replica != null && liveness.onResigned(process, term));
+    }
+
+    void onPeerDown(PeerProcess process) {
+        runIf(replica != null && liveness.onPeerDown(process));
+    }
+
+    void onPeerReturned(PeerProcess process) {
+        if (leads() && core().configuration().members().stream().anyMatch(it -> it.nodeId() == process.nodeId())) {
+            runIf(liveness.wake());
+        }
+    }
+
+    private void runIf(boolean needed) {
+        if (needed) {
+            host.groups.markReady(this);
+        }
+    }
+
+    @Override
+    public void send(Member to, ByteBuffer[] frame) {
+        host.peers.send(to.nodeId(), new Bundle.Frame(groupId(), liveness.claim(), frame));
+    }
+
+    @Override
+    public boolean admitsChunk(Member to, int bytes) {
+        if (!host.peers.isUp(to)) {
+            return false;
+        }
+        boolean admitted = host.throttle.admits(groupId(), to.nodeId(), bytes, host.now);
+        if (!admitted) {
+            host.probe(HostProbe.CHUNK_THROTTLED);
+        }
+        return admitted;
+    }
+
+    /** Gives the replica its turn. Returns when it needs the next one; {@link Long#MAX_VALUE} for never. */
+    long run(WorkBudget budget) {
+        try {
+            if (stored != null) {
+                open();
+            }
+            return replica == null ? Long.MAX_VALUE : runReplica(budget);
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+            halt(HaltCode.STATE_MACHINE_FAILED, (replica == null ? "it cannot be opened: " : "it has thrown ") + e);
+            return Long.MAX_VALUE;
+        }
+    }
+
+    private long runReplica(WorkBudget budget) {
+        reportDisk();
+        liveness.beforeRun();
+        replica.run(host.now, budget);
+        if (core().isHalted()) {
+            halt(control.haltCause().code(), control.haltCause().evidence());
+            return Long.MAX_VALUE;
+        }
+        liveness.afterRun();
+        noteLeader(core().leaderId(), core().term());
+        boolean quiet = liveness.isQuiet();
+        long cacheBytes = host.options.memoryPartBytes() / (host.cachingGroups + (caches ? 0 : 1));
+        setCaches(control.trimLogCache(cacheBytes, core().role() == RoleName.LEADER && !quiet));
+        return quiet ? control.deadlineWhileIdleNanos() : replica.nextDeadlineNanos();
+    }
+
+    private void open() {
+        HostStorage.Stored found = stored;
+        stored = null;
+        ReplicaObserver observer = host.ports.observer().onOpening(found);
+        detail = found.evidence().isEmpty() ? "" : found.verdict() + ": " + found.evidence();
+        if (found.restored() == null) {
+            halt(HaltCode.STORAGE_FAILED, detail);
+            return;
+        }
+        stores = host.ports.storage().attach(id, this::post);
+        application = factory.open(id, task -> post(it -> control.execute(task)));
+        Ports ports = new Ports(stores.log(), stores.snapshots(), this, application.stateMachine(), observer);
+        Replica opened = new Replica(options(), ports, found.restored(), application.extensions());
+        control = new ReplicaControl(opened);
+        liveness = new GroupLiveness(host, groupId(), opened.core(), control);
+        replica = opened;
+        host.ports.observer().onOpened(id, replica);
+        control.start(host.now);
+    }
+
+    private ReplicaOptions options() {
+        Limits limits = host.options.limits();
+        if (groupId() == GroupCatalog.GROUP_ID) {
+            limits = limits.withEntryBytesMax(Limits.DEFAULT.entryBytesMax())
+                    .withCommitDelayNanos(limits.heartbeatNanos() / CATALOG_COMMIT_DELAY_DIVISOR);
+        }
+        int capabilities = Capabilities.ALL | application.capabilities();
+        CoreOptions core =
+                new CoreOptions(id.member(), limits, host.nextSeed(), 0, null, capabilities, INTERNAL_LIMITS);
+        long cacheBytesMax = Math.min(host.options.memoryPartBytes(), 2 * limits.inflightBytesMax());
+        return new ReplicaOptions(core, host.options.snapshotEntries(), cacheBytesMax, SNAPSHOT_LOG_BYTES);
+    }
+
+    private void noteLeader(long nodeId, long term) {
+        if (nodeId == leaderId && (nodeId == 0 || term == leaderTerm)) {
+            return;
+        }
+        int counted = groupId() == GroupCatalog.GROUP_ID ? 0 : 1;
+        host.leaders -= leads() ? counted : 0;
+        leaderId = nodeId;
+        leaderTerm = term;
+        host.leaders += leads() ? counted : 0;
+        pinnedUntilNanos = host.now + host.options.limits().electionTimeoutMaxNanos();
+        host.ports.observer().onLeaderChanged(id, nodeId, term);
+    }
+
+    private void setCaches(boolean now) {
+        host.cachingGroups += (now ? 1 : 0) - (caches ? 1 : 0);
+        caches = now;
+    }
+
+    private void halt(HaltCode code, String evidence) {
+        halted = true;
+        detail = evidence;
+        end(code, evidence);
+        host.ports.observer().onHalted(id, code, evidence);
+    }
+
+    /** Stops the replica for good, and ends its requests. */
+    void stop() {
+        stopped = true;
+        stored = null;
+        end(HaltCode.CONTRACT_BROKEN, "its host has stopped it");
+    }
+
+    private void end(HaltCode code, String evidence) {
+        if (replica != null) {
+            // First, so that the listeners of its requests cannot add more.
+            replica = null;
+            noteLeader(0, leaderTerm);
+            setCaches(false);
+            control.halt(host.now, code, evidence);
+            liveness.afterRun();
+            control = null;
+            liveness = null;
+        }
+        if (application != null) {
+            GroupApplication ended = application;
+            application = null;
+            ended.close();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dev.seaworthy.engine.group;
+
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.host.ReplicaExtension;
+import dev.seaworthy.engine.host.StateMachine;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** What one replica runs. Called on the host's thread. Not part of the supported API. */
+public interface GroupApplication {
+    /** Opens the applications of a host. Called on the host's thread. */
+    interface Factory {
+        /** Gets the replicas that the host has found, before any is opened. The data of all others can be deleted. */
+        default void retainOnly(List<ReplicaId> replicas) {}
+
+        /**
+         * Opens the application of a replica. If this throws, only that replica halts.
+         *
+         * @param tasks runs a task, and the replica after it; must be called on the host's thread
+         */
+        GroupApplication open(ReplicaId replica, Consumer<Runnable> tasks);
+
+        /** The log of a replica has been durably removed, so its other data can be deleted. */
+        default void delete(ReplicaId replica) {}
+    }
+
+    /** The application of a state machine in memory, which restores a leader's snapshot on another thread. */
+    static GroupApplication of(StateMachine machine) {
+        StateMachine hosted = new BackgroundRestore(machine);
+        return () -> hosted;
+    }
+
+    StateMachine stateMachine();
+
+    /** Returns new extensions for the replica. */
+    default List<ReplicaExtension> extensions() {
+        return List.of();
+    }
+
+    /** The {@link Capabilities} that the replica announces beyond those of the engine. */
+    default int capabilities() {
+        return Capabilities.NONE;
+    }
+
+    /** The replica will not run again. Called once; must not block. */
+    default void close() {}
+}

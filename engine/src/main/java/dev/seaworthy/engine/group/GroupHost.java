@@ -1,0 +1,281 @@
+package dev.seaworthy.engine.group;
+
+import dev.seaworthy.engine.catalog.CatalogCommand;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupOutcome;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.wire.FrameException;
+import dev.seaworthy.engine.wire.ServiceFrame;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The loop around all replicas of one process, the same in production and simulation.
+ *
+ * <p>A runtime calls {@link #start} once. It then repeatedly waits for inputs, until {@link #nextDeadlineNanos} at the
+ * latest, passes on all that have arrived and calls {@link #run}. It calls {@link #stop} last, also when
+ * {@link #failure} reports one. Times are nanoseconds on the host's own monotonic clock.
+ *
+ * <p>Not thread safe: all calls must come from one thread, on which every port and listener is called. Not part of the
+ * supported API.
+ */
+public final class GroupHost {
+    private final HostContext host;
+    private final GroupCatalog catalog;
+    private final CatalogClient client;
+    private final GroupMover mover;
+    private final Reconciler reconciler;
+    private final LeaderBalancer balancer;
+    private final GroupRequests requests;
+    private final ArrayDeque<ByteBuffer> frames = new ArrayDeque<>();
+    private Group catalogGroup;
+    private long tickNanos;
+    private long refusedFrames;
+
+    /** Null unless the host is giving away its leaderships. */
+    private Runnable drained;
+
+    /**
+     * Creates a host that does nothing before {@link #start}.
+     *
+     * @param seed the seed of its random numbers; must be different for every host and every start
+     */
+    public GroupHost(Member self, long seed, HostOptions options, HostPorts ports) {
+        host = new HostContext(self, seed, options, ports);
+        TreeSet<Long> changed = new TreeSet<>();
+        catalog = new GroupCatalog(changed::add);
+        client = new CatalogClient(host, catalog);
+        mover = new GroupMover(host, catalog, client);
+        reconciler = new Reconciler(host, catalog, changed, mover);
+        balancer = new LeaderBalancer(host, catalog);
+        requests = new GroupRequests(host, catalog, reconciler);
+    }
+
+    /** Starts the host. Its replicas are opened in the runs that follow, the catalog's first. */
+    public void start(long now) {
+        host.now = now;
+        tickNanos = now;
+        List<HostStorage.Stored> found = host.ports.storage().takeReplicas();
+        host.ports
+                .applications()
+                .retainOnly(found.stream().skip(1).map(HostStorage.Stored::id).toList());
+        for (HostStorage.Stored stored : found) {
+            boolean isCatalog = stored.id().groupId() == GroupCatalog.GROUP_ID;
+            Group group =
+                    new Group(host, stored.id(), isCatalog ? (id, tasks) -> () -> catalog : host.ports.applications());
+            host.groups.add(group);
+            group.onStored(stored);
+        }
+        catalogGroup = host.groups.get(GroupCatalog.GROUP_ID);
+        run(now, done -> done == 0);
+    }
+
+    /** Receives one whole frame from another host. The frame must not be changed afterwards. */
+    public void receive(ByteBuffer frame) {
+        frames.add(frame);
+    }
+
+    /** The requests to the groups. */
+    public GroupRequests requests() {
+        return requests;
+    }
+
+    /**
+     * Creates a group with a voter on each of these hosts. The listener is called once, possibly before this returns.
+     *
+     * @throws IllegalArgumentException if {@link CatalogCommand#requireValid} refuses the arguments
+     */
+    public void createGroup(long groupId, List<Long> nodeIds, Consumer<GroupOutcome> listener) {
+        int limit = host.options.groupsPerHostMax();
+        place(groupId, nodeIds, hosts -> new CatalogCommand.Create(groupId, hosts, limit), listener);
+    }
+
+    /** Begins to move a group to these hosts. Otherwise like {@link #createGroup}. */
+    public void moveGroup(long groupId, List<Long> nodeIds, Consumer<GroupOutcome> listener) {
+        int limit = host.options.groupsPerHostMax();
+        place(groupId, nodeIds, hosts -> new CatalogCommand.Move(groupId, hosts, limit), listener);
+    }
+
+    /** Deletes a group. The listener is called once, possibly before this returns. */
+    public void deleteGroup(long groupId, Consumer<GroupOutcome> listener) {
+        client.submit(new CatalogCommand.Delete(groupId), listener);
+    }
+
+    private void place(
+            long groupId,
+            List<Long> nodeIds,
+            Function<List<Member>, CatalogCommand> command,
+            Consumer<GroupOutcome> listener) {
+        CatalogCommand.requireValid(groupId, nodeIds);
+        List<Member> hosts = host.peers.hosts().members().stream()
+                .filter(member -> nodeIds.contains(member.nodeId()))
+                .toList();
+        // While a disk is being replaced, a node appears twice and is no clear choice.
+        if (hosts.size() == nodeIds.size()
+                && hosts.stream().map(Member::nodeId).toList().containsAll(nodeIds)) {
+            client.submit(command.apply(hosts), listener);
+        } else {
+            listener.accept(new GroupOutcome.Refused(groupId, GroupOutcome.Cause.UNKNOWN_HOST));
+        }
+    }
+
+    /** Transfers all leaderships away and accepts none, before a shutdown. Calls back when no more can be moved. */
+    public void drain(Runnable done) {
+        host.draining = true;
+        drained = done;
+    }
+
+    /** Handles the frames that have arrived and what is due, and gives groups their turn within the budget. */
+    public void run(long now, HostBudget budget) {
+        host.now = now;
+        while (!frames.isEmpty()) {
+            deliver(frames.remove());
+        }
+        host.peers.check();
+        host.groups.run(now, budget);
+        if (failure() != null) {
+            return;
+        }
+        if (!catalogGroup.core().configuration().equals(host.peers.hosts())) {
+            host.peers.onHosts(catalogGroup.core().configuration());
+            host.ports.observer().onHosts(host.peers.hosts());
+        }
+        reconciler.run();
+        client.run();
+        if (now >= tickNanos) {
+            tickNanos = now + host.options.limits().heartbeatNanos();
+            tick();
+        }
+        host.peers.flush();
+        host.ports.storage().flush(now);
+    }
+
+    private void tick() {
+        mover.tick();
+        balancer.tick();
+        host.throttle.expire(host.now);
+        if (drained != null && !balancer.isTransferring()) {
+            balancer.round();
+            if (!balancer.isTransferring()) {
+                drained.run();
+                drained = null;
+            }
+        }
+    }
+
+    private void deliver(ByteBuffer bytes) {
+        ServiceFrame frame;
+        Bundle bundle;
+        try {
+            frame = ServiceFrame.decode(bytes);
+            bundle = Bundle.decode(frame.body());
+        } catch (FrameException | IllegalArgumentException malformed) {
+            refusedFrames++;
+            return;
+        }
+        boolean addressed = frame.to().equals(host.self) && frame.from().nodeId() != host.self.nodeId();
+        PeerProcess sender = addressed ? host.peers.senderOf(frame) : null;
+        if (sender != null) {
+            boolean current = host.peers.onBundle(sender, bundle);
+            bundle.items().forEach(item -> deliver(item, sender, current));
+        }
+    }
+
+    private void deliver(Bundle.Item item, PeerProcess sender, boolean current) {
+        if (item instanceof Bundle.Frame frame) {
+            Group group = host.groups.get(frame.groupId());
+            if (group != null) {
+                group.receive(frame, current ? sender : null);
+            }
+        } else if (item instanceof Bundle.Resigned resigned) {
+            Group group = host.groups.get(resigned.groupId());
+            if (group != null) {
+                group.onResigned(sender, resigned.term());
+            }
+            sender.add(new Bundle.ResignedAck(resigned.groupId(), resigned.term()));
+        } else if (item instanceof Bundle.ResignedAck ack && current) {
+            sender.resignations.remove(ack.groupId(), ack.term());
+        } else if (item instanceof Bundle.CatalogRequest request) {
+            client.propose(request.batch());
+        }
+    }
+
+    /** The latest time at which to call {@link #run}. */
+    public long nextDeadlineNanos() {
+        if (!frames.isEmpty() || reconciler.hasWork()) {
+            return host.now;
+        }
+        long deadline = Math.min(host.groups.nextDeadlineNanos(host.now), host.peers.nextDeadlineNanos());
+        return Math.min(Math.min(deadline, tickNanos), host.ports.storage().nextDeadlineNanos());
+    }
+
+    /** Why the whole host must stop: its storage has failed, or its catalog has halted. Null if neither has. */
+    public String failure() {
+        String failure = host.ports.storage().failure();
+        return failure == null && catalogGroup.isHalted()
+                ? "the catalog has halted: " + catalogGroup.detail()
+                : failure;
+    }
+
+    /** Stops all replicas, and ends all requests. The host must not be run afterwards. */
+    public void stop() {
+        List.copyOf(host.groups.all()).forEach(Group::stop);
+        client.failAll(GroupOutcome.Cause.STOPPED);
+    }
+
+    /** The state of the host. Takes time in proportion to the number of its groups. */
+    public HostStatus status() {
+        return new HostStatus(
+                host.self,
+                host.peers.hosts(),
+                host.peers.all().stream()
+                        .filter(peer -> peer.up)
+                        .map(PeerProcess::nodeId)
+                        .toList(),
+                catalogGroup.leaderId(),
+                count(group -> true),
+                host.leaders,
+                count(group -> !group.isHalted() && group.leaderId() == 0),
+                count(Group::isQuiet),
+                count(Group::isHalted),
+                refusedFrames);
+    }
+
+    private int count(Predicate<Group> wanted) {
+        return (int) host.groups.all().stream()
+                .filter(group -> group != catalogGroup && wanted.test(group))
+                .count();
+    }
+
+    /** What this host knows about a group, which may be the catalog. Does not wake it. */
+    public GroupStatus status(long groupId) {
+        Group group = host.groups.get(groupId);
+        GroupPlacement placement = catalog.placement(groupId);
+        if (group != null && group.isRunning()) {
+            GroupStatus.State state = group.isQuiet() ? GroupStatus.State.QUIET : GroupStatus.State.ACTIVE;
+            return new GroupStatus(
+                    groupId, state, placement, group.core().status(), group.appliedIndex(), group.detail());
+        }
+        GroupStatus.State state;
+        if (group != null && group.isHalted()) {
+            state = GroupStatus.State.HALTED;
+        } else if (reconciler.isDurablyDeleted(groupId)) {
+            state = GroupStatus.State.DELETED;
+        } else {
+            boolean known = group != null || placement != null || catalog.isDeleted(groupId);
+            state = known ? GroupStatus.State.NOT_HOSTED : GroupStatus.State.UNKNOWN;
+        }
+        return new GroupStatus(groupId, state, placement, null, 0, group == null ? "" : group.detail());
+    }
+
+    /** Up to {@code limit} groups of this host's copy of the catalog with an id above this one, in ascending order. */
+    public List<GroupPlacement> placementsAfter(long groupId, int limit) {
+        return catalog.placementsAfter(groupId).stream().limit(limit).toList();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.seaworthy.engine.group;
+
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.Member;
+
+/** The state that the parts of a host share. */
+final class HostContext {
+    final Member self;
+    final HostOptions options;
+    final HostPorts ports;
+    final GroupScheduler groups = new GroupScheduler();
+    final Peers peers;
+    final SnapshotThrottle throttle;
+    final FairShare requestMemory;
+
+    /** The time of the current or last run. */
+    long now;
+
+    /** How many replicas lead, except the catalog's. */
+    int leaders;
+
+    /** How many replicas have entries in memory. */
+    int cachingGroups;
+
+    boolean draining;
+    private long seed;
+
+    HostContext(Member self, long seed, HostOptions options, HostPorts ports) {
+        this.self = self;
+        this.seed = seed;
+        this.options = options;
+        this.ports = ports;
+        peers = new Peers(this);
+        throttle = new SnapshotThrottle(options);
+        requestMemory = new FairShare(options.memoryPartBytes());
+    }
+
+    /** A seed for the core of a replica. */
+    long nextSeed() {
+        return Digest.mix(++seed);
+    }
+
+    boolean acceptsLeaders() {
+        return !draining && !ports.storage().isDegraded(now);
+    }
+
+    void probe(HostProbe probe) {
+        ports.observer().onProbe(probe);
+    }
+}

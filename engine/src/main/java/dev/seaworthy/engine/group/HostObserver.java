@@ -1,0 +1,35 @@
+package dev.seaworthy.engine.group;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaObserver;
+
+/** Observes a host, for logs, listeners and oracles. Called on the host's thread. Not part of the supported API. */
+public interface HostObserver {
+    /** A replica is about to be opened. Returns the observer of its own events. */
+    default ReplicaObserver onOpening(HostStorage.Stored stored) {
+        return ReplicaObserver.NONE;
+    }
+
+    /** A replica has been opened, and is about to start. It may be inspected, but not called. */
+    default void onOpened(ReplicaId id, Replica replica) {}
+
+    /** The leader that a replica knows has changed; 0 if it knows none. */
+    default void onLeaderChanged(ReplicaId id, long leaderId, long term) {}
+
+    /** A replica has halted or could not be opened. The other groups continue. */
+    default void onHalted(ReplicaId id, HaltCode code, String evidence) {}
+
+    /** A replica has been durably removed. */
+    default void onRemoved(ReplicaId id) {}
+
+    /** The hosts of the cluster, which are the members of the catalog's group, are known or have changed. */
+    default void onHosts(Configuration hosts) {}
+
+    /** Another host has been heard from, or has been silent for the minimum election timeout. */
+    default void onPeerChanged(long nodeId, boolean up) {}
+
+    /** The host has hit a rare situation. */
+    default void onProbe(HostProbe probe) {}
+}

@@ -1,0 +1,18 @@
+package dev.seaworthy.engine.group;
+
+/** Rare situations of a host, which a simulation should reach. Not part of the supported API. */
+public enum HostProbe {
+    LEADER_GOES_QUIET,
+    QUIET_LEADER_LOSES_QUORUM,
+    RESIGNATION_RECEIVED,
+    PEER_RESTARTED,
+    PEER_FORGOTTEN,
+    BUNDLE_OUT_OF_ORDER,
+    SUSPICION_POSTPONED_AFTER_PAUSE,
+    CATALOG_BEHIND_DISK,
+    CATALOG_REQUEST_TIMED_OUT,
+    MOVE_FINISHED,
+    LEADER_BALANCED,
+    CHUNK_THROTTLED,
+    REQUEST_OVER_FAIR_SHARE
+}

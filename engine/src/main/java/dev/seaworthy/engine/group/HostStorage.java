@@ -1,0 +1,65 @@
+package dev.seaworthy.engine.group;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.host.LogStore;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.engine.host.SnapshotStore;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The logs and snapshots of all replicas of a host. All methods and callbacks run on the host's thread, and none
+ * blocks. Not part of the supported API.
+ */
+public interface HostStorage {
+    /**
+     * A replica as it was found or created.
+     *
+     * @param restored its log; null if its data cannot be used
+     * @param verdict one word for the condition of its data
+     * @param evidence the reason for that verdict; empty if the data is clean
+     */
+    record Stored(ReplicaId id, Restored restored, String verdict, String evidence) {}
+
+    /** The storage of one replica. */
+    interface ReplicaStores {
+        LogStore log();
+
+        SnapshotStore snapshots();
+
+        /** The condition of the disk for this replica, which depends on its share of the pending writes. */
+        DiskCondition condition();
+    }
+
+    /** A number that is larger after every start of the host, whatever its disk has lost; at least 1. */
+    long boot();
+
+    /** The newest catalog version by which a replica was durably created or removed, as of this start. */
+    long catalogVersion();
+
+    /** Hands over the replicas that were found, the catalog's first. Called once. */
+    List<Stored> takeReplicas();
+
+    /** Durably creates a replica. Creations and removals take effect in the order of the calls. */
+    void create(ReplicaId id, Configuration initial, long catalogVersion, Consumer<Stored> then);
+
+    /** Durably removes a replica, and drops its pending requests. */
+    void remove(ReplicaId id, long catalogVersion, Runnable then);
+
+    /** Returns the storage of a usable replica, which reports its results through {@code inbox}. */
+    ReplicaStores attach(ReplicaId id, Consumer<Consumer<Replica>> inbox);
+
+    /** Starts the work that has been submitted, and what is due. Called at the end of each run of the host. */
+    void flush(long nowNanos);
+
+    /** When to call {@link #flush} at the latest; {@link Long#MAX_VALUE} for never. */
+    long nextDeadlineNanos();
+
+    /** Whether the disk is full, or has not finished a write for a long time. */
+    boolean isDegraded(long nowNanos);
+
+    /** Why no replica can use the storage any longer; null if there is no reason. */
+    String failure();
+}

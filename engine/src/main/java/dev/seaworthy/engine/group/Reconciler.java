@@ -1,0 +1,83 @@
+package dev.seaworthy.engine.group;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Creates and removes this host's replicas as its copy of the catalog says.
+ *
+ * <p>After a restart that copy is older than the disk, until it has been replayed. Acting on it would remove a new
+ * replica, or create a removed one again without its votes. The disk therefore records the catalog's version with each
+ * change, and nothing is done before the copy has reached it.
+ */
+final class Reconciler {
+    private static final int GROUPS_PER_RUN_MAX = 256;
+
+    private final HostContext host;
+    private final GroupMover mover;
+    private final GroupCatalog catalog;
+    private final TreeSet<Long> changed;
+
+    /** The number of removals that are not durable yet, by group. */
+    private final TreeMap<Long, Integer> removing = new TreeMap<>();
+
+    /** @param changed the groups whose placement has changed, which the catalog adds */
+    Reconciler(HostContext host, GroupCatalog catalog, TreeSet<Long> changed, GroupMover mover) {
+        this.host = host;
+        this.catalog = catalog;
+        this.changed = changed;
+        this.mover = mover;
+    }
+
+    boolean hasWork() {
+        return !changed.isEmpty() && catalog.version() >= host.ports.storage().catalogVersion();
+    }
+
+    /** Whether the group is deleted, and no restart of this host can bring its replica back. */
+    boolean isDurablyDeleted(long groupId) {
+        return catalog.isDeleted(groupId) && host.groups.get(groupId) == null && !removing.containsKey(groupId);
+    }
+
+    void run() {
+        if (!changed.isEmpty() && !hasWork()) {
+            host.probe(HostProbe.CATALOG_BEHIND_DISK);
+        }
+        for (int done = 0; done < GROUPS_PER_RUN_MAX && hasWork(); done++) {
+            reconcile(changed.pollFirst());
+        }
+    }
+
+    private void reconcile(long groupId) {
+        GroupPlacement placement = catalog.placement(groupId);
+        GroupPlacement.Assignment assigned = placement == null ? null : placement.replicaOn(host.self);
+        Group existing = host.groups.get(groupId);
+        if (existing != null && (assigned == null || !assigned.member().equals(existing.id.member()))) {
+            remove(existing);
+        }
+        if (assigned != null && host.groups.get(groupId) == null) {
+            Group group = new Group(host, new ReplicaId(groupId, assigned.member()), host.ports.applications());
+            host.groups.add(group);
+            host.ports
+                    .storage()
+                    .create(
+                            group.id,
+                            placement.initialConfiguration(assigned.member()),
+                            catalog.version(),
+                            group::onStored);
+        }
+        mover.track(groupId, assigned != null && placement.moving());
+    }
+
+    private void remove(Group group) {
+        host.groups.remove(group);
+        removing.merge(group.groupId(), 1, Integer::sum);
+        group.stop();
+        host.ports.storage().remove(group.id, catalog.version(), () -> {
+            removing.computeIfPresent(group.groupId(), (id, count) -> count == 1 ? null : count - 1);
+            host.ports.applications().delete(group.id);
+            host.ports.observer().onRemoved(group.id);
+        });
+    }
+}

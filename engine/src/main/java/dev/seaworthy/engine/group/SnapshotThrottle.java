@@ -1,0 +1,48 @@
+package dev.seaworthy.engine.group;
+
+import java.util.Comparator;
+import java.util.TreeMap;
+
+/**
+ * Limits the rate at which a host sends snapshot chunks. A transfer that asks too early reserves the next free time and
+ * uses it when it asks again, so transfers take turns.
+ */
+final class SnapshotThrottle {
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
+
+    private record Transfer(long groupId, long nodeId) {}
+
+    private final long bytesPerSecond;
+
+    /** A refused transfer asks again with its next heartbeat, so that much unused time is carried over. */
+    private final long burstNanos;
+
+    private final long expiryNanos;
+    private final TreeMap<Transfer, Long> reservations =
+            new TreeMap<>(Comparator.comparingLong(Transfer::groupId).thenComparingLong(Transfer::nodeId));
+    private long freeNanos = Long.MIN_VALUE;
+
+    SnapshotThrottle(HostOptions options) {
+        bytesPerSecond = options.snapshotBytesPerSecond();
+        burstNanos = options.limits().heartbeatNanos();
+        expiryNanos = options.limits().electionTimeoutMinNanos();
+    }
+
+    boolean admits(long groupId, long nodeId, int bytes, long nowNanos) {
+        Transfer transfer = new Transfer(groupId, nodeId);
+        Long reservedNanos = reservations.remove(transfer);
+        if (reservedNanos == null) {
+            reservedNanos = Math.max(freeNanos, nowNanos - burstNanos);
+            freeNanos = reservedNanos + bytes * NANOS_PER_SECOND / bytesPerSecond;
+        }
+        if (reservedNanos > nowNanos) {
+            reservations.put(transfer, reservedNanos);
+        }
+        return reservedNanos <= nowNanos;
+    }
+
+    /** Drops the reservations of transfers that have ended. */
+    void expire(long nowNanos) {
+        reservations.values().removeIf(reservedNanos -> reservedNanos < nowNanos - expiryNanos);
+    }
+}
