@@ -15,8 +15,12 @@ public final class AmnesiaException extends StoreException {
 
     private final String why;
 
-    /** @param why what is missing or unreadable */
-    AmnesiaException(String why) {
+    /**
+     * Creates the exception.
+     *
+     * @param why what is missing or unreadable
+     */
+    public AmnesiaException(String why) {
         super(why + CURE);
         this.why = why;
     }

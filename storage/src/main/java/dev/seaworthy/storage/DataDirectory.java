@@ -91,37 +91,15 @@ public final class DataDirectory implements AutoCloseable {
     public static void init(Path path, StoreIdentity identity, Configuration configuration, LogStoreKind logStore) {
         Objects.requireNonNull(logStore, "logStore");
         requireAmong(path, identity, configuration);
-        try {
-            Directories.create(path);
-            boolean interrupted = Files.exists(path.resolve(INITIALISING)) && !Files.exists(path.resolve(IDENTITY));
-            if (!interrupted && !Directories.isEmpty(path)) {
-                throw notEmpty(path);
-            }
-            Directories.keepPrivate(path);
-            Files.write(path.resolve(INITIALISING), new byte[0]);
-            Directories.sync(path);
-            DirectoryLock lock = DirectoryLock.acquire(path);
-            try {
-                if (Files.exists(path.resolve(IDENTITY))) {
-                    // Another process has initialized the directory since the check above.
-                    throw notEmpty(path);
-                }
-                createDirectory(path, identity, configuration, logStore);
-            } finally {
-                lock.close();
-            }
-        } catch (IOException e) {
-            throw new StoreException("no data directory could be made at " + path, e);
-        }
-    }
-
-    private static StoreException notEmpty(Path path) {
-        return new StoreException("no data directory is made at " + path
-                + " because it is not empty: open what is there, or name another directory");
+        DirectoryInitializer.init(
+                path,
+                logStore,
+                identity.encode(logStore),
+                (store, slots) -> DurableLogStore.init(store, slots, configuration));
     }
 
     /** Refuses an initial configuration without this member, which would wait forever to be contacted. */
-    private static void requireAmong(Path path, StoreIdentity identity, Configuration configuration) {
+    static void requireAmong(Path path, StoreIdentity identity, Configuration configuration) {
         if (!configuration.equals(Configuration.NONE) && !configuration.contains(identity.member())) {
             String members = configuration.members().stream()
                     .map(it -> "node " + it.nodeId() + " on disk " + it.diskId())
@@ -131,29 +109,6 @@ public final class DataDirectory implements AutoCloseable {
                     + ": give every one of them the same list, with itself in it, or Configuration.NONE to a node that"
                     + " is to join a running cluster");
         }
-    }
-
-    private static void createDirectory(
-            Path path, StoreIdentity identity, Configuration configuration, LogStoreKind logStore) throws IOException {
-        for (LogStoreKind kind : LogStoreKind.values()) {
-            Directories.delete(kind.in(path));
-        }
-        for (String leftover : new String[] {SNAPSHOTS, IDENTITY + ".draft"}) {
-            Directories.delete(path.resolve(leftover));
-        }
-        for (Slot slot : Slot.values()) {
-            Files.deleteIfExists(path.resolve(slot.fileName()));
-        }
-        FileBlobStore.create(path.resolve(SNAPSHOTS)).close();
-        try (SlotStore slots = FileSlotStore.create(path);
-                OrderedStore store = new LogFolder(path, logStore).create()) {
-            DurableLogStore.init(store, slots, configuration);
-        }
-        Directories.sync(path);
-        // Everything else is durable by now. The identity makes it a valid data directory.
-        Directories.replace(path.resolve(IDENTITY), identity.encode(logStore));
-        Files.delete(path.resolve(INITIALISING));
-        Directories.sync(path);
     }
 
     /**
@@ -262,7 +217,10 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static void requireIdentity(Path path, StoreIdentity expected) {
-        StoreIdentity identity = identityOf(path);
+        requireIdentity(path, identityOf(path), expected);
+    }
+
+    static void requireIdentity(Path path, StoreIdentity identity, StoreIdentity expected) {
         if (!identity.equals(expected)) {
             throw new StoreException("the data directory " + path + " belongs to " + identity.describe()
                     + ", and not to " + expected.describe() + ": correct the configuration, or name another directory");
@@ -329,7 +287,7 @@ public final class DataDirectory implements AutoCloseable {
         return StoreIdentity.customLogStoreOf(readIdentity(path));
     }
 
-    private static byte[] readIdentity(Path path) {
+    static byte[] readIdentity(Path path) {
         if (DataReplacement.isUnderWay(path)) {
             throw new StoreException("the data directory " + path
                     + " is being replaced, and that was interrupted: repeat `seaworthy recover` to complete it");

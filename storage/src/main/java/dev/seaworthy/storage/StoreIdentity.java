@@ -22,6 +22,9 @@ public record StoreIdentity(long clusterId, Member member) {
     /** The format with a custom log store, whose name is in a further line. */
     private static final int CUSTOM_FORMAT = 3;
 
+    /** The format of a {@link HostDirectory}. */
+    private static final int HOST_FORMAT = 4;
+
     private static final Pattern STORE = Pattern.compile("store (" + CustomLogFolder.NAME + ")\n\\z");
     private static final Pattern TEXT = Pattern.compile(
             "(seaworthy data directory\nformat ([0-9]{1,9})\n(.*))checksum ([0-9a-f]{8})\n", Pattern.DOTALL);
@@ -35,6 +38,14 @@ public record StoreIdentity(long clusterId, Member member) {
 
     byte[] encodeCustom(String store) {
         return encode(CUSTOM_FORMAT, "store " + store + "\n");
+    }
+
+    byte[] encodeHost() {
+        return encode(HOST_FORMAT, "");
+    }
+
+    static boolean isOfHost(byte[] content) {
+        return Integer.parseInt(verified(content).group(2)) == HOST_FORMAT;
     }
 
     private byte[] encode(int format, String rest) {
@@ -59,6 +70,10 @@ public record StoreIdentity(long clusterId, Member member) {
                     + "': give its LogStoreProvider to the builder's logStore, or move the log to a built-in store"
                     + " with LogMigration.migrate");
         }
+        if (isOfHost(content)) {
+            throw new StoreException("the data directory belongs to a host of many groups, not to a single member: open"
+                    + " it with RaftHost, or name another directory");
+        }
         int format = Integer.parseInt(verified(content).group(2));
         for (LogStoreKind kind : LogStoreKind.values()) {
             if (kind.format() == format) {
@@ -66,7 +81,7 @@ public record StoreIdentity(long clusterId, Member member) {
             }
         }
         throw new StoreException("the data directory has format " + format
-                + " while this release knows only 1 to 3: it was written by a newer release, run that one");
+                + " while this release knows only 1 to 4: it was written by a newer release, run that one");
     }
 
     /** The name of the custom log store, if there is one. */
@@ -95,6 +110,15 @@ public record StoreIdentity(long clusterId, Member member) {
             // An unknown format may have another body, which must not be taken for damage.
             logStoreOf(content);
         }
+        return parse(lines);
+    }
+
+    /** Like {@link #decode}, for content that {@link #isOfHost}. */
+    static StoreIdentity decodeHost(byte[] content) {
+        return parse(verified(content).group(3));
+    }
+
+    private static StoreIdentity parse(String lines) {
         Matcher body = BODY.matcher(lines);
         try {
             if (body.matches()) {

@@ -83,6 +83,21 @@ public record StorageLimits(
                 closePatienceNanos);
     }
 
+    /** The same limits with another {@code queueBytesMax}. */
+    public StorageLimits withQueueBytesMax(long bytes) {
+        return new StorageLimits(
+                mergeBytesMax,
+                queueBatchesMax,
+                bytes,
+                slowNanos,
+                stalledNanos,
+                fullBytes,
+                spaceAgainBytes,
+                pollNanos,
+                markNanos,
+                closePatienceNanos);
+    }
+
     /** The free space that snapshots have to leave for batches that were already submitted. */
     long snapshotFloorBytes() {
         return fullBytes / 2;

@@ -1,0 +1,82 @@
+package dev.seaworthy.storage;
+
+import dev.seaworthy.engine.core.Configuration;
+import java.nio.file.Path;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The open files of a host of many groups, under an exclusive lock. They are those of a {@link DataDirectory} with
+ * LevelDB; {@code dev.seaworthy.storage.group} defines their contents. Not part of the supported API.
+ *
+ * @param verdict the verdict on LevelDB's files
+ * @param space how many bytes can be written before the store refuses a batch; thread safe
+ */
+public record HostDirectory(
+        DirectoryLock lock, OrderedStore store, SlotStore slots, BlobStore blobs, Verdict verdict, LongSupplier space)
+        implements AutoCloseable {
+    /**
+     * Like {@link DataDirectory#init}.
+     *
+     * @param log initializes the empty stores
+     */
+    public static void init(
+            Path path, StoreIdentity identity, Configuration hosts, BiConsumer<OrderedStore, SlotStore> log) {
+        DataDirectory.requireAmong(path, identity, hosts);
+        DirectoryInitializer.init(path, LogStoreKind.LEVELDB, identity.encodeHost(), log);
+    }
+
+    /** Like {@link DataDirectory#identityOf}. */
+    public static StoreIdentity identityOf(Path path) {
+        byte[] content = DataDirectory.readIdentity(path);
+        if (!StoreIdentity.isOfHost(content)) {
+            throw new StoreException("the data directory " + path + " belongs to the single member "
+                    + StoreIdentity.decode(content).describe()
+                    + ", not to a host of many groups: name another directory");
+        }
+        return StoreIdentity.decodeHost(content);
+    }
+
+    /** Opens the files. Throws as {@link DataDirectory#open} does. */
+    public static HostDirectory open(Path path, StoreIdentity expected) {
+        DataDirectory.requireIdentity(path, identityOf(path), expected);
+        DirectoryLock lock = DirectoryLock.acquire(path);
+        SlotStore slots = null;
+        BlobStore blobs = null;
+        try {
+            slots = FileSlotStore.open(path);
+            blobs = FileBlobStore.open(path.resolve(DataDirectory.SNAPSHOTS));
+            LogFolder folder = new LogFolder(path, LogStoreKind.LEVELDB);
+            LongSupplier space = folder.leftBytes();
+            LogFolder.OpenedStore log = folder.open(slots);
+            return new HostDirectory(lock, log.store(), slots, blobs, log.verdict(), () -> measure(space));
+        } catch (RuntimeException | Error e) {
+            if (slots != null) {
+                slots.close();
+            }
+            if (blobs != null) {
+                blobs.close();
+            }
+            lock.close();
+            throw e;
+        }
+    }
+
+    /** If the free space cannot be determined, the write itself reports the problem. */
+    private static long measure(LongSupplier space) {
+        try {
+            return space.getAsLong();
+        } catch (StoreException e) {
+            return Long.MAX_VALUE;
+        }
+    }
+
+    @Override
+    public void close() {
+        try (lock;
+                blobs;
+                slots) {
+            store.close();
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package dev.seaworthy.storage.group;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.group.HostStorage;
+import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.host.InitialMembersDigest;
+import dev.seaworthy.engine.host.LogStart;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.BlobStore;
+import dev.seaworthy.storage.SnapshotArchive;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.thread.SpaceGauge;
+import dev.seaworthy.storage.thread.StorageLimits;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * A host's storage on a {@link SharedLog} and a shared {@link BlobStore}. Makes all decisions on the host's thread, and
+ * leaves the disk to {@link HostWorkers}. To end it, the runtime stops those and closes the stores.
+ */
+public final class GroupStorage implements HostStorage {
+    private record Attached(LogScheduler scheduler, ReplicaLogQueue log, ReplicaSnapshots snapshots)
+            implements ReplicaStores {
+        @Override
+        public DiskCondition condition() {
+            return scheduler.condition(log);
+        }
+    }
+
+    private final BlobStore blobs;
+    private final LogScheduler scheduler;
+    private final SnapshotJobs jobs;
+    private final long boot;
+    private final long founders;
+    private final long catalogVersion;
+    private final Map<ReplicaId, Attached> attached = new HashMap<>();
+
+    /** The snapshots that were found of the replicas that have not been attached yet. */
+    private final Map<ReplicaId, List<String>> foundBlobs = new HashMap<>();
+
+    private List<Stored> found = new ArrayList<>();
+
+    /**
+     * Verifies the log of every replica, and deletes the snapshots that none starts from.
+     *
+     * @param limits {@link StorageLimits#queueBytesMax} is the memory for the pending writes of all replicas, and also
+     *     for the entries that stay loaded
+     * @throws AmnesiaException if the data of the host or of its catalog cannot be used
+     * @throws StoreException if the stores cannot be read or written
+     */
+    public GroupStorage(SharedLog log, BlobStore blobs, HostWorkers workers, SpaceGauge space, StorageLimits limits) {
+        this.blobs = blobs;
+        TreeMap<String, List<String>> names = new TreeMap<>();
+        for (String name : blobs.names()) {
+            String prefix = PrefixedBlobs.prefixOf(name);
+            names.computeIfAbsent(prefix, key -> new ArrayList<>()).add(name.substring(prefix.length()));
+        }
+        for (Stored stored : log.openReplicas(limits.queueBytesMax())) {
+            found.add(matchSnapshots(stored, names));
+        }
+        if (found.get(0).restored() == null) {
+            throw new AmnesiaException(
+                    "the catalog of groups is lost: " + found.get(0).evidence());
+        }
+        names.forEach((prefix, unneeded) -> unneeded.forEach(name -> blobs.delete(prefix + name)));
+        // Also covers the names of the kept snapshots, which a process killed before its sync may have left unsynced.
+        blobs.syncNames();
+        boot = log.boot();
+        founders = InitialMembersDigest.of(found.get(0).restored());
+        catalogVersion = log.catalogVersion();
+        scheduler = new LogScheduler(log, workers, space, limits);
+        jobs = new SnapshotJobs(workers, space, limits);
+    }
+
+    /** Takes the snapshots that a replica keeps out of {@code names}. One whose data is unusable keeps all. */
+    private Stored matchSnapshots(Stored stored, Map<String, List<String>> names) {
+        List<String> own = names.getOrDefault(PrefixedBlobs.prefixOf(stored.id()), new ArrayList<>());
+        Stored result = stored;
+        if (stored.restored() != null) {
+            LogStart start = stored.restored().start();
+            if (start == null) {
+                return stored;
+            }
+            String needed = SnapshotArchive.nameOf(start.snapshot());
+            if (own.remove(needed)) {
+                foundBlobs.put(stored.id(), List.of(needed));
+                return stored;
+            }
+            result = SharedLog.unusable(stored.id(), "the snapshot that its log starts from is missing: " + needed);
+        }
+        foundBlobs.put(stored.id(), List.copyOf(own));
+        own.clear();
+        return result;
+    }
+
+    /** The {@link InitialMembersDigest} of the cluster's first hosts, if this is one of them. */
+    public long founders() {
+        return founders;
+    }
+
+    /** Ends the saves in progress early, before the workers are stopped. */
+    public void cancelSaves() {
+        attached.values().forEach(stores -> stores.snapshots().cancelSave());
+    }
+
+    @Override
+    public long boot() {
+        return boot;
+    }
+
+    @Override
+    public long catalogVersion() {
+        return catalogVersion;
+    }
+
+    @Override
+    public List<Stored> takeReplicas() {
+        List<Stored> taken = found;
+        found = List.of();
+        return taken;
+    }
+
+    @Override
+    public void create(ReplicaId id, Configuration initial, long version, Consumer<Stored> then) {
+        scheduler.change(
+                log -> {
+                    Stored stored = log.create(id, initial, version);
+                    return () -> then.accept(stored);
+                },
+                false);
+    }
+
+    @Override
+    public void remove(ReplicaId id, long version, Runnable then) {
+        // A replica that has never run may be one whose creation is still waiting.
+        boolean neverRan = !attached.containsKey(id);
+        if (neverRan) {
+            attach(id, input -> {});
+        }
+        Attached stores = attached.remove(id);
+        stores.log().close();
+        scheduler.change(
+                log -> {
+                    log.remove(id, version);
+                    return () -> {
+                        stores.snapshots().remove();
+                        then.run();
+                    };
+                },
+                neverRan);
+    }
+
+    @Override
+    public ReplicaStores attach(ReplicaId id, Consumer<Consumer<Replica>> inbox) {
+        PrefixedBlobs own = new PrefixedBlobs(blobs, id);
+        foundBlobs.getOrDefault(id, List.of()).forEach(own::found);
+        foundBlobs.remove(id);
+        Attached stores = new Attached(
+                scheduler, new ReplicaLogQueue(id, inbox, scheduler), new ReplicaSnapshots(jobs, own, inbox));
+        attached.put(id, stores);
+        return stores;
+    }
+
+    @Override
+    public void flush(long nowNanos) {
+        scheduler.flush(nowNanos);
+        jobs.flush(nowNanos);
+    }
+
+    @Override
+    public long nextDeadlineNanos() {
+        return Math.min(scheduler.nextDeadlineNanos(), jobs.nextDeadlineNanos());
+    }
+
+    @Override
+    public boolean isDegraded(long nowNanos) {
+        return scheduler.isDegraded(nowNanos);
+    }
+
+    @Override
+    public String failure() {
+        return scheduler.failure() != null ? scheduler.failure() : jobs.failure();
+    }
+}

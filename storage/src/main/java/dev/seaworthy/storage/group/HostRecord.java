@@ -1,0 +1,50 @@
+package dev.seaworthy.storage.group;
+
+import dev.seaworthy.storage.AmnesiaException;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/**
+ * The counters of a host: a format byte, 1, the fields with 8 bytes each, and a CRC32C of all that.
+ *
+ * @param starts how often the host has started
+ * @param catalogVersion the newest version of the catalog by which a replica was created or removed
+ * @param replicas how many replicas are registered, which reveals a registration that has vanished
+ * @param lostReplicaId a replica with an id up to this one may have existed here, and been lost
+ */
+record HostRecord(long starts, long catalogVersion, long replicas, long lostReplicaId) {
+    private static final byte FORMAT = 1;
+    private static final int CHECKED_BYTES = 1 + 4 * Long.BYTES;
+
+    HostRecord afterChange(long version, int addedReplicas) {
+        return new HostRecord(starts, Math.max(catalogVersion, version), replicas + addedReplicas, lostReplicaId);
+    }
+
+    byte[] encode() {
+        ByteBuffer out = ByteBuffer.allocate(CHECKED_BYTES + Integer.BYTES)
+                .put(FORMAT)
+                .putLong(starts)
+                .putLong(catalogVersion)
+                .putLong(replicas)
+                .putLong(lostReplicaId);
+        return out.putInt(checksum(out.array())).array();
+    }
+
+    /** @param bytes null if the record is missing */
+    static HostRecord decode(byte[] bytes) {
+        if (bytes == null
+                || bytes.length != CHECKED_BYTES + Integer.BYTES
+                || bytes[0] != FORMAT
+                || ByteBuffer.wrap(bytes).getInt(CHECKED_BYTES) != checksum(bytes)) {
+            throw new AmnesiaException("the record of which groups this host holds is missing or damaged");
+        }
+        ByteBuffer in = ByteBuffer.wrap(bytes, 1, CHECKED_BYTES);
+        return new HostRecord(in.getLong(), in.getLong(), in.getLong(), in.getLong());
+    }
+
+    private static int checksum(byte[] bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, 0, CHECKED_BYTES);
+        return (int) crc.getValue();
+    }
+}

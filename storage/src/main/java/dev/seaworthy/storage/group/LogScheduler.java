@@ -1,0 +1,158 @@
+package dev.seaworthy.storage.group;
+
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.group.FairShare;
+import dev.seaworthy.storage.thread.SpaceGauge;
+import dev.seaworthy.storage.thread.StorageLimits;
+import java.util.ArrayDeque;
+
+/**
+ * Group commit across groups. One job is in progress at a time; the next one takes a bounded part from each waiting
+ * replica in turn, so a flooded group delays the others by one job at most. Used on the host's thread.
+ */
+final class LogScheduler {
+    /** One replica gets at most this part of a job, but at least one batch. */
+    private static final int SHARE_DIVISOR = 4;
+
+    /** Removing a replica reads its whole log, so few creations and removals share a job. */
+    private static final int CHANGES_PER_JOB_MAX = 64;
+
+    private record Change(LogJob.Step step, boolean needsCommit) {}
+
+    private final SharedLog log;
+    private final HostWorkers workers;
+    private final SpaceGauge space;
+    private final StorageLimits limits;
+    private final FairShare memory;
+    private final ArrayDeque<ReplicaLogQueue> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Change> changes = new ArrayDeque<>();
+
+    /** The job that is running, or that was refused; null if there is none. */
+    private LogJob job;
+
+    private boolean running;
+    private long startedNanos;
+    private long measuredNanos;
+    private boolean full;
+
+    /** When the oldest job with an unsynced mark was started; {@link Long#MAX_VALUE} if there is none. */
+    private long unmarkedNanos = Long.MAX_VALUE;
+
+    private String failure;
+
+    LogScheduler(SharedLog log, HostWorkers workers, SpaceGauge space, StorageLimits limits) {
+        this.log = log;
+        this.workers = workers;
+        this.space = space;
+        this.limits = limits;
+        memory = new FairShare(limits.queueBytesMax());
+        full = space.usableBytes() < limits.fullBytes();
+    }
+
+    /** A replica's queue is no longer empty. */
+    void onWaiting(ReplicaLogQueue queue) {
+        waiting.add(queue);
+    }
+
+    void account(ReplicaLogQueue queue, long bytes) {
+        queue.pendingBytes += bytes;
+        memory.take(bytes);
+    }
+
+    /**
+     * Queues the creation or removal of a replica.
+     *
+     * @param needsCommit whether the step must find the earlier ones in the store
+     */
+    void change(LogJob.Step step, boolean needsCommit) {
+        changes.add(new Change(step, needsCommit));
+    }
+
+    DiskCondition condition(ReplicaLogQueue queue) {
+        if (full) {
+            return DiskCondition.FULL;
+        }
+        return memory.admits(queue.pendingBytes) ? DiskCondition.OK : DiskCondition.BUSY;
+    }
+
+    boolean isDegraded(long nowNanos) {
+        return full || running && nowNanos - startedNanos > limits.stalledNanos();
+    }
+
+    String failure() {
+        return failure;
+    }
+
+    long nextDeadlineNanos() {
+        if (running || failure != null) {
+            return Long.MAX_VALUE;
+        }
+        return full || unmarkedNanos != Long.MAX_VALUE ? startedNanos + limits.pollNanos() : Long.MAX_VALUE;
+    }
+
+    /** Starts the next job, if there is work and the last one has ended. */
+    void flush(long nowNanos) {
+        boolean polls = nowNanos >= nextDeadlineNanos();
+        boolean hasWork = job == null && !(waiting.isEmpty() && changes.isEmpty());
+        if (running || failure != null || !polls && !hasWork) {
+            return;
+        }
+        if (job == null) {
+            job = nextJob();
+        }
+        job.measuresSpace = nowNanos - measuredNanos >= limits.pollNanos();
+        measuredNanos = job.measuresSpace ? nowNanos : measuredNanos;
+        unmarkedNanos = Math.min(unmarkedNanos, nowNanos);
+        job.syncsMark = !hasWork || nowNanos - unmarkedNanos >= limits.markNanos();
+        running = true;
+        startedNanos = nowNanos;
+        LogJob started = job;
+        workers.submit(HostWorkers.Lane.LOG, () -> started.run(log, space), this::onJobEnded);
+    }
+
+    private LogJob nextJob() {
+        LogJob next = new LogJob();
+        while (!changes.isEmpty() && next.steps.size() < CHANGES_PER_JOB_MAX) {
+            Change change = changes.element();
+            if (change.needsCommit() && !next.steps.isEmpty()) {
+                break;
+            }
+            next.steps.add(changes.remove().step());
+        }
+        long bytes = 0;
+        for (int turns = waiting.size(); turns > 0 && bytes < limits.mergeBytesMax(); turns--) {
+            ReplicaLogQueue queue = waiting.remove();
+            if (queue.isEmpty()) {
+                continue;
+            }
+            ReplicaLogQueue.Task task = queue.take(limits.mergeBytesMax() / SHARE_DIVISOR);
+            long taskBytes = ReplicaLogQueue.bytesOf(task);
+            bytes += taskBytes;
+            next.add(queue, task, () -> account(queue, -taskBytes));
+            if (!queue.isEmpty()) {
+                waiting.add(queue);
+            }
+        }
+        return next;
+    }
+
+    private void onJobEnded() {
+        running = false;
+        failure = job.failure;
+        if (failure != null) {
+            return;
+        }
+        if (job.syncsMark) {
+            unmarkedNanos = Long.MAX_VALUE;
+        }
+        if (job.measuresSpace) {
+            full = job.usableBytes < (full ? limits.spaceAgainBytes() : limits.fullBytes());
+        }
+        full |= job.refused;
+        if (!job.refused) {
+            LogJob ended = job;
+            job = null;
+            ended.completions.forEach(Runnable::run);
+        }
+    }
+}

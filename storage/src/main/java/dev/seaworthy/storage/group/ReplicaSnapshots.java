@@ -1,0 +1,203 @@
+package dev.seaworthy.storage.group;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.SnapshotStore;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.storage.ShortageException;
+import dev.seaworthy.storage.SnapshotArchive;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.group.HostWorkers.Lane;
+import dev.seaworthy.storage.thread.SnapshotReceiver;
+import dev.seaworthy.storage.thread.SnapshotSaver;
+import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The snapshots of one replica, as jobs for the host's workers. Its transfers and drops run one at a time, in order. A
+ * snapshot that cannot be read halts this replica; one that cannot be written fails the storage of all. Used on the
+ * host's thread, except {@link #open}.
+ */
+final class ReplicaSnapshots implements SnapshotStore {
+    private final SnapshotJobs jobs;
+    private final PrefixedBlobs blobs;
+    private final SnapshotArchive archive;
+    private final SnapshotReceiver receiver;
+    private final Consumer<Consumer<Replica>> inbox;
+
+    /** The first one is in progress. Each returns what to do on the host's thread, or null to be repeated later. */
+    private final ArrayDeque<Supplier<Runnable>> transfers = new ArrayDeque<>(1);
+
+    private boolean saving;
+    private boolean removed;
+    private volatile boolean saveCancelled;
+
+    ReplicaSnapshots(SnapshotJobs jobs, PrefixedBlobs blobs, Consumer<Consumer<Replica>> inbox) {
+        this.jobs = jobs;
+        this.blobs = blobs;
+        this.inbox = inbox;
+        archive = new SnapshotArchive(blobs);
+        receiver = new SnapshotReceiver(archive, jobs.space, jobs.limits);
+    }
+
+    @Override
+    public void save(
+            EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view) {
+        saving = true;
+        saveCancelled = false;
+        SnapshotSaver saver = new SnapshotSaver(archive, jobs.space, jobs.limits, () -> saveCancelled);
+        Supplier<SnapshotSaver.Attempt> attempt = () -> {
+            try {
+                return saver.save(last, timeNanos, configurationIndex, configuration, view);
+            } catch (AssertionError | LinkageError | StackOverflowError e) {
+                return new SnapshotSaver.ViewFailed(e);
+            }
+        };
+        // Behind the earlier drops, which may concern an equal snapshot.
+        transfer(() -> () -> attemptSave(attempt, 0));
+    }
+
+    private void attemptSave(Supplier<SnapshotSaver.Attempt> attempt, long neededBytes) {
+        if (saveCancelled) {
+            endSave(Replica::snapshotCancelled);
+            return;
+        }
+        jobs.submit(Lane.SAVE, () -> {
+            SnapshotSaver.Attempt result = neededBytes > 0 && jobs.space.usableBytes() < neededBytes
+                    ? new SnapshotSaver.Postponed(neededBytes)
+                    : attempt.get();
+            return () -> onAttempt(attempt, result);
+        });
+    }
+
+    private void onAttempt(Supplier<SnapshotSaver.Attempt> attempt, SnapshotSaver.Attempt result) {
+        if (result instanceof SnapshotSaver.Saved saved) {
+            endSave(replica -> replica.snapshotSaved(saved.snapshot()));
+        } else if (result instanceof SnapshotSaver.ViewFailed failed) {
+            endSave(replica -> replica.stateMachineFailed("its state could not be written out: " + failed.cause()));
+        } else if (result instanceof SnapshotSaver.Postponed postponed) {
+            jobs.later(() -> attemptSave(attempt, postponed.neededBytes()));
+        }
+    }
+
+    private void endSave(Consumer<Replica> report) {
+        saving = false;
+        inbox.accept(report);
+        if (removed) {
+            deleteAll();
+        }
+    }
+
+    @Override
+    public void cancelSave() {
+        saveCancelled = true;
+    }
+
+    @Override
+    public InputStream open(SnapshotMeta snapshot) {
+        try {
+            // An archive of its own, because transfers use the other one on another thread.
+            return new SnapshotArchive(blobs).open(snapshot);
+        } catch (StoreException e) {
+            throw new IllegalStateException("snapshot " + snapshot + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void read(SnapshotMeta snapshot, long offset, int bytes) {
+        transfer(() -> {
+            try {
+                byte[] chunk = archive.read(snapshot, offset, bytes);
+                return report(replica -> replica.chunkRead(chunk));
+            } catch (StoreException e) {
+                String evidence = "a snapshot could not be read: " + e.getMessage();
+                return ShortageException.isCauseOf(e) ? null : report(replica -> replica.storageFailed(evidence));
+            }
+        });
+    }
+
+    @Override
+    public void receive(SnapshotMeta snapshot, long offset, byte[] content) {
+        transfer(() -> {
+            receiver.receive(snapshot, offset, content);
+            return () -> {};
+        });
+    }
+
+    @Override
+    public void finish(SnapshotMeta snapshot) {
+        transfer(() -> {
+            boolean sound = receiver.finish(snapshot);
+            return report(replica -> replica.snapshotReceived(snapshot, sound));
+        });
+    }
+
+    @Override
+    public boolean load(SnapshotMeta snapshot, Runnable task) {
+        jobs.submit(Lane.LOAD, () -> {
+            try {
+                task.run();
+                return report(Replica::snapshotLoaded);
+            } catch (AssertionError | LinkageError | StackOverflowError e) {
+                return report(replica -> replica.stateMachineFailed("its state could not be restored: " + e));
+            }
+        });
+        return true;
+    }
+
+    @Override
+    public void drop(SnapshotMeta snapshot) {
+        transfer(() -> {
+            receiver.drop(snapshot);
+            return () -> {};
+        });
+    }
+
+    /** The replica's log is gone: deletes its snapshots, once no job can add another. */
+    void remove() {
+        removed = true;
+        saveCancelled = true;
+        if (!saving) {
+            deleteAll();
+        }
+    }
+
+    private void deleteAll() {
+        transfer(() -> {
+            archive.abandon();
+            blobs.names().forEach(blobs::delete);
+            return () -> {};
+        });
+    }
+
+    private Runnable report(Consumer<Replica> input) {
+        return () -> inbox.accept(input);
+    }
+
+    private void transfer(Supplier<Runnable> work) {
+        transfers.add(work);
+        if (transfers.size() == 1) {
+            startTransfer();
+        }
+    }
+
+    private void startTransfer() {
+        Supplier<Runnable> work = transfers.element();
+        jobs.submit(Lane.TRANSFER, () -> {
+            Runnable result = work.get();
+            return result == null ? () -> jobs.later(this::startTransfer) : () -> endTransfer(result);
+        });
+    }
+
+    private void endTransfer(Runnable result) {
+        transfers.remove();
+        if (!transfers.isEmpty()) {
+            startTransfer();
+        }
+        result.run();
+    }
+}

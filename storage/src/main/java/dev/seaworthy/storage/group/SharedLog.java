@@ -1,0 +1,264 @@
+package dev.seaworthy.storage.group;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.group.HostStorage.Stored;
+import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.DurableLogStore;
+import dev.seaworthy.storage.HardStateCopies;
+import dev.seaworthy.storage.HardStateRecord;
+import dev.seaworthy.storage.MarkSync;
+import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.Slot;
+import dev.seaworthy.storage.SlotStore;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.Verdict;
+import dev.seaworthy.storage.WriteBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The logs of all replicas of a host in one ordered store. Changes are staged, and become durable together with
+ * {@link #commit}. With R for a replica's group id and replica id, 8 bytes each, the keys are:
+ *
+ * <pre>
+ *   'G' R key   the keys of the replica's log, as for a single member
+ *   'J' key     the {@link Journal}
+ *   'R' R       registers the replica
+ *   'S' R slot  its hard state and marks, {@link KeyedSlots}
+ *   'V'         the {@link HostRecord}
+ * </pre>
+ *
+ * <p>Damage within a replica's keys affects only that replica, which gets the verdict that a single member would. If
+ * commits are lost, any replica may have lost entries and votes. Each then starts as recovering, in a term that is at
+ * least any it has seen and with its vote in that term spent. So does a replica whose very creation may have been lost,
+ * when the catalog has it created again.
+ *
+ * <p>Used by one thread at a time.
+ */
+public final class SharedLog {
+    private static final byte LOG = 'G';
+    private static final byte REGISTRY = 'R';
+    private static final byte SLOTS = 'S';
+    private static final byte[] HOST_RECORD = {'V'};
+    private static final byte[] NOTHING = {};
+    private static final byte[] AFTER_ALL = {(byte) 0xFF};
+    private static final int PREFIX_BYTES = 1 + 2 * Long.BYTES;
+
+    private final OrderedStore store;
+    private final Member self;
+    private final Journal journal;
+    private final Map<ReplicaId, DurableLogStore> logs = new HashMap<>();
+    private HostRecord counters;
+
+    private SharedLog(OrderedStore store, Member self, Journal journal, HostRecord counters) {
+        this.store = store;
+        this.self = self;
+        this.journal = journal;
+        this.counters = counters;
+    }
+
+    /**
+     * Durably initializes empty stores with the replica of the catalog, once in the life of a host.
+     *
+     * @param hosts the initial hosts of the cluster; {@link Configuration#NONE} for a host that will join one
+     */
+    public static void init(OrderedStore store, SlotStore slots, Member self, Configuration hosts) {
+        Journal.init(store, slots);
+        Journal journal = new Journal(store, slots, new Verdict.Clean(), MarkSync.BEFORE_ACKNOWLEDGING);
+        SharedLog log = new SharedLog(store, self, journal, new HostRecord(0, 0, 0, 0));
+        log.create(new ReplicaId(GroupCatalog.GROUP_ID, self), hosts, 0);
+        log.commit();
+    }
+
+    /**
+     * Opens the stores, which the caller still has to close. {@link #openReplicas} comes next.
+     *
+     * @param below the verdict of the ordered store on its own files
+     * @throws AmnesiaException if the host can no longer tell what it has promised
+     * @throws StoreException if the stores cannot be read or written
+     */
+    public static SharedLog open(OrderedStore store, SlotStore slots, Member self, Verdict below, MarkSync markSync) {
+        Journal journal = new Journal(store, slots, below, markSync);
+        return new SharedLog(store, self, journal, HostRecord.decode(store.get(HOST_RECORD)));
+    }
+
+    /**
+     * Verifies the log of every replica, in the order of their groups. Throws as {@link #open} does.
+     *
+     * @param loadedBytesMax the memory for the entries of all replicas together
+     */
+    List<Stored> openReplicas(long loadedBytesMax) {
+        List<ReplicaId> registered = registered();
+        boolean lost = journal.hasLoss();
+        long lostReplicaId = lost ? journal.replicaIdBound() : counters.lostReplicaId();
+        setCounters(
+                new HostRecord(counters.starts() + 1, counters.catalogVersion(), counters.replicas(), lostReplicaId));
+        if (lost) {
+            registered.forEach(id -> markRecovering(id, new KeyedSlots(range(SLOTS, id))));
+            journal.endLoss();
+            commit();
+        }
+        List<Stored> found = new ArrayList<>();
+        for (ReplicaId id : registered) {
+            try {
+                found.add(openLog(id, range(LOG, id), range(SLOTS, id), loadedBytesMax / registered.size(), lost));
+            } catch (AmnesiaException e) {
+                found.add(unusable(id, e.verdict().why()));
+            } catch (StoreException e) {
+                found.add(unusable(id, "its log cannot be read: " + e.getMessage()));
+            }
+        }
+        commit();
+        return found;
+    }
+
+    static Stored unusable(ReplicaId id, String why) {
+        return new Stored(id, null, new Verdict.Amnesia(why).word(), why);
+    }
+
+    private List<ReplicaId> registered() {
+        List<ReplicaId> ids = new ArrayList<>();
+        store.scan(new byte[] {REGISTRY}, new byte[] {REGISTRY + 1}, (key, value) -> {
+            if (key.length == PREFIX_BYTES) {
+                ByteBuffer in = ByteBuffer.wrap(key, 1, PREFIX_BYTES - 1);
+                ids.add(new ReplicaId(in.getLong(), new Member(self.nodeId(), in.getLong())));
+            }
+        });
+        if (ids.size() != counters.replicas()) {
+            throw new AmnesiaException(
+                    "this host has created " + counters.replicas() + " replicas, but finds " + ids.size());
+        }
+        return ids;
+    }
+
+    private void markRecovering(ReplicaId id, SlotStore slots) {
+        long sequence;
+        try {
+            HardStateRecord newest =
+                    HardStateCopies.newest(slots.read(Slot.HARD_STATE_A), slots.read(Slot.HARD_STATE_B));
+            sequence = newest == null ? 1 : newest.sequence() + 1;
+        } catch (StoreException unreadable) {
+            // Both copies are replaced, so any number will do.
+            sequence = 1;
+        }
+        HardState state = new HardState(journal.termBound(), id.member(), journal.epoch(), true);
+        for (Slot slot : List.of(Slot.HARD_STATE_A, Slot.HARD_STATE_B)) {
+            slots.write(slot, new HardStateRecord(sequence, state).encode());
+            slots.sync(slot);
+        }
+    }
+
+    private Stored openLog(ReplicaId id, OrderedStore keys, OrderedStore slots, long loadedBytesMax, boolean lost) {
+        DurableLogStore log =
+                DurableLogStore.open(keys, new KeyedSlots(slots), new Verdict.Clean(), MarkSync.LATER, loadedBytesMax);
+        logs.put(id, log);
+        Verdict verdict = log.verdict();
+        if (lost && !(verdict instanceof Verdict.Damaged)) {
+            String why = journal.verdict() instanceof Verdict.Damaged damaged ? ": " + damaged.why() : "";
+            verdict = new Verdict.Damaged(1, 0, "the shared log has lost writes, which may be this group's" + why);
+        }
+        String evidence = verdict instanceof Verdict.Damaged damaged ? damaged.why() : "";
+        Stored stored = new Stored(id, log.restored(), verdict.word(), evidence);
+        log.forgetRestored();
+        return stored;
+    }
+
+    /** See {@link dev.seaworthy.engine.group.HostStorage#boot}. */
+    long boot() {
+        return journal.epoch() + counters.starts();
+    }
+
+    long catalogVersion() {
+        return counters.catalogVersion();
+    }
+
+    /** Stages the creation of a replica. */
+    Stored create(ReplicaId id, Configuration initial, long catalogVersion) {
+        PrefixedStore keys = range(LOG, id);
+        PrefixedStore slots = range(SLOTS, id);
+        keys.beginEmpty();
+        slots.beginEmpty();
+        DurableLogStore.init(keys, new KeyedSlots(slots), initial);
+        boolean lost = false;
+        if (id.groupId() != GroupCatalog.GROUP_ID) {
+            lost = id.member().diskId() <= counters.lostReplicaId();
+            journal.coverReplicaId(id.member().diskId());
+        }
+        if (lost) {
+            markRecovering(id, new KeyedSlots(slots));
+        }
+        Stored stored = openLog(id, keys, slots, 0, lost);
+        keys.endEmpty();
+        slots.endEmpty();
+        journal.stage(new WriteBatch().put(prefix(REGISTRY, id), NOTHING));
+        setCounters(counters.afterChange(catalogVersion, 1));
+        return stored;
+    }
+
+    /** Stages the removal of a replica. Nothing else of it may be staged. */
+    void remove(ReplicaId id, long catalogVersion) {
+        logs.remove(id);
+        for (PrefixedStore range : List.of(range(LOG, id), range(SLOTS, id))) {
+            WriteBatch deletes = new WriteBatch();
+            try {
+                range.scan(NOTHING, AFTER_ALL, (key, value) -> deletes.delete(key));
+            } catch (StoreException unreadable) {
+                // Removing a damaged replica must succeed. Its remaining keys are never read again.
+            }
+            range.write(deletes, true);
+        }
+        journal.stage(new WriteBatch().delete(prefix(REGISTRY, id)));
+        setCounters(counters.afterChange(catalogVersion, -1));
+    }
+
+    /** Stages a batch, at most one per replica and commit. Throws as {@link DurableLogStore#write} does. */
+    void write(ReplicaId id, StorageBatch batch) {
+        if (batch.hardState() != null) {
+            journal.coverTerm(batch.hardState().term());
+        }
+        logs.get(id).write(batch);
+    }
+
+    /** See {@link DurableLogStore#read}. Nothing of the replica may be staged. */
+    List<LogEntry> read(ReplicaId id, long firstIndex, long lastIndex) {
+        return logs.get(id).read(firstIndex, lastIndex);
+    }
+
+    /** Makes all staged changes durable, with one sync. After a refusal for lack of space, it may be repeated. */
+    void commit() {
+        if (journal.hasStaged()) {
+            journal.commit();
+        }
+    }
+
+    /** See {@link DurableLogStore#syncMark}. To be called before the stores are closed, unless a commit has failed. */
+    public void syncMark() {
+        journal.syncMark();
+    }
+
+    private void setCounters(HostRecord next) {
+        counters = next;
+        journal.stage(new WriteBatch().put(HOST_RECORD, next.encode()));
+    }
+
+    private PrefixedStore range(byte kind, ReplicaId id) {
+        return new PrefixedStore(store, prefix(kind, id), journal::stage);
+    }
+
+    private static byte[] prefix(byte kind, ReplicaId id) {
+        return ByteBuffer.allocate(PREFIX_BYTES)
+                .put(kind)
+                .putLong(id.groupId())
+                .putLong(id.member().diskId())
+                .array();
+    }
+}
