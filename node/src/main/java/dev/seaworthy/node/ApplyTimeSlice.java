@@ -11,14 +11,23 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class ApplyTimeSlice implements WorkBudget {
     /** Long enough that taking turns costs little, and short beside the interval between heartbeats. */
-    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long UNTAKEN_BYTES_LEAST = 16L << 20;
 
     private final long untakenBytesMax =
             Math.max(UNTAKEN_BYTES_LEAST, Runtime.getRuntime().maxMemory() / 8);
     private final AtomicLong untakenBytes = new AtomicLong();
+    private final long turnNanos;
     private long begunNanos;
+
+    ApplyTimeSlice() {
+        this(TURN_NANOS);
+    }
+
+    ApplyTimeSlice(long turnNanos) {
+        this.turnNanos = turnNanos;
+    }
 
     /** The replica has answered a query. */
     void onAnswered(ReadOutcome outcome) {
@@ -54,6 +63,6 @@ final class ApplyTimeSlice implements WorkBudget {
             begunNanos = System.nanoTime();
             return true;
         }
-        return System.nanoTime() - begunNanos < TURN_NANOS;
+        return System.nanoTime() - begunNanos < turnNanos;
     }
 }

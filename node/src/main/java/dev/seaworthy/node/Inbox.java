@@ -1,6 +1,5 @@
 package dev.seaworthy.node;
 
-import dev.seaworthy.engine.host.Replica;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,13 +10,15 @@ import java.util.function.Consumer;
 /**
  * Inputs that other threads leave for the loop. The producers bound its memory: the number of pending requests is
  * limited, the disk only answers what it was asked, and {@link #addFrame} reports when enough frames are waiting.
+ *
+ * @param <T> what the loop passes to the inputs
  */
-final class Inbox {
+final class Inbox<T> {
     private final long frameBytesMax;
     private final Executor announcer;
     private final Object lock = new Object();
     private Runnable arrived = () -> {};
-    private List<Consumer<Replica>> inputs = new ArrayList<>();
+    private List<Consumer<T>> inputs = new ArrayList<>();
     private long frameBytes;
     private boolean frozen;
     /** Whether the loop has been notified and has not taken the inputs yet. */
@@ -51,7 +52,7 @@ final class Inbox {
     }
 
     /** @return false if the loop has ended and the input was not accepted */
-    boolean add(Consumer<Replica> input) {
+    boolean add(Consumer<T> input) {
         Runnable notification;
         synchronized (lock) {
             if (closed) {
@@ -69,7 +70,7 @@ final class Inbox {
      *
      * @return false if the loop has ended and the request was not accepted
      */
-    boolean addRequest(Consumer<Replica> request) {
+    boolean addRequest(Consumer<T> request) {
         synchronized (lock) {
             if (closed) {
                 return false;
@@ -104,7 +105,7 @@ final class Inbox {
             if (closed) {
                 return true;
             }
-            inputs.add(replica -> receiver.accept(frame));
+            inputs.add(target -> receiver.accept(frame));
             frameBytes += frame.remaining();
             frozen |= frameBytes > frameBytesMax;
             hasCapacity = !frozen;
@@ -139,9 +140,9 @@ final class Inbox {
      * @param thawed called if {@link #addFrame} has reported too many frames since the last call
      * @return the inputs, in order of arrival
      */
-    List<Consumer<Replica>> drain(List<Consumer<Replica>> empty, Runnable thawed) {
+    List<Consumer<T>> drain(List<Consumer<T>> empty, Runnable thawed) {
         boolean thaws;
-        List<Consumer<Replica>> all;
+        List<Consumer<T>> all;
         synchronized (lock) {
             all = inputs;
             inputs = empty;

@@ -1,14 +1,15 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.node.transport.Founding;
 
 /** The members that the cluster began with, as this node's disk holds them. */
 final class InitialMembership implements Founding {
     private final NodeDisk disk;
-    private final Inbox inbox;
+    private final Inbox<Replica> inbox;
     private volatile boolean leads;
 
-    InitialMembership(NodeDisk disk, Inbox inbox) {
+    InitialMembership(NodeDisk disk, Inbox<Replica> inbox) {
         this.disk = disk;
         this.inbox = inbox;
     }

@@ -1,11 +1,6 @@
 package dev.seaworthy.node;
 
-import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HaltCode;
-import dev.seaworthy.engine.core.RaftCore;
-import dev.seaworthy.engine.host.Replica;
-import dev.seaworthy.engine.host.ReplicaService;
-import dev.seaworthy.engine.host.Transport;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,13 +12,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a replica on one thread: passes it the waiting inputs whenever there are any, and runs it then and when its
- * deadline expires. The loop ends when it is stopped, when the replica halts, or on an unexpected exception, which
- * counts as a halt.
+ * Runs a replica, or a host of many, on one thread: passes it the waiting inputs whenever there are any, and runs it
+ * then and when its deadline expires. The loop ends when it is stopped, when the replica halts, or on an unexpected
+ * exception, which counts as a halt.
  *
  * <p>A thread that waits from the start carries out the end. It could not be created if memory or threads have run out,
  * which is one of the reasons for an end.
@@ -31,8 +27,37 @@ import org.slf4j.LoggerFactory;
  * <p>The thread is the transport's event loop. Otherwise, every frame would be handed from one thread to another on its
  * way to and from the replica, which takes longer than processing it.
  */
-final class ReplicaLoop {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicaLoop.class);
+final class MainLoop<T> {
+    /** What a loop runs: one replica, or a host of many. Times are nanoseconds on the loop's clock. */
+    interface Driver<T> {
+        /** What the inputs are passed to. */
+        T target();
+
+        /** Returns by how much the clock is to jump ahead. */
+        long start(LongSupplier clock);
+
+        void run(long now);
+
+        long nextDeadlineNanos();
+
+        /** The budget of its runs. */
+        ApplyTimeSlice turns();
+
+        boolean hasHalted();
+
+        /** Records that the loop has thrown. Called on the thread of the last action. */
+        void recordHalt(NodeHalt halt);
+    }
+
+    /**
+     * The parts of a loop.
+     *
+     * @param name the name of the thread that runs the last action
+     * @param thread runs the driver
+     */
+    record Parts<T>(String name, EventExecutor thread, Driver<T> driver, Inbox<T> inbox, CallbackExecutor callbacks) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(MainLoop.class);
 
     /**
      * How many inputs are handled before the network gets its turn. Even during a burst of requests a leader must
@@ -49,10 +74,9 @@ final class ReplicaLoop {
     /** How long an end waits for memory. */
     private static final long MEMORY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Parts parts;
-    private final Replica replica;
-    private final Inbox inbox;
-    private final NodeObserver observer;
+    private final Driver<T> driver;
+    private final Inbox<T> inbox;
+    private final CallbackExecutor callbacks;
     private final EventExecutor thread;
     private final Runnable thawed;
     private final Thread ending;
@@ -66,7 +90,7 @@ final class ReplicaLoop {
     private volatile boolean neverStarted;
 
     // Used only by the loop's thread.
-    private List<Consumer<Replica>> inputs = new ArrayList<>();
+    private List<Consumer<T>> inputs = new ArrayList<>();
     private long bootNanos = System.nanoTime();
     private int handled;
     private Future<?> timer;
@@ -79,38 +103,19 @@ final class ReplicaLoop {
      * @param atEnd called as the last action, however the loop ends, on a separate thread, because it also ends the
      *     network's thread. Called again if it throws an {@link OutOfMemoryError}
      */
-    ReplicaLoop(Parts parts, Runnable thawed, Runnable atEnd) {
-        this.parts = parts;
-        this.replica = parts.replica();
+    MainLoop(Parts<T> parts, Runnable thawed, Runnable atEnd) {
+        this.driver = parts.driver();
         this.inbox = parts.inbox();
-        this.observer = parts.observer();
+        this.callbacks = parts.callbacks();
         this.thread = parts.thread();
         this.thawed = thawed;
         ending = new Thread(() -> end(atEnd), parts.name());
     }
 
-    /**
-     * The parts of a loop.
-     *
-     * @param name the name of the thread that runs the last action
-     * @param thread runs the replica
-     */
-    record Parts(
-            String name,
-            EventExecutor thread,
-            Replica replica,
-            Inbox inbox,
-            NodeObserver observer,
-            CallbackExecutor callbacks,
-            ApplyTimeSlice turns,
-            ReplicaService service,
-            Transport transport) {}
-
-    /** @param mayHurry whether the replica's clock may jump ahead, which it must not if leases rely on it */
-    void start(boolean mayHurry) {
+    void start() {
         ending.start();
         try {
-            thread.execute(() -> runGuarded(() -> startReplica(mayHurry)));
+            thread.execute(() -> runGuarded(this::startDriver));
             inbox.onArrival(this::wake);
         } catch (RuntimeException | Error e) {
             neverStarted = true;
@@ -119,16 +124,9 @@ final class ReplicaLoop {
         }
     }
 
-    private void startReplica(boolean mayHurry) {
-        replica.start(now());
-        RaftCore core = replica.core();
-        Configuration members = core.configuration();
-        boolean alone = members.outgoing().isEmpty() && members.voters().equals(List.of(core.self()));
-        if (alone && mayHurry && core.nextDeadlineNanos() != Long.MAX_VALUE) {
-            // The only voter has no leader to wait for, so its clock skips the first election timeout.
-            bootNanos -= Math.max(0, core.nextDeadlineNanos() - now());
-        }
-        parts.service().start(replica, parts.transport(), now());
+    private void startDriver() {
+        long skippedNanos = driver.start(this::now);
+        bootNanos -= skippedNanos;
     }
 
     /** Waits until the loop is over, and does everything that is left to do. */
@@ -159,7 +157,7 @@ final class ReplicaLoop {
             return;
         }
         try {
-            observer.recordHalt(new NodeHalt(HaltCode.INVARIANT_BROKEN, "the loop threw " + stackTrace(thrown)));
+            driver.recordHalt(new NodeHalt(HaltCode.INVARIANT_BROKEN, "the loop threw " + stackTrace(thrown)));
         } catch (RuntimeException e) {
             // The log is out of order, perhaps the reason for this end. The halt has been recorded.
         }
@@ -220,9 +218,9 @@ final class ReplicaLoop {
         }
         int end = Math.min(inputs.size(), handled + INPUTS_PER_TURN);
         while (handled < end) {
-            inputs.get(handled++).accept(replica);
+            inputs.get(handled++).accept(driver.target());
         }
-        parts.service().run(now(), parts.turns());
+        driver.run(now());
         if (handled < inputs.size() || !takes) {
             // The inbox calls only once until it is emptied, and that call may have come while the loop yielded.
             wake();
@@ -257,8 +255,8 @@ final class ReplicaLoop {
         over = true;
         try {
             round.run();
-            parts.callbacks().flush();
-            if (!stopping && observer.halt() == null) {
+            callbacks.flush();
+            if (!stopping && !driver.hasHalted()) {
                 setTimer();
                 over = false;
             }
@@ -276,8 +274,8 @@ final class ReplicaLoop {
      * another timer.
      */
     private void setTimer() {
-        long deadline = parts.service().nextDeadlineNanos();
-        if (parts.turns().isFull()) {
+        long deadline = driver.nextDeadlineNanos();
+        if (driver.turns().isFull()) {
             // Queries are due, but have to wait.
             deadline = Math.max(deadline, now() + FULL_NANOS);
         }

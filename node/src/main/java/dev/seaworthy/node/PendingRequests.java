@@ -1,6 +1,5 @@
 package dev.seaworthy.node;
 
-import dev.seaworthy.engine.host.Replica;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,9 +12,10 @@ import java.util.function.Supplier;
  * Pending requests of one kind, bounded in number and bytes. Each receives exactly one outcome, whatever happens to the
  * replica.
  *
+ * @param <T> the replica, or the host
  * @param <O> the outcome
  */
-final class PendingRequests<O> {
+final class PendingRequests<T, O> {
     /**
      * Outcomes that do not come from the replica.
      *
@@ -36,7 +36,7 @@ final class PendingRequests<O> {
         }
     }
 
-    private final Inbox inbox;
+    private final Inbox<T> inbox;
     private final CallbackExecutor callbacks;
     private final FailureOutcomes<O> ends;
     private final Backlog backlog;
@@ -44,7 +44,7 @@ final class PendingRequests<O> {
 
     private boolean closed;
 
-    PendingRequests(Inbox inbox, CallbackExecutor callbacks, FailureOutcomes<O> ends, int countMax, long bytesMax) {
+    PendingRequests(Inbox<T> inbox, CallbackExecutor callbacks, FailureOutcomes<O> ends, int countMax, long bytesMax) {
         this.inbox = inbox;
         this.callbacks = callbacks;
         this.ends = ends;
@@ -57,7 +57,7 @@ final class PendingRequests<O> {
      * @param size how many bytes the request occupies while it waits
      * @param submit passes the request to the replica, on the loop; the consumer takes the outcome there
      */
-    CompletableFuture<O> submit(long size, BiConsumer<Replica, Consumer<O>> submit) {
+    CompletableFuture<O> submit(long size, BiConsumer<T, Consumer<O>> submit) {
         Request request = new Request(size);
         synchronized (this) {
             if (closed) {

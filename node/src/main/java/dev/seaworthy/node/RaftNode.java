@@ -68,20 +68,20 @@ public final class RaftNode implements AutoCloseable {
     private final NodeDisk disk;
     private final PeerNetwork transport;
     private final Replica replica;
-    private final ReplicaLoop loop;
-    private final Inbox inbox;
+    private final MainLoop<Replica> loop;
+    private final Inbox<Replica> inbox;
     private final ServiceChannel channel;
     private final NodeObserver observer;
     private final CallbackExecutor callbacks;
     private final ExecutorService ownCallbacks;
-    private final PendingRequests<ProposalOutcome> proposals;
-    private final PendingRequests<ReadOutcome> reads;
-    private final PendingRequests<ReadOutcome> readsAt;
-    private final PendingRequests<ProposalOutcome> changes;
-    private final PendingRequests<TransferOutcome> transfers;
-    private final PendingRequests<NodeStatus> statuses;
-    private final PendingRequests<CapturedState> captures;
-    private final PendingRequests<OptionalLong> snapshots;
+    private final PendingRequests<Replica, ProposalOutcome> proposals;
+    private final PendingRequests<Replica, ReadOutcome> reads;
+    private final PendingRequests<Replica, ReadOutcome> readsAt;
+    private final PendingRequests<Replica, ProposalOutcome> changes;
+    private final PendingRequests<Replica, TransferOutcome> transfers;
+    private final PendingRequests<Replica, NodeStatus> statuses;
+    private final PendingRequests<Replica, CapturedState> captures;
+    private final PendingRequests<Replica, OptionalLong> snapshots;
     private final ApplyTimeSlice turns = new ApplyTimeSlice();
     private final StateMachine stateMachine;
     private final UsedStateMachines.Use use;
@@ -142,7 +142,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private static RaftNode start(RaftNodeBuilder wanted, UsedStateMachines.Use use) throws IOException {
-        Inbox inbox = new Inbox(wanted.inboxBytesMax, wanted.announcer);
+        Inbox<Replica> inbox = new Inbox<>(wanted.inboxBytesMax, wanted.announcer);
         ServiceChannel channel = wanted.service == null ? new ServiceChannel(new NoService()) : wanted.service;
         NodeDisk disk = new NodeDisk(wanted, inbox::add);
         PeerNetwork transport = null;
@@ -151,7 +151,7 @@ public final class RaftNode implements AutoCloseable {
             transport =
                     NodeLinks.openNetwork(wanted, frame -> inbox.addFrame(frame, channel.service()::receive), founding);
             RaftNode node = new RaftNode(wanted, disk, new NodeLinks(wanted, transport, founding), inbox, use, channel);
-            node.loop.start(wanted.leaseClock == null);
+            node.loop.start();
             transport.serveJoins(channel.joins());
             return node;
         } catch (IOException | RuntimeException | Error e) {
@@ -167,7 +167,7 @@ public final class RaftNode implements AutoCloseable {
             RaftNodeBuilder wanted,
             NodeDisk disk,
             NodeLinks links,
-            Inbox inbox,
+            Inbox<Replica> inbox,
             UsedStateMachines.Use use,
             ServiceChannel channel) {
         this.channel = channel;
@@ -204,22 +204,16 @@ public final class RaftNode implements AutoCloseable {
                 channel.service().extensions());
         channel.attach(inbox, callbacks);
         links.onConfiguration(replica.core().configuration());
-        loop = new ReplicaLoop(
-                new ReplicaLoop.Parts(
-                        "seaworthy-end-" + self.nodeId(),
-                        transport.thread(),
-                        replica,
-                        inbox,
-                        observer,
-                        callbacks,
-                        turns,
-                        channel.service(),
-                        transport),
+        ReplicaDriver driver =
+                new ReplicaDriver(replica, channel.service(), transport, observer, turns, wanted.leaseClock == null);
+        loop = new MainLoop<>(
+                new MainLoop.Parts<>("seaworthy-end-" + self.nodeId(), transport.thread(), driver, inbox, callbacks),
                 transport::resume,
                 this::onLoopEnded);
     }
 
-    private <O> PendingRequests<O> requests(RaftNodeBuilder wanted, Function<Reason, O> refused, Supplier<O> lost) {
+    private <O> PendingRequests<Replica, O> requests(
+            RaftNodeBuilder wanted, Function<Reason, O> refused, Supplier<O> lost) {
         PendingRequests.FailureOutcomes<O> ends = new PendingRequests.FailureOutcomes<>(
                 () -> refused.apply(Reason.OVERLOADED), () -> refused.apply(Reason.STOPPED), lost);
         return new PendingRequests<>(inbox, callbacks, ends, wanted.requestsMax, wanted.requestBytesMax);
@@ -320,7 +314,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private CompletableFuture<ReadOutcome> read(
-            PendingRequests<ReadOutcome> kind, byte[] query, BiConsumer<Replica, ReadOutcome.Listener> ask) {
+            PendingRequests<Replica, ReadOutcome> kind, byte[] query, BiConsumer<Replica, ReadOutcome.Listener> ask) {
         CompletableFuture<ReadOutcome> answer = kind.submit(
                 query.length,
                 (it, callback) -> ask.accept(it, outcome -> {

@@ -1,5 +1,6 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaService;
 import dev.seaworthy.node.transport.JoinHandler;
 import java.util.ArrayDeque;
@@ -22,7 +23,7 @@ public final class ServiceChannel {
     private volatile JoinHandler joins = JoinHandler.NONE;
 
     // Both are set before the node's start returns.
-    private volatile Inbox inbox;
+    private volatile Inbox<Replica> inbox;
     private volatile CallbackExecutor callbacks;
 
     /** Creates a channel to a service that has not started. */
@@ -43,7 +44,7 @@ public final class ServiceChannel {
         return service;
     }
 
-    void attach(Inbox ofNode, CallbackExecutor toUsers) {
+    void attach(Inbox<Replica> ofNode, CallbackExecutor toUsers) {
         inbox = ofNode;
         callbacks = toUsers;
     }

@@ -46,7 +46,7 @@ class HandOffTest {
     @Test
     void inboxLosesNoWakeUpAndResumesAPausedReader() {
         Lincheck.runConcurrentTest(INTERLEAVINGS, () -> {
-            Inbox inbox = new Inbox(1, Runnable::run);
+            Inbox<Replica> inbox = new Inbox<>(1, Runnable::run);
             AtomicBoolean woken = new AtomicBoolean();
             AtomicInteger taken = new AtomicInteger();
             AtomicInteger paused = new AtomicInteger();
@@ -125,10 +125,10 @@ class HandOffTest {
     }
 
     private static void requestAgainstEnd(boolean answers) {
-        Inbox inbox = new Inbox(1, Runnable::run);
+        Inbox<Replica> inbox = new Inbox<>(1, Runnable::run);
         CallbackExecutor callbacks = new CallbackExecutor(Runnable::run);
         var ends = new PendingRequests.FailureOutcomes<>(() -> "overloaded", () -> "stopped", () -> "lost");
-        PendingRequests<String> requests = new PendingRequests<>(inbox, callbacks, ends, 1, 1);
+        PendingRequests<Replica, String> requests = new PendingRequests<>(inbox, callbacks, ends, 1, 1);
         AtomicReference<String> expected = new AtomicReference<>("stopped");
         AtomicReference<CompletableFuture<String>> outcome = new AtomicReference<>();
         race(
@@ -153,7 +153,7 @@ class HandOffTest {
     void inputRunsOnceBeforeTheServiceStopsExactlyIfItWasAccepted() {
         Lincheck.runConcurrentTest(INTERLEAVINGS, () -> {
             StringBuffer steps = new StringBuffer();
-            Inbox inbox = new Inbox(1, Runnable::run);
+            Inbox<Replica> inbox = new Inbox<>(1, Runnable::run);
             ServiceChannel channel = new ServiceChannel(new IdleService(() -> steps.append("stop")));
             channel.attach(inbox, new CallbackExecutor(Runnable::run));
             AtomicBoolean accepted = new AtomicBoolean();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.host.Replica;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,23 +17,23 @@ class InboxTest {
     private final ArrayDeque<Runnable> later = new ArrayDeque<>();
     private int told;
 
-    private Inbox inbox(Executor announcer) {
-        Inbox inbox = new Inbox(1 << 20, announcer);
+    private Inbox<Replica> inbox(Executor announcer) {
+        Inbox<Replica> inbox = new Inbox<>(1 << 20, announcer);
         inbox.onArrival(() -> told++);
         return inbox;
     }
 
-    private static int taken(Inbox inbox) {
+    private static int taken(Inbox<Replica> inbox) {
         return inbox.drain(new ArrayList<>(), () -> {}).size();
     }
 
-    private static void ask(Inbox inbox) {
+    private static void ask(Inbox<Replica> inbox) {
         assertTrue(inbox.addRequest(replica -> {}));
     }
 
     @Test
     void loopIsNotifiedOnceForABurstOfRequests() {
-        Inbox inbox = inbox(later::add);
+        Inbox<Replica> inbox = inbox(later::add);
         ask(inbox);
         ask(inbox);
         ask(inbox);
@@ -53,7 +54,7 @@ class InboxTest {
 
     @Test
     void requestWaitsOnlyForItsOwnDeferredNotification() {
-        Inbox inbox = inbox(later::add);
+        Inbox<Replica> inbox = inbox(later::add);
         ask(inbox);
         ask(inbox);
         later.pollLast().run();
@@ -62,7 +63,7 @@ class InboxTest {
 
     @Test
     void otherInputNotifiesTheLoopAtOnceAndIncludesPendingRequests() {
-        Inbox inbox = inbox(later::add);
+        Inbox<Replica> inbox = inbox(later::add);
         ask(inbox);
         assertTrue(inbox.addFrame(ByteBuffer.allocate(1), frame -> {}));
         assertEquals(1, told);
@@ -75,7 +76,7 @@ class InboxTest {
 
     @Test
     void loopIsNotifiedAtOnceIfTheExecutorRejectsTheNotification() {
-        Inbox inbox = inbox(work -> {
+        Inbox<Replica> inbox = inbox(work -> {
             throw new RejectedExecutionException();
         });
         ask(inbox);
@@ -88,7 +89,7 @@ class InboxTest {
 
     @Test
     void earlyRequestsNotifyTheLoopWhenItRegisters() {
-        Inbox inbox = new Inbox(1 << 20, Runnable::run);
+        Inbox<Replica> inbox = new Inbox<>(1 << 20, Runnable::run);
         ask(inbox);
         inbox.onArrival(() -> told++);
         assertEquals(1, told);
@@ -97,7 +98,7 @@ class InboxTest {
 
     @Test
     void closedInboxAcceptsNothing() {
-        Inbox inbox = inbox(Runnable::run);
+        Inbox<Replica> inbox = inbox(Runnable::run);
         inbox.close();
         assertFalse(inbox.addRequest(replica -> {}));
         assertEquals(0, told);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the loop shares its thread. */
 @Timeout(60)
-class ReplicaLoopTest {
+class MainLoopTest {
     private static final Member SELF = new Member(1, 10);
 
     @TempDir
@@ -35,10 +35,10 @@ class ReplicaLoopTest {
         int burst = 10_000;
         Path data = home.resolve("data");
         RaftNode.format(data, 42, SELF, Configuration.ofVoters(List.of(SELF)));
-        Inbox inbox = new Inbox(1 << 20, Runnable::run);
+        Inbox<Replica> inbox = new Inbox<>(1 << 20, Runnable::run);
         DefaultEventExecutor thread = new DefaultEventExecutor();
         try (NodeDisk disk = new NodeDisk(RaftNode.builder().directory(data).identity(42, SELF), inbox::add)) {
-            ReplicaLoop loop = loop(disk, inbox, thread);
+            MainLoop<Replica> loop = loop(disk, inbox, thread);
             AtomicInteger handled = new AtomicInteger();
             for (int i = 0; i < burst; i++) {
                 inbox.add(replica -> handled.incrementAndGet());
@@ -46,7 +46,7 @@ class ReplicaLoopTest {
             CompletableFuture<Integer> whenOthersHaveIt = new CompletableFuture<>();
             thread.execute(() -> {
                 // This task still occupies the thread, so nothing started here has run yet.
-                loop.start(false);
+                loop.start();
                 thread.execute(() -> whenOthersHaveIt.complete(handled.get()));
             });
             int by = whenOthersHaveIt.get();
@@ -63,12 +63,12 @@ class ReplicaLoopTest {
     void replicaIsNotCalledAgainAfterAFailureThatCannotBeDescribed() throws Exception {
         Path data = home.resolve("data");
         RaftNode.format(data, 42, SELF, Configuration.ofVoters(List.of(SELF)));
-        Inbox inbox = new Inbox(1 << 20, Runnable::run);
+        Inbox<Replica> inbox = new Inbox<>(1 << 20, Runnable::run);
         DefaultEventExecutor thread = new DefaultEventExecutor();
         try (NodeDisk disk = new NodeDisk(RaftNode.builder().directory(data).identity(42, SELF), inbox::add)) {
-            ReplicaLoop loop = loop(disk, inbox, thread);
+            MainLoop<Replica> loop = loop(disk, inbox, thread);
             AtomicInteger calledAgain = new AtomicInteger();
-            loop.start(false);
+            loop.start();
             inbox.add(replica -> {
                 throw new NoMemoryLeft();
             });
@@ -92,7 +92,7 @@ class ReplicaLoopTest {
         }
     }
 
-    private static ReplicaLoop loop(NodeDisk disk, Inbox inbox, DefaultEventExecutor thread) {
+    private static MainLoop<Replica> loop(NodeDisk disk, Inbox<Replica> inbox, DefaultEventExecutor thread) {
         CallbackExecutor callbacks = new CallbackExecutor(Runnable::run);
         NodeObserver observer =
                 new NodeObserver(SELF.nodeId(), ReplicaObserver.NONE, NodeListener.NONE, callbacks, members -> {});
@@ -101,18 +101,8 @@ class ReplicaLoopTest {
                 new ReplicaOptions(core, 1_000, 1 << 20),
                 new Ports(disk.log(), disk.snapshots(), (to, frame) -> {}, new CounterMachine(), observer),
                 disk.takeRestored());
-        return new ReplicaLoop(
-                new ReplicaLoop.Parts(
-                        "the end",
-                        thread,
-                        replica,
-                        inbox,
-                        observer,
-                        callbacks,
-                        new ApplyTimeSlice(),
-                        new NoService(),
-                        (to, frame) -> {}),
-                () -> {},
-                () -> {});
+        ReplicaDriver driver =
+                new ReplicaDriver(replica, new NoService(), (to, frame) -> {}, observer, new ApplyTimeSlice(), false);
+        return new MainLoop<>(new MainLoop.Parts<>("the end", thread, driver, inbox, callbacks), () -> {}, () -> {});
     }
 }

@@ -1,0 +1,95 @@
+package dev.seaworthy.node;
+
+import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.storage.HostDirectory;
+import dev.seaworthy.storage.MarkSync;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.concurrent.DaemonThreads;
+import dev.seaworthy.storage.group.GroupStorage;
+import dev.seaworthy.storage.group.HostWorkers;
+import dev.seaworthy.storage.group.SharedLog;
+import dev.seaworthy.storage.thread.StorageLimits;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/** A host's open data directory and the threads that work on it. */
+final class HostDisk implements HostWorkers {
+    /** Two, so that one group's large or hung snapshot does not hold up those of the others. */
+    private static final int SNAPSHOT_THREADS = 2;
+
+    private final Map<Lane, ExecutorService> lanes = new EnumMap<>(Lane.class);
+    private final Inbox<GroupHost> inbox;
+    private final HostDirectory directory;
+    private final SharedLog log;
+    private final GroupStorage storage;
+    private final long patienceNanos;
+    private volatile boolean closing;
+
+    HostDisk(RaftHostBuilder wanted, Inbox<GroupHost> inbox) {
+        this.inbox = inbox;
+        StorageLimits limits = wanted.storage.withQueueBytesMax(wanted.options.memoryPartBytes());
+        patienceNanos = limits.closePatienceNanos();
+        directory = HostDirectory.open(wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member));
+        try {
+            log = SharedLog.open(
+                    directory.store(), directory.slots(), wanted.member, directory.verdict(), MarkSync.LATER);
+            storage = new GroupStorage(log, directory.blobs(), this, directory.space()::getAsLong, limits);
+        } catch (RuntimeException | Error e) {
+            directory.close();
+            throw e;
+        }
+        for (Lane lane : Lane.values()) {
+            String name = "seaworthy-" + lane.name().toLowerCase(Locale.ROOT) + "-" + wanted.member.nodeId();
+            int threads = lane == Lane.LOG ? 1 : SNAPSHOT_THREADS;
+            lanes.put(lane, Executors.newFixedThreadPool(threads, DaemonThreads.factory(name)));
+        }
+    }
+
+    GroupStorage storage() {
+        return storage;
+    }
+
+    @Override
+    public void submit(Lane lane, Runnable work, Runnable done) {
+        lanes.get(lane).execute(() -> {
+            if (!closing) {
+                work.run();
+                inbox.add(host -> done.run());
+            }
+        });
+    }
+
+    /**
+     * Waits for the running jobs, and closes the files. The host must have stopped.
+     *
+     * @param sound false if the host has halted, after which nothing may be synced
+     * @throws StoreException if a job does not end; the directory then stays locked
+     */
+    void close(boolean sound) {
+        closing = true;
+        storage.cancelSaves();
+        lanes.values().forEach(ExecutorService::shutdown);
+        long deadline = System.nanoTime() + patienceNanos;
+        try {
+            for (ExecutorService lane : lanes.values()) {
+                if (!lane.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                    throw new StoreException(
+                            "the disk has not finished a request: its files stay open until this process ends");
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoreException("closing was interrupted: the files stay open until this process ends", e);
+        }
+        try (directory) {
+            if (sound) {
+                log.syncMark();
+            }
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.seaworthy.node;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.group.HostObserver;
+import dev.seaworthy.engine.group.HostStorage;
+import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.node.transport.PeerNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes the events of a host to the log, its listener and its transport, and keeps what other threads ask for. */
+final class HostEvents implements HostObserver {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftHost.class);
+
+    private final Member self;
+    private final HostListener listener;
+    private final CallbackExecutor callbacks;
+    private final PeerNetwork transport;
+    private final Map<Long, Long> leaders = new ConcurrentHashMap<>();
+    private volatile NodeHalt halt;
+
+    HostEvents(Member self, HostListener listener, CallbackExecutor callbacks, PeerNetwork transport) {
+        this.self = self;
+        this.listener = listener;
+        this.callbacks = callbacks;
+        this.transport = transport;
+    }
+
+    /** The leader that this host's replica of a group knows; 0 if none. Thread-safe. */
+    long leaderId(long groupId) {
+        return leaders.getOrDefault(groupId, 0L);
+    }
+
+    /** Null unless the host has halted. Thread-safe. */
+    NodeHalt halt() {
+        return halt;
+    }
+
+    void recordHalt(NodeHalt why) {
+        if (halt == null) {
+            callbacks.add(() -> listener.onHalt(why));
+            halt = why;
+            LOG.error("host {} halts, {}: {}", self.nodeId(), why.code(), why.evidence());
+        }
+    }
+
+    @Override
+    public ReplicaObserver onOpening(HostStorage.Stored stored) {
+        if (stored.restored() != null && !stored.evidence().isEmpty()) {
+            LOG.warn(
+                    "host {}: the data of group {} is {}: {}; its leader has to send what is missing",
+                    self.nodeId(),
+                    stored.id().groupId(),
+                    stored.verdict(),
+                    stored.evidence());
+        }
+        return ReplicaObserver.NONE;
+    }
+
+    @Override
+    public void onLeaderChanged(ReplicaId id, long leaderId, long term) {
+        if (leaderId == 0) {
+            leaders.remove(id.groupId());
+        } else {
+            leaders.put(id.groupId(), leaderId);
+        }
+        LOG.debug("host {}: the leader of group {} in term {} is {}", self.nodeId(), id.groupId(), term, leaderId);
+        callbacks.add(() -> listener.onLeaderChanged(id.groupId(), leaderId, term));
+    }
+
+    @Override
+    public void onHalted(ReplicaId id, HaltCode code, String evidence) {
+        callbacks.add(() -> listener.onGroupHalted(id.groupId(), new NodeHalt(code, evidence)));
+        LOG.error(
+                "host {}: group {} halts, {}: {}. Fix the cause and restart the host, or move the group off it",
+                self.nodeId(),
+                id.groupId(),
+                code,
+                evidence);
+    }
+
+    @Override
+    public void onRemoved(ReplicaId id) {
+        LOG.debug("host {}: removed its replica of group {}", self.nodeId(), id.groupId());
+        callbacks.add(() -> listener.onGroupRemoved(id.groupId()));
+    }
+
+    @Override
+    public void onHosts(Configuration hosts) {
+        List<Member> others = new ArrayList<>(hosts.members());
+        transport.stayConnected(others.remove(self) ? others : List.of());
+        LOG.info(
+                "host {}: the cluster has the hosts {}",
+                self.nodeId(),
+                hosts.members().stream().map(Member::nodeId).toList());
+    }
+
+    @Override
+    public void onPeerChanged(long nodeId, boolean up) {
+        LOG.info("host {}: host {} is {}", self.nodeId(), nodeId, up ? "reachable" : "unreachable");
+    }
+}

@@ -1,0 +1,84 @@
+package dev.seaworthy.node;
+
+import dev.seaworthy.engine.group.FairShare;
+import dev.seaworthy.engine.group.GroupHost;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Hands the requests of all groups to a host's loop. The memory for that is divided as in the host itself; otherwise,
+ * the callers of one group could fill the inbox before the loop refuses their requests. Thread-safe.
+ */
+final class HostRequests {
+    private final PendingRequests<GroupHost, Object> pending;
+    private final FairShare memory;
+    private final Map<Long, Long> heldBytes = new HashMap<>();
+
+    /** Stands for an outcome that depends on the kind of request. */
+    private enum Failure {
+        STOPPED,
+        LOST
+    }
+
+    HostRequests(Inbox<GroupHost> inbox, CallbackExecutor callbacks, long bytesMax) {
+        memory = new FairShare(bytesMax);
+        PendingRequests.FailureOutcomes<Object> ends =
+                new PendingRequests.FailureOutcomes<>(() -> Failure.STOPPED, () -> Failure.STOPPED, () -> Failure.LOST);
+        pending = new PendingRequests<>(inbox, callbacks, ends, Integer.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    /** Like {@link PendingRequests#submit}, within the share of a group. */
+    <O> CompletableFuture<O> submit(
+            long groupId,
+            int bytes,
+            PendingRequests.FailureOutcomes<O> ends,
+            BiConsumer<GroupHost, Consumer<O>> request) {
+        long weight = FairShare.REQUEST_OVERHEAD_BYTES + (long) bytes;
+        if (!take(groupId, weight)) {
+            return CompletableFuture.completedFuture(ends.overloaded().get());
+        }
+        CompletableFuture<O> result = new CompletableFuture<>();
+        // Not thenApply: if the caller ended that future early, the function would never release the memory.
+        CompletableFuture<Void> unused = pending.submit(0, (host, done) -> request.accept(host, done::accept))
+                .thenAccept(outcome -> {
+                    account(groupId, -weight);
+                    result.complete(typed(outcome, ends));
+                });
+        return result;
+    }
+
+    @SuppressWarnings("unchecked") // Any other outcome was passed to the request's Consumer<O>.
+    private static <O> O typed(Object outcome, PendingRequests.FailureOutcomes<O> ends) {
+        if (outcome instanceof Failure failure) {
+            return (failure == Failure.LOST ? ends.lost() : ends.stopped()).get();
+        }
+        return (O) outcome;
+    }
+
+    private synchronized boolean take(long groupId, long bytes) {
+        boolean admitted = memory.admits(heldBytes.getOrDefault(groupId, 0L));
+        if (admitted) {
+            account(groupId, bytes);
+        }
+        return admitted;
+    }
+
+    private synchronized void account(long groupId, long bytes) {
+        memory.take(bytes);
+        heldBytes.merge(groupId, bytes, (held, added) -> held + added == 0 ? null : held + added);
+    }
+
+    /** Accepts no more requests, and waits until none is pending or the time is over. */
+    void closeAndAwait(long nanos) throws InterruptedException {
+        pending.close();
+        pending.awaitNone(nanos);
+    }
+
+    /** See {@link PendingRequests#endAll}. */
+    void endAll() {
+        pending.endAll();
+    }
+}

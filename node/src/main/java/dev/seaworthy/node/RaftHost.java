@@ -1,0 +1,351 @@
+package dev.seaworthy.node;
+
+import dev.seaworthy.engine.catalog.CatalogCommand;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupOutcome;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.engine.group.HostPorts;
+import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.node.PendingRequests.FailureOutcomes;
+import dev.seaworthy.node.transport.Founding;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.Identity;
+import dev.seaworthy.node.transport.NettyTransport;
+import dev.seaworthy.node.transport.PeerNetwork;
+import dev.seaworthy.storage.HostDirectory;
+import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.group.SharedLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One process of a cluster that runs many Raft groups. The groups share its port, its connections, a fixed number of
+ * threads, a memory budget and one sync of the log. A catalog, which all hosts replicate, records where each group is
+ * placed; groups are created, moved and deleted through any host.
+ *
+ * <p>Outcomes are exact, and every future is completed, as for a {@link RaftNode}. A group whose state machine throws
+ * halts alone. If the disk fails, the host notifies its listener and stops by itself.
+ *
+ * <p>All methods may be called from any thread. They return immediately, except {@link #close} and {@link #stopNow}.
+ */
+public final class RaftHost implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftHost.class);
+    private static final long INBOX_BYTES_MAX = 16L << 20;
+
+    /** The most groups that {@link #groups} yields at a time. */
+    private static final int PAGE_MAX = 10_000;
+
+    private final Member self;
+    private final Inbox<GroupHost> inbox = new Inbox<>(INBOX_BYTES_MAX, Runnable::run);
+    private final HostDisk disk;
+    private final PeerNetwork transport;
+    private final ExecutorService ownCallbacks;
+    private final CallbackExecutor callbacks;
+    private final HostEvents events;
+    private final HostRequests requests;
+    private final HostDriver driver;
+    private final MainLoop<GroupHost> loop;
+    private final long closeNanos;
+    private final AtomicBoolean closing = new AtomicBoolean();
+
+    /** Returns a builder, which configures and starts a host. */
+    public static RaftHostBuilder builder() {
+        return new RaftHostBuilder();
+    }
+
+    /**
+     * Creates the data directory of a host that has never run. The parameters, the errors and the rule against
+     * recreating a lost directory are those of {@link RaftNode#format(Path, long, Member, Configuration)}.
+     *
+     * @param hosts the initial hosts of the cluster; {@link Configuration#NONE} for a host that {@link #changeHosts}
+     *     will add
+     */
+    public static void format(Path directory, long clusterId, Member self, Configuration hosts) {
+        Objects.requireNonNull(directory, "directory");
+        Objects.requireNonNull(self, "self");
+        Objects.requireNonNull(hosts, "hosts");
+        HostDirectory.init(
+                directory,
+                new StoreIdentity(clusterId, self),
+                hosts,
+                (store, slots) -> SharedLog.init(store, slots, self, hosts));
+    }
+
+    RaftHost(RaftHostBuilder wanted) throws IOException {
+        self = wanted.member;
+        closeNanos = wanted.closeTimeout.toNanos();
+        disk = new HostDisk(wanted, inbox);
+        try {
+            transport = listen(wanted);
+        } catch (IOException | RuntimeException | Error e) {
+            disk.close(true);
+            throw e;
+        }
+        ownCallbacks = wanted.callbacks == null ? CallbackExecutor.newThread(self.nodeId()) : null;
+        callbacks = new CallbackExecutor(wanted.callbacks == null ? ownCallbacks : wanted.callbacks);
+        events = new HostEvents(self, wanted.listener, callbacks, transport);
+        // More than the host's own budget, so that it is the host that refuses a request.
+        requests = new HostRequests(inbox, callbacks, 2 * wanted.options.memoryPartBytes());
+        HostPorts ports = new HostPorts(disk.storage(), transport, wanted.applications.apply(this::execute), events);
+        driver = new HostDriver(new GroupHost(self, new SecureRandom().nextLong(), wanted.options, ports), events);
+        loop = new MainLoop<>(
+                new MainLoop.Parts<>("seaworthy-end-" + self.nodeId(), transport.thread(), driver, inbox, callbacks),
+                transport::resume,
+                this::onLoopEnded);
+        loop.start();
+    }
+
+    private PeerNetwork listen(RaftHostBuilder wanted) throws IOException {
+        long founders = disk.storage().founders();
+        NettyTransport tcp = new NettyTransport(
+                new Identity(wanted.clusterId, self, Capabilities.NONE),
+                wanted.listen,
+                wanted.advertised,
+                wanted.security,
+                wanted.transport,
+                frame -> inbox.addFrame(frame, whole -> driver.target().receive(whole)),
+                new Founding() {
+                    @Override
+                    public long digest() {
+                        return founders;
+                    }
+                });
+        tcp.addresses(wanted.addresses);
+        return tcp;
+    }
+
+    private void execute(Runnable task) {
+        inbox.add(host -> task.run());
+    }
+
+    /** This host. */
+    public Member self() {
+        return self;
+    }
+
+    /** The address on which this host listens for the others. */
+    public HostPort listening() {
+        return transport.listening();
+    }
+
+    /** See {@link RaftNode#addresses(Map)}. */
+    public void addresses(Map<Long, HostPort> ofNodes) {
+        transport.addresses(Objects.requireNonNull(ofNodes, "ofNodes"), Map.of());
+    }
+
+    /** The group with this id, whether or not it exists. */
+    public RaftGroup group(long groupId) {
+        return new RaftGroup(groupId, this, requests, driver.turns());
+    }
+
+    long leaderId(long groupId) {
+        return events.leaderId(groupId);
+    }
+
+    /**
+     * Creates a group with one voter on each of these hosts, which need not include this one. The future completes when
+     * the catalog has committed the group; it elects its first leader about an election timeout later.
+     *
+     * @param groupId at least 1, and never used before in this cluster
+     * @param nodeIds 1 to {@value GroupPlacement#HOSTS_MAX} different hosts
+     * @throws IllegalArgumentException if the id or the number of hosts is out of range, or a host is repeated
+     */
+    public CompletableFuture<GroupOutcome> createGroup(long groupId, List<Long> nodeIds) {
+        List<Long> hosts = List.copyOf(nodeIds);
+        CatalogCommand.requireValid(groupId, hosts);
+        return changeCatalog(groupId, (it, done) -> it.createGroup(groupId, hosts, done));
+    }
+
+    /**
+     * Moves a group, while it serves, so that it has one voter on each of these hosts and no other replica. Replaces a
+     * move in progress. The future completes when the catalog has committed the move; {@link GroupPlacement#moving}
+     * shows when it has ended. A move needs a majority of the group's present voters.
+     *
+     * @throws IllegalArgumentException as {@link #createGroup} does
+     */
+    public CompletableFuture<GroupOutcome> moveGroup(long groupId, List<Long> nodeIds) {
+        List<Long> hosts = List.copyOf(nodeIds);
+        CatalogCommand.requireValid(groupId, hosts);
+        return changeCatalog(groupId, (it, done) -> it.moveGroup(groupId, hosts, done));
+    }
+
+    /**
+     * Deletes a group and its data; the id cannot be used again. The future completes when the catalog has committed
+     * the deletion. Each host stops its replica when it learns of that, which a host that is cut off does later.
+     */
+    public CompletableFuture<GroupOutcome> deleteGroup(long groupId) {
+        return changeCatalog(groupId, (it, done) -> it.deleteGroup(groupId, done));
+    }
+
+    private CompletableFuture<GroupOutcome> changeCatalog(
+            long groupId, BiConsumer<GroupHost, Consumer<GroupOutcome>> change) {
+        FailureOutcomes<GroupOutcome> ends = new FailureOutcomes<>(
+                () -> new GroupOutcome.Refused(groupId, GroupOutcome.Cause.OVERLOADED),
+                () -> new GroupOutcome.Refused(groupId, GroupOutcome.Cause.STOPPED),
+                GroupOutcome.Unknown::new);
+        return requests.submit(GroupCatalog.GROUP_ID, 0, ends, change);
+    }
+
+    /**
+     * Adds or removes hosts, which are the members of the catalog, as {@link RaftNode#changeMembership(UnaryOperator)}
+     * does. Only the catalog's leader can do this. A learner can hold groups like any host. Removing a host does not
+     * move its groups.
+     */
+    public CompletableFuture<ProposalOutcome> changeHosts(UnaryOperator<Configuration> change) {
+        Objects.requireNonNull(change, "change");
+        FailureOutcomes<Optional<Status>> ends =
+                new FailureOutcomes<>(Optional::empty, Optional::empty, Optional::empty);
+        return requests.submit(
+                        GroupCatalog.GROUP_ID,
+                        0,
+                        ends,
+                        (it, done) -> done.accept(Optional.ofNullable(
+                                it.status(GroupCatalog.GROUP_ID).replica())))
+                .thenCompose(known -> known.map(catalog -> changeHosts(catalog, change))
+                        .orElseGet(() -> refused(closing.get() ? Reason.STOPPED : Reason.OVERLOADED, 0)));
+    }
+
+    private CompletableFuture<ProposalOutcome> changeHosts(Status catalog, UnaryOperator<Configuration> change) {
+        boolean leads = catalog.role() == RoleName.LEADER;
+        if (!leads || catalog.configuration().isJoint()) {
+            return refused(leads ? Reason.CHANGE_PENDING : Reason.NOT_LEADER, catalog.leaderId());
+        }
+        MembershipChange wanted =
+                new MembershipChange(catalog.configurationIndex(), change.apply(catalog.configuration()));
+        return requests.submit(
+                GroupCatalog.GROUP_ID,
+                0,
+                RaftGroup.PROPOSAL_FAILURES,
+                (it, done) -> it.requests().changeHosts(wanted, done::accept));
+    }
+
+    private static CompletableFuture<ProposalOutcome> refused(Reason reason, long leaderId) {
+        return CompletableFuture.completedFuture(new ProposalOutcome.Refused(reason, leaderId));
+    }
+
+    /**
+     * A page of the groups in this host's copy of the catalog, in ascending order of id. Fails as {@link #status} does.
+     *
+     * @param afterGroupId 0 for the first page, then the last id of the previous one
+     * @param limit 1 to 10,000
+     * @throws IllegalArgumentException if the limit is out of range
+     */
+    public CompletableFuture<List<GroupPlacement>> groups(long afterGroupId, int limit) {
+        if (limit < 1 || limit > PAGE_MAX) {
+            throw new IllegalArgumentException("a page has 1 to " + PAGE_MAX + " groups, not " + limit);
+        }
+        return inspect(it -> it.placementsAfter(afterGroupId, limit));
+    }
+
+    /**
+     * The state of the host. The future fails with {@link IllegalStateException} if it has stopped or is overloaded.
+     */
+    public CompletableFuture<HostStatus> status() {
+        return inspect(GroupHost::status);
+    }
+
+    <V> CompletableFuture<V> inspect(Function<GroupHost, V> question) {
+        FailureOutcomes<Optional<V>> ends = new FailureOutcomes<>(Optional::empty, Optional::empty, Optional::empty);
+        return requests.submit(
+                        GroupCatalog.GROUP_ID, 0, ends, (it, done) -> done.accept(Optional.of(question.apply(it))))
+                .thenApply(answer -> answer.orElseThrow(() -> new IllegalStateException("host " + self.nodeId()
+                        + halt().map(why -> " has halted: " + why.evidence())
+                                .orElse(closing.get() ? " has stopped" : " is overloaded"))));
+    }
+
+    /** Why the host has halted by itself, if it has. */
+    public Optional<NodeHalt> halt() {
+        return Optional.ofNullable(events.halt());
+    }
+
+    /**
+     * Runs a task on the host's thread, and the host after it. Internal: not part of the supported API.
+     *
+     * @return false if the host has stopped. A task that was accepted just before may be dropped, too
+     */
+    public boolean onHostThread(Consumer<GroupHost> task) {
+        return inbox.add(task);
+    }
+
+    /** Stops the host in an orderly way, as {@link RaftNode#close} does. It transfers all its leaderships first. */
+    @Override
+    public void close() {
+        stop(closeNanos);
+    }
+
+    /** Stops the host immediately, as a crash would. Returns when it has stopped. */
+    public void stopNow() {
+        stop(0);
+    }
+
+    private void stop(long patienceNanos) {
+        if (loop.isCurrentThread()) {
+            throw new IllegalStateException("the host's own thread cannot wait for its end");
+        }
+        boolean interrupted = Thread.interrupted();
+        boolean first = closing.compareAndSet(false, true);
+        try {
+            if (first && patienceNanos > 0) {
+                drain(patienceNanos);
+            }
+        } catch (InterruptedException e) {
+            interrupted = true;
+        } finally {
+            if (first || patienceNanos == 0) {
+                loop.stop();
+            }
+        }
+        loop.join();
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void drain(long patienceNanos) throws InterruptedException {
+        requests.closeAndAwait(patienceNanos / 2);
+        CountDownLatch drained = new CountDownLatch(1);
+        if (inbox.add(it -> it.drain(drained::countDown)) && !drained.await(patienceNanos / 2, TimeUnit.NANOSECONDS)) {
+            LOG.warn("host {} stops while it leads groups: the leadership transfers timed out", self.nodeId());
+        }
+    }
+
+    /** The loop's last action, on a thread of its own. */
+    private void onLoopEnded() {
+        closing.set(true);
+        inbox.close();
+        requests.endAll();
+        ShutdownSequence.run(self.nodeId(), "stop its groups", driver.target()::stop);
+        callbacks.finish();
+        ShutdownSequence.run(self.nodeId(), "close the network", transport::close);
+        ShutdownSequence.run(self.nodeId(), "close the disk", () -> disk.close(events.halt() == null));
+        if (ownCallbacks != null) {
+            ownCallbacks.shutdown();
+        }
+        ShutdownSequence.run(self.nodeId(), "say so", () -> LOG.info("host {} has stopped", self.nodeId()));
+    }
+}
