@@ -69,7 +69,7 @@ class DependencyRulesTest {
             entry("host", Set.of("core", "entry", "wire")),
             entry("session", Set.of("core", "entry", "host")),
             entry("machine", Set.of("host")),
-            entry("application", Set.of("core", "entry", "host", "session", "machine")),
+            entry("application", Set.of("core", "entry", "host", "session", "machine", "group")),
             entry("durable", Set.of("core", "entry", "host", "session", "machine", "application")),
             entry("catalog", Set.of("core", "entry", "host")),
             entry("group", Set.of("core", "entry", "wire", "host", "catalog")),

@@ -1,0 +1,37 @@
+package dev.seaworthy.engine.application;
+
+import dev.seaworthy.engine.group.GroupApplication;
+import dev.seaworthy.engine.host.ReplicaExtension;
+import dev.seaworthy.engine.host.StateMachine;
+import java.util.List;
+
+/**
+ * Runs an application, in memory or on disk, as one group of a host. Its commands have no {@link CommandPrefix}.
+ *
+ * @param onClose called when the replica will not run again; must not block
+ */
+public record ApplicationGroup(HostedApplication application, Runnable onClose) implements GroupApplication {
+    @Override
+    public StateMachine stateMachine() {
+        // The snapshot of an application on disk is only an index. While one in memory is restored on another thread,
+        // the extensions read nothing but its immutable view, and act on that only as a leader that has caught up.
+        return application instanceof ApplicationStateMachine
+                ? GroupApplication.of(application).stateMachine()
+                : application;
+    }
+
+    @Override
+    public List<ReplicaExtension> extensions() {
+        return ApplicationRuntime.extensions(application, CommandPrefix.NONE);
+    }
+
+    @Override
+    public int capabilities() {
+        return application.capabilities();
+    }
+
+    @Override
+    public void close() {
+        onClose.run();
+    }
+}
