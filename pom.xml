@@ -32,6 +32,7 @@
         <module>cli</module>
         <module>testing/fuzz</module>
         <module>bench</module>
+        <module>bench/peers</module>
     </modules>
 
     <properties>

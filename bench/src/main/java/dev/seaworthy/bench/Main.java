@@ -2,6 +2,7 @@ package dev.seaworthy.bench;
 
 import dev.seaworthy.bench.checker.CheckerBench;
 import dev.seaworthy.bench.engine.EngineBench;
+import dev.seaworthy.bench.groups.GroupsBench;
 import dev.seaworthy.bench.node.DurableBench;
 import dev.seaworthy.bench.node.FootprintBench;
 import dev.seaworthy.bench.node.ListsBench;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Spec;
             CheckerBench.class,
             EngineBench.class,
             FootprintBench.class,
+            GroupsBench.class,
             ListsBench.class,
             NodeBench.class,
             StorageBench.class,

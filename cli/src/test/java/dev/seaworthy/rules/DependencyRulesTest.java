@@ -58,6 +58,7 @@ class DependencyRulesTest {
                             "torture")),
             entry("spark", Set.of()),
             entry("fuzz", Set.of()),
+            entry("peers", Set.of("bench")),
             entry("bench", Set.of("engine", "storage", "kv", "checker", "sim", "node", "etcd", "cli")));
 
     /** What each package of the engine, with the packages below it, may use of the engine. */
@@ -93,7 +94,7 @@ class DependencyRulesTest {
             entry("torture", Set.of("common", "node", "check", "zoo")));
 
     /** Modules that this one does not stand on, whose classes are therefore not on its class path. */
-    private static final Set<String> ELSEWHERE = Set.of("bench", "fuzz", "spark");
+    private static final Set<String> ELSEWHERE = Set.of("bench", "fuzz", "peers", "spark");
 
     private static final String[] DETERMINISTIC = {
         Project.BASE + ".engine..",

@@ -2,6 +2,7 @@ package dev.seaworthy.bench.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.seaworthy.bench.machine.FreePorts;
 import dev.seaworthy.cli.node.NodeJvm;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.StateMachineClient;
@@ -55,7 +56,7 @@ public final class DurableBench implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "durable-bench");
-        int[] ports = ServerCluster.freePorts(4);
+        int[] ports = FreePorts.find(4);
         try {
             String members = "1=" + address(ports[0]);
             processes.add(start(root, 1, members, ports[1]));

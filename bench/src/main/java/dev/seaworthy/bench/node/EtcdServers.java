@@ -1,5 +1,6 @@
 package dev.seaworthy.bench.node;
 
+import dev.seaworthy.bench.machine.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ final class EtcdServers {
 
     /** Starts a new cluster in this folder, which is created. */
     static ServerCluster start(Path program, Path folder, int nodes) throws IOException {
-        int[] ports = ServerCluster.freePorts(2 * nodes);
+        int[] ports = FreePorts.find(2 * nodes);
         List<String> peers = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             peers.add("n" + i + "=" + url(ports[nodes + i]));

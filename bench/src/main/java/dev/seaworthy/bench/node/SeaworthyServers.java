@@ -1,5 +1,6 @@
 package dev.seaworthy.bench.node;
 
+import dev.seaworthy.bench.machine.FreePorts;
 import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.node.NodeJvm;
 import dev.seaworthy.storage.LogStoreKind;
@@ -38,7 +39,7 @@ record SeaworthyServers(Path folder, Build build, List<String> jvm, int[] client
     static SeaworthyServers createCluster(Path folder, Build build, int nodes, List<String> jvm, LogStoreKind logStore)
             throws IOException, InterruptedException {
         Files.createDirectories(folder);
-        int[] ports = ServerCluster.freePorts(2 * nodes);
+        int[] ports = FreePorts.find(2 * nodes);
         List<String> command = command(
                 build,
                 List.of(),

@@ -14,8 +14,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -59,21 +57,6 @@ record ServerCluster(String name, List<ServerProcess> processes, List<ManagedCha
             all.add((ResourceUsage.of(List.of(pid)).residentBytes() >> 20) + " MiB");
         }
         return String.join(", ", all);
-    }
-
-    /** Finds unused ports on the loopback interface. */
-    static int[] freePorts(int count) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        int[] ports = new int[count];
-        for (int i = 0; i < count; i++) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            held.add(socket);
-            ports[i] = socket.getLocalPort();
-        }
-        for (ServerSocket socket : held) {
-            socket.close();
-        }
-        return ports;
     }
 
     /** Opens a new connection whose callbacks run on the thread that reads the answers. */

@@ -1,0 +1,89 @@
+package dev.seaworthy.peers;
+
+import com.alipay.sofa.jraft.Iterator;
+import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.RaftGroupService;
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.StateMachineAdapter;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.rpc.RpcServer;
+import dev.seaworthy.bench.groups.GroupEngine;
+import dev.seaworthy.bench.groups.HostAgent;
+import dev.seaworthy.bench.groups.PutState;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/** SOFAJRaft: all groups on one RPC server and shared timers, each with its log in RocksDB. It takes no snapshots. */
+public final class JRaftHost implements GroupEngine {
+    /** Long enough that a busy machine causes no elections. */
+    private static final int ELECTION_TIMEOUT_MILLIS = 3_000;
+
+    private final Place place;
+    private final List<Node> nodes = new CopyOnWriteArrayList<>();
+
+    private static final class Machine extends StateMachineAdapter {
+        private final PutState state = new PutState();
+
+        @Override
+        public void onApply(Iterator entries) {
+            while (entries.hasNext()) {
+                state.apply(entries.getData().duplicate());
+                if (entries.done() != null) {
+                    entries.done().run(Status.OK());
+                }
+                ByteBuffer unused = entries.next();
+            }
+        }
+    }
+
+    private JRaftHost(Place place) {
+        this.place = place;
+    }
+
+    /** Runs a host; see {@link Place#of}. */
+    public static void main(String[] arguments) throws Exception {
+        HostAgent.serve(new JRaftHost(Place.of(arguments)));
+    }
+
+    @Override
+    public void createGroups(int count) throws IOException {
+        List<PeerId> peers = place.ports().stream()
+                .map(port -> new PeerId("127.0.0.1", port))
+                .toList();
+        PeerId self = peers.get(place.index());
+        RpcServer server = RaftRpcServerFactory.createAndStartRaftRpcServer(self.getEndpoint());
+        for (int group = 1; group <= count; group++) {
+            Path directory = Files.createDirectories(place.directory().resolve("group-" + group));
+            NodeOptions options = new NodeOptions();
+            options.setFsm(new Machine());
+            options.setLogUri(directory.resolve("log").toString());
+            options.setRaftMetaUri(directory.resolve("meta").toString());
+            options.setInitialConf(new Configuration(peers));
+            options.setElectionTimeoutMs(ELECTION_TIMEOUT_MILLIS);
+            options.setSharedElectionTimer(true);
+            options.setSharedVoteTimer(true);
+            options.setSharedStepDownTimer(true);
+            options.setSharedTimerPool(true);
+            nodes.add(new RaftGroupService("group-" + group, self, options, server, true).start(false));
+        }
+    }
+
+    @Override
+    public boolean leads(int group) {
+        return nodes.get(group - 1).isLeader();
+    }
+
+    @Override
+    public void put(int group, byte[] command, Consumer<Boolean> done) {
+        nodes.get(group - 1).apply(new Task(ByteBuffer.wrap(command), status -> done.accept(status.isOk())));
+    }
+}
