@@ -129,7 +129,7 @@ public record Bundle(
                 throw new IllegalArgumentException("not a bundle of this release");
             }
             List<Item> items = new ArrayList<>();
-            Bundle bundle = new Bundle(in.getLong(), in.getLong(), in.getInt(), in.getInt(), in.get() != 0, items);
+            Bundle bundle = new Bundle(in.getLong(), in.getLong(), in.getInt(), in.getInt(), readFlag(in), items);
             while (in.hasRemaining()) {
                 items.add(readItem(in));
             }
@@ -137,6 +137,14 @@ public record Bundle(
         } catch (BufferUnderflowException | FrameException e) {
             throw new IllegalArgumentException("a malformed bundle: " + e, e);
         }
+    }
+
+    private static boolean readFlag(ByteBuffer in) {
+        byte flag = in.get();
+        if (flag != 0 && flag != 1) {
+            throw new IllegalArgumentException("a flag is 0 or 1, not " + flag);
+        }
+        return flag == 1;
     }
 
     private static Item readItem(ByteBuffer in) throws FrameException {
