@@ -36,7 +36,9 @@ public interface HostStorage {
     /** A number that is larger after every start of the host, whatever its disk has lost; at least 1. */
     long boot();
 
-    /** The newest catalog version by which a replica was durably created or removed, as of this start. */
+    /**
+     * The newest catalog version that a creation, a removal or {@link #recordVersion} made durable, as of this start.
+     */
     long catalogVersion();
 
     /** Hands over the replicas that were found, the catalog's first. Called once. */
@@ -47,6 +49,9 @@ public interface HostStorage {
 
     /** Durably removes a replica, and drops its pending requests. */
     void remove(ReplicaId id, long catalogVersion, Runnable then);
+
+    /** Durably raises the {@link #catalogVersion} of later starts, in order with creations and removals. */
+    void recordVersion(long catalogVersion, Runnable then);
 
     /** Returns the storage of a usable replica, which reports its results through {@code inbox}. */
     ReplicaStores attach(ReplicaId id, Consumer<Consumer<Replica>> inbox);

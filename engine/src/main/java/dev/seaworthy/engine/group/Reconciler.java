@@ -2,6 +2,8 @@ package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -20,7 +22,7 @@ final class Reconciler {
     private final GroupCatalog catalog;
     private final TreeSet<Long> changed;
 
-    /** The number of removals that are not durable yet, by group. */
+    /** The number of removals and deletions that are not durable yet, by group. */
     private final TreeMap<Long, Integer> removing = new TreeMap<>();
 
     /** @param changed the groups whose placement has changed, which the catalog adds */
@@ -37,16 +39,38 @@ final class Reconciler {
 
     /** Whether the group is deleted, and no restart of this host can bring its replica back. */
     boolean isDurablyDeleted(long groupId) {
-        return catalog.isDeleted(groupId) && host.groups.get(groupId) == null && !removing.containsKey(groupId);
+        return catalog.isDeleted(groupId) && !changed.contains(groupId) && !removing.containsKey(groupId);
     }
 
     void run() {
         if (!changed.isEmpty() && !hasWork()) {
             host.probe(HostProbe.CATALOG_BEHIND_DISK);
         }
+        List<Long> deleted = new ArrayList<>(0);
         for (int done = 0; done < GROUPS_PER_RUN_MAX && hasWork(); done++) {
-            reconcile(changed.pollFirst());
+            long groupId = changed.pollFirst();
+            if (catalog.isDeleted(groupId) && host.groups.get(groupId) == null) {
+                deleted.add(groupId);
+            }
+            reconcile(groupId);
         }
+        if (!deleted.isEmpty()) {
+            recordDeletions(deleted);
+        }
+    }
+
+    /** This host may have skipped the creation of their replicas, which a slower replay would not do. */
+    private void recordDeletions(List<Long> groupIds) {
+        groupIds.forEach(this::beginRemoval);
+        host.ports.storage().recordVersion(catalog.version(), () -> groupIds.forEach(this::endRemoval));
+    }
+
+    private void beginRemoval(long groupId) {
+        removing.merge(groupId, 1, Integer::sum);
+    }
+
+    private void endRemoval(long groupId) {
+        removing.computeIfPresent(groupId, (id, count) -> count == 1 ? null : count - 1);
     }
 
     private void reconcile(long groupId) {
@@ -72,10 +96,10 @@ final class Reconciler {
 
     private void remove(Group group) {
         host.groups.remove(group);
-        removing.merge(group.groupId(), 1, Integer::sum);
+        beginRemoval(group.groupId());
         group.stop();
         host.ports.storage().remove(group.id, catalog.version(), () -> {
-            removing.computeIfPresent(group.groupId(), (id, count) -> count == 1 ? null : count - 1);
+            endRemoval(group.groupId());
             host.ports.applications().delete(group.id);
             host.ports.observer().onRemoved(group.id);
         });

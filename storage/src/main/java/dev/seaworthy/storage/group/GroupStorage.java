@@ -157,6 +157,16 @@ public final class GroupStorage implements HostStorage {
     }
 
     @Override
+    public void recordVersion(long version, Runnable then) {
+        scheduler.change(
+                log -> {
+                    log.recordVersion(version);
+                    return then;
+                },
+                false);
+    }
+
+    @Override
     public ReplicaStores attach(ReplicaId id, Consumer<Consumer<Replica>> inbox) {
         PrefixedBlobs own = new PrefixedBlobs(blobs, id);
         foundBlobs.getOrDefault(id, List.of()).forEach(own::found);

@@ -220,6 +220,13 @@ public final class SharedLog {
         setCounters(counters.afterChange(catalogVersion, -1));
     }
 
+    /** Stages a new {@link #catalogVersion}, unless that is as high already. */
+    void recordVersion(long catalogVersion) {
+        if (catalogVersion > counters.catalogVersion()) {
+            setCounters(counters.afterChange(catalogVersion, 0));
+        }
+    }
+
     /** Stages a batch, at most one per replica and commit. Throws as {@link DurableLogStore#write} does. */
     void write(ReplicaId id, StorageBatch batch) {
         if (batch.hardState() != null) {
