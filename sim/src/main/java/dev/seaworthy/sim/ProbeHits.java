@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The probes of one run, and which of them were hit. Not thread safe. */
-final class ProbeHits implements Probes {
+public final class ProbeHits implements Probes {
     private final TreeMap<String, Long> hits = new TreeMap<>();
 
     /** @param declared the enums whose constants are reported even if they are not hit */
-    ProbeHits(List<Class<? extends Enum<?>>> declared) {
+    public ProbeHits(List<Class<? extends Enum<?>>> declared) {
         for (Class<? extends Enum<?>> type : declared) {
             for (Enum<?> probe : type.getEnumConstants()) {
                 hits.put(nameOf(probe), 0L);
@@ -28,7 +28,7 @@ final class ProbeHits implements Probes {
     }
 
     /** By name, 1 for a probe that was hit and 0 for the others. */
-    SortedMap<String, Long> hits() {
+    public SortedMap<String, Long> hits() {
         return hits;
     }
 }

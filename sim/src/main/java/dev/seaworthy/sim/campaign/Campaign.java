@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /**
@@ -22,7 +23,7 @@ public final class Campaign {
     /** The maximum number of findings in a result; further violations are only counted. */
     public static final int FINDINGS_MAX = 100;
 
-    private final Simulator simulator;
+    private final LongFunction<RunResult> runs;
     private final CampaignPlan plan;
     private final LongSupplier nanoTime;
     private final LongSupplier threadNanos;
@@ -60,6 +61,16 @@ public final class Campaign {
         this(simulator, plan, nanoTime, threadNanos, progress, RunWatchdog.DEFAULT);
     }
 
+    /** Creates a campaign of runs that need no {@link Simulator}. The plan's portfolio is ignored. */
+    public Campaign(
+            LongFunction<RunResult> runs,
+            CampaignPlan plan,
+            LongSupplier nanoTime,
+            LongSupplier threadNanos,
+            CampaignProgress progress) {
+        this(runs, plan, nanoTime, threadNanos, progress, RunWatchdog.DEFAULT);
+    }
+
     Campaign(
             Simulator simulator,
             CampaignPlan plan,
@@ -67,7 +78,23 @@ public final class Campaign {
             LongSupplier threadNanos,
             CampaignProgress progress,
             RunWatchdog limit) {
-        this.simulator = simulator;
+        this(
+                seed -> simulator.run(simulator.scenario(seed, plan.portfolio()), null),
+                plan,
+                nanoTime,
+                threadNanos,
+                progress,
+                limit);
+    }
+
+    private Campaign(
+            LongFunction<RunResult> runs,
+            CampaignPlan plan,
+            LongSupplier nanoTime,
+            LongSupplier threadNanos,
+            CampaignProgress progress,
+            RunWatchdog limit) {
+        this.runs = runs;
         this.plan = plan;
         this.nanoTime = nanoTime;
         this.threadNanos = threadNanos;
@@ -137,7 +164,7 @@ public final class Campaign {
 
     private Timed timed(long seed) {
         long begun = threadNanos.getAsLong();
-        RunResult result = simulator.run(simulator.scenario(seed, plan.portfolio()), null);
+        RunResult result = runs.apply(seed);
         return new Timed(result, threadNanos.getAsLong() - begun);
     }
 

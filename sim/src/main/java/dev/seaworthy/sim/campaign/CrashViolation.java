@@ -63,7 +63,7 @@ public final class CrashViolation {
     }
 
     /** The same for any way to run a scenario. */
-    static Optional<Violation> orViolation(Supplier<RunResult> run) {
+    public static Optional<Violation> orViolation(Supplier<RunResult> run) {
         try {
             return run.get().violation();
         } catch (Throwable failure) {

@@ -124,6 +124,17 @@ public final class SimBlobs {
         return named.size();
     }
 
+    /** The names of all blobs, in ascending order. */
+    public List<String> names() {
+        return List.copyOf(named.keySet());
+    }
+
+    /** Whether a power failure would leave this blob, with all its bytes. */
+    public boolean isDurable(String name) {
+        Blob blob = durablyNamed.get(name);
+        return blob != null && blob.durableBytes == blob.bytes.length;
+    }
+
     /** The size of a blob, in bytes. */
     public int size(String name) {
         return named.get(name).bytes.length;

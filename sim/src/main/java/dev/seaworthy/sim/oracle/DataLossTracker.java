@@ -41,9 +41,18 @@ final class DataLossTracker {
 
     /** The machine is about to lose its whole disk. */
     void wiped(int node) {
+        rememberAll(node, FOR_EVER);
+    }
+
+    /** The machine's disk is about to lose any part of its log and snapshot. */
+    void damaged(int node) {
+        rememberAll(node, ghost.disks().hardState(node).incarnation() + 1);
+    }
+
+    private void rememberAll(int node, long incarnation) {
         LogStart start = ghost.disks().start(node);
         long base = start == null ? 0 : start.base().index();
-        remember(node, start == null ? 0 : start.snapshot().last().index(), base + 1, FOR_EVER);
+        remember(node, start == null ? 0 : start.snapshot().last().index(), base + 1, incarnation);
     }
 
     /** The machine's disk is about to lose its entries from this index (inclusive) on. */

@@ -83,6 +83,16 @@ public final class Oracles {
         }
     }
 
+    /**
+     * The disk of the machine, which is down, is about to be damaged in a way that may cost it any of its entries and
+     * its snapshot. The caller checks that the next start detects a loss.
+     */
+    public void onDamaged(int node) {
+        if (!ghost.reported()) {
+            family.losses.damaged(node);
+        }
+    }
+
     /** The node's core emitted an effect, which is about to be carried out. */
     public void onEffect(int node, Effect effect) {
         if (!ghost.reported()) {

@@ -1,0 +1,117 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Says what a healed cluster has yet to do. It sends no request, because that would wake the groups. */
+final class ConvergenceOracle {
+    /**
+     * One thing that is not as it should be.
+     *
+     * @param sink the group that it concerns, or the world
+     */
+    record Defect(ViolationSink sink, String code, String story) {}
+
+    private final GroupWorld world;
+
+    ConvergenceOracle(GroupWorld world) {
+        this.world = world;
+    }
+
+    /** Empty if the cluster is at rest. */
+    Optional<Defect> firstDefect() {
+        List<GroupGhost> groups = world.groups.values().stream()
+                .filter(group -> !group.isDeleted())
+                .toList();
+        List<SimHost> hosts = world.hosts.stream().filter(SimHost::isInService).toList();
+        return first(groups, this::ofGroup)
+                .or(() -> first(hosts, this::ofHost))
+                .or(() -> first(groups, this::ofBalance));
+    }
+
+    private static <T> Optional<Defect> first(List<T> subjects, Function<T, Defect> check) {
+        return subjects.stream().map(check).filter(Objects::nonNull).findFirst();
+    }
+
+    private Defect ofGroup(GroupGhost group) {
+        Configuration committed = group.oracles.committedConfiguration();
+        if (group.oracles.leader() == 0) {
+            return new Defect(group, "NO_LEADER", "no replica leads");
+        }
+        if (!group.isCatalog()
+                && (group.placement().moving()
+                        || !committed.equals(
+                                Configuration.ofVoters(group.placement().target())))) {
+            return new Defect(
+                    group, "MOVE_UNFINISHED", "the move to " + group.placement().hosts() + " has not ended");
+        }
+        for (Member member : committed.members()) {
+            if (!group.isSound(member)) {
+                return new Defect(
+                        group, "REPLICA_MISSING", MemberName.of(member) + " is not running, or is recovering");
+            }
+            if (group.running(member).appliedIndex() < group.oracles.committedIndex()) {
+                return new Defect(
+                        group, "REPLICA_BEHIND", MemberName.of(member) + " has not applied all committed entries");
+            }
+        }
+        return null;
+    }
+
+    private Defect ofHost(SimHost host) {
+        String request = world.outcomes.oldestPendingRequest(host.id);
+        if (request != null) {
+            return new Defect(world, "NO_OUTCOME", "n" + host.id + " owes the outcome of " + request);
+        }
+        List<StoredReplica> replicas = host.disk.registered();
+        List<ReplicaId> owners =
+                new ArrayList<>(replicas.stream().map(replica -> replica.id).toList());
+        // A removal must succeed even if the keys cannot be read, which are then left behind.
+        if (!host.hadReadError) {
+            owners.addAll(host.disk.owners(StoredReplica.LOG));
+            owners.addAll(host.disk.owners(StoredReplica.SLOTS));
+        }
+        for (ReplicaId id : owners) {
+            GroupGhost group = world.groups.get(id.groupId());
+            if (group.isDeleted() || !group.oracles.committedConfiguration().contains(id.member())) {
+                return new Defect(group, "KEYS_LEFT", "keys of the removed " + MemberName.of(id.member()) + " remain");
+            }
+        }
+        for (String name : host.disk.blobs.names()) {
+            if (replicas.stream().noneMatch(replica -> name.startsWith(replica.blobPrefix()))) {
+                return new Defect(world, "SNAPSHOT_LEFT", "n" + host.id + " keeps " + name + " of a removed replica");
+            }
+        }
+        return null;
+    }
+
+    /** Leaders are even if no single transfer could make them more so. */
+    private Defect ofBalance(GroupGhost group) {
+        if (group.isCatalog() || !world.spec.options().balancesLeaders()) {
+            return null;
+        }
+        int leader = group.oracles.leader();
+        for (long node : group.placement().hosts()) {
+            if (leadersOn(leader) - leadersOn(node) > 1) {
+                String story = "n" + leader + " leads " + leadersOn(leader) + " groups, but n" + node + " only "
+                        + leadersOn(node);
+                return new Defect(group, "LEADERS_UNEVEN", story);
+            }
+        }
+        return null;
+    }
+
+    private long leadersOn(long node) {
+        return world.groups.values().stream()
+                .filter(group -> group.placement() != null && group.oracles.leader() == node)
+                .count();
+    }
+}

@@ -1,0 +1,218 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.host.LogStart;
+import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.client.StoreSubject;
+import dev.seaworthy.sim.durable.JournaledStore;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.event.Violated;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.narration.EventEmitter;
+import dev.seaworthy.sim.oracle.Oracles;
+import dev.seaworthy.sim.oracle.ghost.DurableView;
+import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * What an observer of all hosts knows about one group, and the oracles that judge it. For those, each host is a
+ * machine, and a new replica on a host is like a new disk.
+ */
+final class GroupGhost implements DurableView, ViolationSink {
+    private static final String MOVE = "Move";
+
+    final long id;
+    final Oracles oracles;
+    final boolean hasSessions;
+
+    /** Null for the catalog. */
+    final GroupHistory history;
+
+    /** Null unless its state is on disk. */
+    final DurableGroup durable;
+
+    /** For how long each command blocks the thread of a host. */
+    long commandNanos;
+
+    /** How many clients flood it. */
+    int flooders;
+
+    /** When it last had work: a request, an entry, a snapshot or a change. */
+    long activeNanos;
+
+    /** When its leader, members or load last changed. */
+    long changedNanos;
+
+    private final GroupWorld world;
+
+    /** By node, the replica that was opened last; null if none was. */
+    private final StoredReplica[] replicas;
+
+    private final List<List<Member>> targets = new ArrayList<>();
+    private final TreeSet<Member> retired = new TreeSet<>();
+
+    /** Null for the catalog, and after the group was deleted. */
+    private GroupPlacement placement;
+
+    GroupGhost(GroupWorld world, long id, Configuration founders) {
+        this.world = world;
+        this.id = id;
+        replicas = new StoredReplica[world.scenario.hosts() + 1];
+        oracles = new Oracles(this, founders, world.timeoutNanos, this);
+        ApplicationCode code = isCatalog() ? null : codeOf(world, id);
+        DrawSequence draws = world.draws(RandomStream.DATABASE, id, 0);
+        hasSessions = code != null || draws.percent(30);
+        history = isCatalog() ? null : new GroupHistory(world, this);
+        durable = code instanceof ApplicationCode.Durable onDisk ? new DurableGroup(this, onDisk, draws) : null;
+    }
+
+    private static ApplicationCode codeOf(GroupWorld world, long id) {
+        boolean onDisk = world.subject instanceof StoreSubject && world.scenario.durable() && id == 1;
+        return onDisk ? JournaledStore.code(false) : world.subject.application();
+    }
+
+    boolean isCatalog() {
+        return id == GroupCatalog.GROUP_ID;
+    }
+
+    boolean isDeleted() {
+        return placement == null && !isCatalog();
+    }
+
+    GroupPlacement placement() {
+        return placement;
+    }
+
+    void onActivity() {
+        activeNanos = world.now();
+    }
+
+    void onChange() {
+        onActivity();
+        changedNanos = world.now();
+    }
+
+    /** The catalog has committed this placement; null for a deletion. */
+    void onPlaced(GroupPlacement next) {
+        if (next != null && placement != null) {
+            placement.replicas().stream()
+                    .filter(old -> next.replicaOn(old.host()) == null)
+                    .forEach(old -> retired.add(old.member()));
+        }
+        placement = next;
+        onChange();
+        if (next != null) {
+            targets.add(next.target());
+            checkConfiguration();
+        }
+    }
+
+    /** A retired replica is about to be removed, so data on it would be lost. */
+    void checkConfiguration() {
+        if (placement == null) {
+            return;
+        }
+        Configuration committed = oracles.committedConfiguration();
+        for (Member member : committed.members()) {
+            if (retired.contains(member)) {
+                report(
+                        MOVE,
+                        "RETIRED_MEMBER",
+                        MemberName.in(member),
+                        " is retired, but in the committed configuration");
+            }
+        }
+        if (!targets.contains(committed.voters())) {
+            report(MOVE, "UNREQUESTED_VOTERS", "the catalog never asked for ", EventEmitter.names(committed.voters()));
+        }
+    }
+
+    /** The replica is about to start. */
+    void onOpening(int node, StoredReplica replica, Restored restored) {
+        if (replicas[node] != null && !replicas[node].id.equals(replica.id)) {
+            oracles.onWiped(node, replica.id.member());
+        }
+        replicas[node] = replica;
+        oracles.onStarted(node, replica.withAllPayloads(restored), Capabilities.ALL);
+    }
+
+    /** A fault is about to damage the replica, whose host is down. */
+    void onDamage(StoredReplica replica) {
+        int node = (int) replica.id.member().nodeId();
+        if (replicas[node] == replica) {
+            oracles.onDamaged(node);
+        }
+    }
+
+    /** Null unless this member is running. */
+    ReplicaMonitor running(Member member) {
+        HostProcess process = world.host(member.nodeId()).process;
+        ReplicaMonitor replica = process == null ? null : process.running(id);
+        return replica != null && replica.id.member().equals(member) ? replica : null;
+    }
+
+    /** Whether it is neither moving nor deleted, and all its members are running with all their data. */
+    boolean isIntact() {
+        Configuration committed = oracles.committedConfiguration();
+        boolean settled = isCatalog() ? committed.learners().isEmpty() : placement != null && !placement.moving();
+        return settled && committed.members().stream().allMatch(this::isSound);
+    }
+
+    boolean isSound(Member member) {
+        return running(member) != null && !oracles.isRecovering((int) member.nodeId());
+    }
+
+    void trace(int node, Supplier<String> what) {
+        world.trace(node, id, what);
+    }
+
+    @Override
+    public void found(Violated violated) {
+        Sentence story = Sentence.of(isCatalog() ? "in the catalog" : "in group " + id, ", ", violated.story());
+        world.found(id, new Violated(violated.property(), violated.code(), story, violated.thrown()));
+    }
+
+    @Override
+    public int nodes() {
+        return replicas.length - 1;
+    }
+
+    @Override
+    public Member member(int node) {
+        return replicas[node].id.member();
+    }
+
+    @Override
+    public HardState hardState(int node) {
+        return replicas[node] == null ? HardState.INITIAL : replicas[node].hardState();
+    }
+
+    /** A removed replica counts like one that is down. {@link LifeCycleOracle} checks that it could be removed. */
+    @Override
+    public long termAt(int node, long index) {
+        StoredReplica replica = replicas[node];
+        long term = replica == null ? 0 : replica.termAt(index);
+        if (term != 0 || replica == null || replica.exists()) {
+            return term;
+        }
+        boolean held = index
+                <= Math.min(oracles.committedIndex(), oracles.ghost().logs().last(node));
+        return held ? oracles.committedEntry(index).term() : 0;
+    }
+
+    @Override
+    public LogStart start(int node) {
+        return replicas[node] == null ? null : replicas[node].start();
+    }
+}

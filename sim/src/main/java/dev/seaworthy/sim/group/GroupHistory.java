@@ -1,0 +1,200 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.checker.Budget;
+import dev.seaworthy.checker.CheckResult;
+import dev.seaworthy.checker.Checker;
+import dev.seaworthy.checker.History;
+import dev.seaworthy.checker.Witness;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.sim.client.ClientOperation;
+import dev.seaworthy.sim.client.Specification;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.kernel.KeyedRandom;
+import dev.seaworthy.sim.kernel.RandomStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The calls to one group. Checks that outcomes are exact, that answers are as specified, and linearizability. */
+final class GroupHistory {
+    private static final String OUTCOME = "Outcome";
+    private static final int NOT_RECORDED = -1;
+
+    /** One operation of a client, over all its attempts. */
+    static final class Invocation {
+        final ClientOperation operation;
+        private int number = NOT_RECORDED;
+
+        /** Where in the log it took effect: twice the index for a command, and one more for a read after that. */
+        private long position = Witness.ABSENT;
+
+        private Invocation(ClientOperation operation) {
+            this.operation = operation;
+        }
+    }
+
+    /** One attempt to get a command into the log. */
+    static final class Proposal {
+        /** Null if it opens a session. */
+        private final Invocation invocation;
+
+        /** A leader's log holds this very array, which identifies the entry. */
+        private final byte[] bytes;
+
+        private boolean refused;
+        private long index;
+
+        private Proposal(Invocation invocation, byte[] bytes) {
+            this.invocation = invocation;
+            this.bytes = bytes;
+        }
+    }
+
+    /** Draws the operations of the group's clients. */
+    final KeyedRandom random;
+
+    private final GroupGhost group;
+    private final Specification specification;
+    private final History.Builder history = History.builder();
+    private final List<Invocation> recorded = new ArrayList<>();
+    private final List<Proposal> proposed = new ArrayList<>();
+    private final TreeMap<EntryId, Proposal> appended = new TreeMap<>();
+    private int clients;
+
+    GroupHistory(GroupWorld world, GroupGhost group) {
+        this.group = group;
+        specification = world.subject.specification(group);
+        random = new KeyedRandom(world.random.bits(RandomStream.WORKLOAD, group.id, 0, 0));
+    }
+
+    /** The number of a new client. */
+    int addClient() {
+        return ++clients;
+    }
+
+    Invocation invoke(ClientOperation operation) {
+        Invocation invocation = new Invocation(operation);
+        if (operation.isRecorded()) {
+            specification.invoked(operation);
+        }
+        if (operation.isRecorded() && !operation.isAboutAll()) {
+            invocation.number =
+                    history.invoke(operation.client(), operation.function(), operation.key(), operation.input());
+            recorded.add(invocation);
+        }
+        return invocation;
+    }
+
+    Proposal propose(Invocation invocation, byte[] bytes) {
+        Proposal proposal = new Proposal(invocation, bytes);
+        proposed.add(proposal);
+        return proposal;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equal commands of different attempts are different arrays
+    void onAppended(LogEntry entry) {
+        for (int i = proposed.size() - 1; i >= 0; i--) {
+            if (proposed.get(i).bytes == entry.payload()) {
+                appended.put(new EntryId(entry.term(), entry.index()), proposed.remove(i));
+                return;
+            }
+        }
+    }
+
+    /** A command was executed for the first time. It is the application's own if no client has proposed it. */
+    void onExecuted(LogEntry entry, byte[] result) {
+        Proposal proposal = appended.get(new EntryId(entry.term(), entry.index()));
+        if (proposal == null) {
+            return;
+        }
+        proposal.index = entry.index();
+        checkExact(proposal);
+        SessionReply reply = group.hasSessions ? SessionReply.decode(result) : null;
+        if (reply != null && reply.status() != SessionReply.Status.APPLIED) {
+            return;
+        }
+        Invocation invocation = proposal.invocation;
+        ClientOperation operation = invocation.operation;
+        if (invocation.position != Witness.ABSENT) {
+            group.report(
+                    "ExactlyOnce",
+                    "EXECUTED_TWICE",
+                    operation,
+                    " is executed again at ",
+                    Sentence.index(entry.index()));
+        }
+        invocation.position = 2 * entry.index();
+        specification.timed(entry.index(), entry.timeNanos());
+        specification.executed(
+                entry.index(),
+                operation.client(),
+                operation.number(),
+                operation.encode(),
+                reply == null ? result : reply.result());
+    }
+
+    void onOutcome(Proposal proposal, ProposalOutcome outcome) {
+        proposal.refused = outcome instanceof ProposalOutcome.Refused;
+        checkExact(proposal);
+        if (outcome instanceof ProposalOutcome.Committed committed) {
+            group.oracles.acknowledged(committed.id().index(), committed.id().term());
+            if (proposal.index != committed.id().index()) {
+                group.report(OUTCOME, "OUTCOME_OF_ANOTHER", "a client gets the outcome of another command's entry");
+            }
+        }
+    }
+
+    private void checkExact(Proposal proposal) {
+        if (proposal.refused && proposal.index != 0) {
+            group.report(
+                    OUTCOME,
+                    "REFUSED_BUT_EXECUTED",
+                    "a refused command is executed at ",
+                    Sentence.index(proposal.index));
+        }
+    }
+
+    void onCommandAnswered(Invocation invocation, Object answer) {
+        specification.answered(invocation.operation, invocation.position / 2, answer);
+        complete(invocation, answer);
+    }
+
+    void onReadAnswered(Invocation invocation, long appliedIndex, Object answer) {
+        invocation.position = 2 * appliedIndex + 1;
+        specification.read(invocation.operation, appliedIndex, answer);
+        complete(invocation, answer);
+    }
+
+    private void complete(Invocation invocation, Object answer) {
+        if (invocation.number != NOT_RECORDED) {
+            history.ok(invocation.number, invocation.operation.output(answer));
+        }
+    }
+
+    /** The operation certainly had no effect. */
+    void onFailed(Invocation invocation) {
+        if (invocation.number != NOT_RECORDED) {
+            history.fail(invocation.number);
+        }
+    }
+
+    History history() {
+        return history.build();
+    }
+
+    void checkLinearizability() {
+        long[] positions =
+                recorded.stream().mapToLong(invocation -> invocation.position).toArray();
+        History placed = specification.placed(
+                history(), number -> positions[number] == Witness.ABSENT ? Long.MAX_VALUE : positions[number] / 2);
+        CheckResult result =
+                new Checker().check(placed, specification.model(), Optional.of(new Witness(positions)), Budget.SMALL);
+        if (!result.isLinearizable()) {
+            group.report("Linearizability", "", "the order of the log does not explain the calls, which are ", result);
+        }
+    }
+}

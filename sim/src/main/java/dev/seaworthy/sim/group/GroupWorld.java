@@ -1,0 +1,140 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.group.HostProbe;
+import dev.seaworthy.sim.ProbeHits;
+import dev.seaworthy.sim.Violation;
+import dev.seaworthy.sim.client.Subject;
+import dev.seaworthy.sim.event.Violated;
+import dev.seaworthy.sim.group.scenario.GroupScenario;
+import dev.seaworthy.sim.group.scenario.HostSpec;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.EventQueue;
+import dev.seaworthy.sim.kernel.KeyedRandom;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.OutcomeOracle;
+import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** What the parts of one run share: time, randomness, hosts, ghost state and the first violation. Not thread safe. */
+final class GroupWorld implements ViolationSink {
+    /** The group of a line or a violation that concerns a whole host. */
+    static final long NO_GROUP = -1;
+
+    final GroupScenario scenario;
+    final HostSpec spec;
+    final Subject subject;
+    final KeyedRandom random;
+    final ProbeHits probes;
+
+    /** The longest election timeout, in which all bounds are measured. */
+    final long timeoutNanos;
+
+    final List<SimHost> hosts = new ArrayList<>();
+    final TreeMap<Long, GroupGhost> groups = new TreeMap<>();
+    final TreeMap<String, Long> faults = new TreeMap<>();
+    final Digest hash = new Digest();
+    final Disturbances disturbances = new Disturbances(this);
+    final HostNetwork network;
+    final CatalogOracle catalog = new CatalogOracle(this);
+    final TimingOracle timing;
+    final OutcomeOracle outcomes;
+
+    private final EventQueue queue = new EventQueue();
+
+    /** Null if nobody reads the timeline. */
+    private final Consumer<TraceLine> trace;
+
+    private Violation violation;
+    private long violatedGroupId = NO_GROUP;
+    private long events;
+
+    GroupWorld(GroupScenario scenario, Subject subject, Consumer<TraceLine> trace) {
+        this.scenario = scenario;
+        this.subject = subject;
+        this.trace = trace;
+        spec = scenario.spec();
+        random = new KeyedRandom(scenario.seed());
+        timeoutNanos = spec.limits().electionTimeoutMaxNanos();
+        probes = new ProbeHits(List.of(HostProbe.class));
+        network = new HostNetwork(this);
+        timing = new TimingOracle(this);
+        outcomes = new OutcomeOracle(scenario.hosts(), timeoutNanos, this);
+        Configuration founders = Configuration.ofVoters(IntStream.rangeClosed(1, scenario.founders())
+                .mapToObj(MemberName::first)
+                .toList());
+        groups.put(GroupCatalog.GROUP_ID, new GroupGhost(this, GroupCatalog.GROUP_ID, founders));
+        for (int node = 1; node <= scenario.hosts(); node++) {
+            hosts.add(new SimHost(this, node, node <= scenario.founders() ? founders : Configuration.NONE));
+        }
+    }
+
+    long now() {
+        return queue.atNanos();
+    }
+
+    long events() {
+        return events;
+    }
+
+    SimHost host(long node) {
+        return hosts.get((int) node - 1);
+    }
+
+    DrawSequence draws(RandomStream stream, long first, long second) {
+        return new DrawSequence(random, stream, first, second);
+    }
+
+    void after(long nanos, Runnable event) {
+        queue.schedule(now() + nanos, 0, 0, 0, event);
+    }
+
+    /** Runs the next event. */
+    void step() {
+        queue.next();
+        events++;
+        hash.add(now());
+        ((Runnable) queue.payload()).run();
+    }
+
+    boolean isTraced() {
+        return trace != null && violation == null;
+    }
+
+    /** @param node 0 for the operator, the network and the oracles */
+    void trace(int node, long groupId, Supplier<String> what) {
+        if (isTraced()) {
+            trace.accept(new TraceLine(now(), node, groupId, what.get()));
+        }
+    }
+
+    /** Null while every property holds. */
+    Violation violation() {
+        return violation;
+    }
+
+    long violatedGroupId() {
+        return violatedGroupId;
+    }
+
+    @Override
+    public void found(Violated violated) {
+        found(NO_GROUP, violated);
+    }
+
+    void found(long groupId, Violated violated) {
+        if (violation == null) {
+            trace(0, groupId, violated::line);
+            violation = new Violation(violated, now());
+            violatedGroupId = groupId;
+        }
+    }
+}

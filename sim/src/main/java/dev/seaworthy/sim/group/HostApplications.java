@@ -1,0 +1,69 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.application.ApplicationGroup;
+import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.group.GroupApplication;
+import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.session.Digested;
+import dev.seaworthy.engine.session.StateDigest;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Opens the applications of one disk's replicas, and keeps the databases of the durable ones across restarts. */
+final class HostApplications implements GroupApplication.Factory {
+    private final GroupWorld world;
+    private final SimHost machine;
+    private final Map<ReplicaId, DurableReplica> databases = new LinkedHashMap<>();
+
+    HostApplications(GroupWorld world, SimHost machine) {
+        this.world = world;
+        this.machine = machine;
+    }
+
+    @Override
+    public void retainOnly(List<ReplicaId> replicas) {
+        databases.keySet().retainAll(replicas);
+    }
+
+    @Override
+    public GroupApplication open(ReplicaId id, Consumer<Runnable> tasks) {
+        ReplicaMonitor replica = machine.process.replicas.get(id.groupId());
+        GroupGhost group = replica.group;
+        if (group.durable != null) {
+            return databases
+                    .computeIfAbsent(id, key -> new DurableReplica(machine, group))
+                    .open(replica, tasks);
+        }
+        StateMachine own = world.subject.stateMachine();
+        if (group.hasSessions) {
+            ApplicationStateMachine application = new ApplicationStateMachine(own, ApplicationLimits.DEFAULT);
+            replica.state = application;
+            return new FaultyApplication(new ApplicationGroup(application, () -> {}), replica);
+        }
+        replica.state = own instanceof Digested digested ? digested : () -> digestOf(own);
+        return new FaultyApplication(GroupApplication.of(own), replica);
+    }
+
+    private static StateDigest digestOf(StateMachine machine) {
+        return StateDigest.of(new Digest().add(Encodable.toBytes(machine.snapshot()::writeTo)));
+    }
+
+    @Override
+    public void delete(ReplicaId id) {
+        databases.remove(id);
+    }
+
+    void close() {
+        databases.values().forEach(DurableReplica::close);
+    }
+
+    void onProcessEnded(boolean powerFails) {
+        databases.values().forEach(database -> database.end(powerFails));
+    }
+}

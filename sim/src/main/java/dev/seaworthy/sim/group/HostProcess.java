@@ -1,0 +1,246 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.engine.group.HostObserver;
+import dev.seaworthy.engine.group.HostPorts;
+import dev.seaworthy.engine.group.HostProbe;
+import dev.seaworthy.engine.group.HostStorage;
+import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.group.GroupStorage;
+import java.util.ArrayDeque;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * One process of a machine: the real host and storage, and the runtime around them in virtual time. It also checks that
+ * neither the host nor a replica halts without an injected cause.
+ */
+final class HostProcess implements HostObserver {
+    /** Even a run without work takes time, so a host that always has work cannot stop the clock. */
+    private static final long RUN_NANOS = 1_000;
+
+    private static final String HALT = "Halt";
+
+    final SimHost machine;
+    final SimWorkers workers;
+    final TurnBudget budget;
+    final SnapshotRateOracle snapshotRate;
+
+    /** The newest replica of each group that this process has opened. */
+    final TreeMap<Long, ReplicaMonitor> replicas = new TreeMap<>();
+
+    /** Whether an error has been injected that may halt one replica, or the host. */
+    boolean expectsReadError;
+
+    boolean expectsWriteError;
+
+    private final GroupWorld world;
+    private final int number;
+    private final ArrayDeque<Consumer<GroupHost>> inbox = new ArrayDeque<>();
+    private GroupStorage storage;
+    private GroupHost host;
+    private int pauses;
+    private boolean ended;
+    private long busyUntilNanos;
+    private long timerNanos = Long.MAX_VALUE;
+
+    HostProcess(GroupWorld world, SimHost machine, int number) {
+        this.world = world;
+        this.machine = machine;
+        this.number = number;
+        workers = new SimWorkers(world, this, number);
+        budget = new TurnBudget(world.spec);
+        snapshotRate = new SnapshotRateOracle(world, machine.id);
+    }
+
+    /** @throws AmnesiaException if the storage refuses the data */
+    void open() {
+        storage = machine.disk.open(world.spec, workers);
+        machine.lifeCycle.onDiskChanged();
+        Transport transport = (to, frame) -> world.network.send(machine.id, to, frame);
+        host = new GroupHost(
+                machine.member(),
+                world.random.bits(RandomStream.CORE, machine.id, number, 0),
+                world.spec.options(),
+                new HostPorts(storage, transport, machine.applications, this));
+    }
+
+    void start() {
+        host.start(localNanos());
+        afterRun();
+    }
+
+    /** For inspection only. */
+    GroupHost host() {
+        return host;
+    }
+
+    long localNanos() {
+        return machine.clock.localAt(world.now());
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+
+    /** Null unless a replica of the group is running. */
+    ReplicaMonitor running(long groupId) {
+        ReplicaMonitor replica = replicas.get(groupId);
+        return replica != null && replica.isRunning() ? replica : null;
+    }
+
+    /** Runs a task on the host's thread, and the host after it. It is dropped if the process ends first. */
+    void execute(Consumer<GroupHost> task) {
+        inbox.add(task);
+        runAt(world.now() + world.spec.wakeNanos());
+    }
+
+    void pause() {
+        pauses++;
+    }
+
+    /** @param timersFirst whether the host runs once before it gets what has arrived in the meantime */
+    void resume(boolean timersFirst) {
+        if (--pauses == 0 && !ended) {
+            world.outcomes.resumed(machine.id, world.now());
+            run(!timersFirst);
+        }
+    }
+
+    private void runAt(long wantedNanos) {
+        long atNanos = Math.max(wantedNanos, busyUntilNanos);
+        // A later deadline is picked up when the earlier timer fires, so the queue mostly holds one timer per host.
+        if (atNanos < timerNanos && pauses == 0 && !ended) {
+            timerNanos = atNanos;
+            world.after(atNanos - world.now(), this::onTimer);
+        }
+    }
+
+    private void onTimer() {
+        if (world.now() == timerNanos) {
+            timerNanos = Long.MAX_VALUE;
+            if (pauses == 0 && !ended) {
+                run(true);
+            }
+        }
+    }
+
+    private void run(boolean takesInputs) {
+        while (takesInputs && !inbox.isEmpty()) {
+            inbox.remove().accept(host);
+        }
+        host.run(localNanos(), budget);
+        afterRun();
+    }
+
+    private void afterRun() {
+        busyUntilNanos = world.now() + RUN_NANOS + budget.takeSpentNanos();
+        world.outcomes.ran(machine.id, world.now());
+        machine.lifeCycle.askForStatus(host);
+        if (host.failure() != null) {
+            onFailure(host.failure());
+        } else {
+            runAt(inbox.isEmpty() ? machine.clock.trueAt(host.nextDeadlineNanos()) : world.now());
+        }
+    }
+
+    private void onFailure(String failure) {
+        machine.trace("halts: " + failure);
+        ReplicaMonitor catalog = replicas.get(GroupCatalog.GROUP_ID);
+        boolean catalogHalted = catalog != null && catalog.hasHalted();
+        if (!catalogHalted && !(expectsWriteError && isInjected(failure))) {
+            world.report(HALT, "HOST_HALTED", Sentence.node(machine.id), " halted: ", failure);
+        }
+        host.stop();
+        machine.kill();
+        if (catalogHalted && machine.lifeCycle.isDamaged(catalog.id)) {
+            machine.replaceDisk();
+        }
+        machine.startAfter(machine.draws.logUniform(RUN_NANOS, 2 * world.timeoutNanos));
+    }
+
+    private static boolean isInjected(String evidence) {
+        return evidence.contains("input/output error");
+    }
+
+    /** Ends the process in an orderly way, as {@code RaftHost.close} does after it has drained. */
+    void stop() {
+        if (!ended) {
+            machine.trace("stops");
+            host.stop();
+            storage.cancelSaves();
+            if (storage.failure() == null && !expectsWriteError) {
+                machine.disk.syncMark();
+            }
+            machine.kill();
+        }
+    }
+
+    void end(boolean powerFails) {
+        ended = true;
+        workers.interrupt();
+        machine.applications.onProcessEnded(powerFails);
+        replicas.values().forEach(ReplicaMonitor::end);
+        world.outcomes.ended(machine.id);
+    }
+
+    void onLogJobEnded() {
+        machine.lifeCycle.onDiskChanged();
+        replicas.values().forEach(ReplicaMonitor::onDiskChanged);
+    }
+
+    @Override
+    public ReplicaObserver onOpening(HostStorage.Stored stored) {
+        long groupId = stored.id().groupId();
+        world.trace(
+                machine.id,
+                groupId,
+                () -> ("opens " + MemberName.of(stored.id().member()) + ", " + stored.verdict() + " "
+                                + stored.evidence())
+                        .strip());
+        machine.lifeCycle.onOpening(stored);
+        ReplicaMonitor replica = new ReplicaMonitor(world, this, stored.id());
+        replicas.put(groupId, replica);
+        if (stored.restored() != null) {
+            replica.onOpening(stored.restored());
+        }
+        return replica;
+    }
+
+    @Override
+    public void onOpened(ReplicaId id, Replica replica) {
+        replicas.get(id.groupId()).onOpened(replica);
+        machine.lifeCycle.onOpened(id);
+    }
+
+    @Override
+    public void onHalted(ReplicaId id, HaltCode code, String evidence) {
+        ReplicaMonitor replica = replicas.get(id.groupId());
+        world.trace(machine.id, id.groupId(), () -> "halts: " + evidence);
+        replica.onHalted();
+        if (expectsReadError && isInjected(evidence)) {
+            world.disturbances.occur();
+        } else if (!replica.hasThrown && !machine.lifeCycle.isDamaged(id)) {
+            replica.group.report(HALT, code.name(), Sentence.node(machine.id), " halted: ", evidence);
+        }
+    }
+
+    @Override
+    public void onPeerChanged(long nodeId, boolean up) {
+        world.trace(machine.id, GroupWorld.NO_GROUP, () -> "regards n" + nodeId + (up ? " as up" : " as down"));
+    }
+
+    @Override
+    public void onProbe(HostProbe probe) {
+        world.probes.hit(probe);
+    }
+}

@@ -1,0 +1,261 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.catalog.CatalogBatch;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.ConfigurationChange;
+import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.engine.session.Digested;
+import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.durable.DurableNode;
+import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.narration.EventEmitter;
+import dev.seaworthy.sim.oracle.Oracles;
+import dev.seaworthy.sim.oracle.ghost.GhostState;
+import java.util.List;
+
+/** Observes one replica in one process, and informs the oracles of its group. */
+final class ReplicaMonitor implements ReplicaObserver {
+    /** The state of a database is compared with its reference instead. */
+    private static final StateDigest NO_DIGEST = new StateDigest(0, 0);
+
+    final ReplicaId id;
+    final HostProcess process;
+    final GroupGhost group;
+
+    Digested state = () -> NO_DIGEST;
+
+    /** Null unless its state is on disk. */
+    DurableNode database;
+
+    boolean mustThrow;
+    boolean hasThrown;
+
+    private final GroupWorld world;
+    private final int node;
+    private final Oracles oracles;
+    private final StoredReplica stored;
+
+    /** Null unless the run is traced. */
+    private final EventEmitter emitter;
+
+    private Replica replica;
+    private boolean running;
+    private boolean halted;
+    private boolean leading;
+    private long appliedIndex;
+
+    /** Whether it has changed its hard state or removed entries, and its disk may not show that yet. */
+    private boolean awaitsDisk;
+
+    ReplicaMonitor(GroupWorld world, HostProcess process, ReplicaId id) {
+        this.world = world;
+        this.process = process;
+        this.id = id;
+        node = process.machine.id;
+        group = world.groups.get(id.groupId());
+        oracles = group.oracles;
+        stored = process.machine.disk.replica(id);
+        emitter = world.isTraced() ? new EventEmitter(node) : null;
+        if (group.isCatalog()) {
+            state = () -> new StateDigest(0, placements().hashCode());
+        }
+    }
+
+    private List<GroupPlacement> placements() {
+        return process.host().placementsAfter(GroupCatalog.GROUP_ID, Integer.MAX_VALUE);
+    }
+
+    boolean isRunning() {
+        return running;
+    }
+
+    boolean hasHalted() {
+        return halted;
+    }
+
+    long appliedIndex() {
+        return appliedIndex;
+    }
+
+    void onOpening(Restored restored) {
+        running = true;
+        group.onChange();
+        group.onOpening(node, stored, restored);
+    }
+
+    void onOpened(Replica opened) {
+        replica = opened;
+    }
+
+    void onHalted() {
+        halted = true;
+        end();
+    }
+
+    void end() {
+        if (running) {
+            running = false;
+            if (leading) {
+                world.timing.onLeaderLost(group, node);
+            }
+            group.onChange();
+            oracles.onCrashed(node);
+        }
+    }
+
+    void onDiskChanged() {
+        if (awaitsDisk && running) {
+            oracles.onDurable(node);
+            GhostState ghost = oracles.ghost();
+            long last = ghost.logs().last(node);
+            awaitsDisk = !stored.hardState().equals(ghost.hardState(node))
+                    || !ghost.holds(node, last, ghost.tree().term(ghost.logs().newest(node)));
+        }
+    }
+
+    @Override
+    public void onEffect(Effect effect) {
+        if (effect instanceof Effect.Halt) {
+            // The host halts each replica that it stops. HostProcess judges the other halts.
+            end();
+        }
+        if (!running) {
+            return;
+        }
+        if (emitter != null && replica != null) {
+            trace(emitter.decided(effect, replica.core()));
+        }
+        beforeEffect(effect);
+        oracles.onEffect(node, effect);
+        if (effect instanceof Effect.AdvanceCommit && group.durable != null) {
+            group.durable.onCommitted();
+        }
+    }
+
+    private void beforeEffect(Effect effect) {
+        if (effect instanceof Effect.SaveHardState || effect instanceof Effect.TruncateLog) {
+            awaitsDisk = true;
+            group.onChange();
+        } else if (effect instanceof Effect.CompactLog compaction) {
+            onSnapshotUsed(compaction.snapshot());
+        } else if (effect instanceof Effect.InstallSnapshot install) {
+            awaitsDisk = true;
+            group.onChange();
+            onSnapshotUsed(install.snapshot());
+        } else if (effect instanceof Effect.AppendOwn append && append.configuration() != null) {
+            onConfigurationAppended(append.configuration());
+        } else if (effect instanceof Effect.ChangeRole change) {
+            onRoleChanged(change);
+        }
+    }
+
+    private void onSnapshotUsed(SnapshotMeta snapshot) {
+        oracles.onSnapshotReceived(node, snapshot, stored.holds(snapshot));
+        if (database != null) {
+            database.requireSynced(snapshot.last().index(), "COMPACTED_UNSYNCED", " gives up its log up to ");
+        }
+    }
+
+    /** A host requests the changes of its groups itself. {@link GroupGhost} compares them with the catalog. */
+    private void onConfigurationAppended(Configuration next) {
+        group.onChange();
+        if (!group.isCatalog()) {
+            Configuration target = next.isJoint() ? ConfigurationChange.left(next) : next;
+            oracles.membershipAsked(
+                    node, new MembershipChange(oracles.ghost().electorate(node).index(), target));
+        }
+    }
+
+    private void onRoleChanged(Effect.ChangeRole change) {
+        if (change.role() == RoleName.CANDIDATE) {
+            world.timing.onCandidate(group);
+        } else if (leading && change.role() != RoleName.LEADER) {
+            world.timing.onLeaderLost(group, node);
+        }
+        if (leading || change.role() == RoleName.LEADER || change.role() == RoleName.CANDIDATE) {
+            group.onChange();
+        }
+        leading = change.role() == RoleName.LEADER;
+    }
+
+    @Override
+    public void onAppended(LogEntry entry) {
+        group.onActivity();
+        oracles.onAppended(node, entry);
+        if (leading) {
+            oracles.onLed(node, entry, process.localNanos());
+            if (!group.isCatalog()) {
+                group.history.onAppended(entry);
+            }
+        }
+    }
+
+    @Override
+    public void onSent(Message message) {
+        if (emitter != null) {
+            trace(emitter.sent(message));
+        }
+        oracles.onSent(node, message);
+        if (message instanceof Message.InstallSnapshot chunk) {
+            group.onChange();
+            process.snapshotRate.onSent(chunk.chunk().bytes());
+        } else if (message instanceof Message.TimeoutNow) {
+            group.onChange();
+        }
+        world.timing.onSent(group, node, message);
+    }
+
+    @Override
+    public void onReceived(Message message) {
+        if (running) {
+            if (emitter != null) {
+                trace(emitter.received(message, replica.core()));
+            }
+            oracles.onReceived(node, message);
+        }
+    }
+
+    @Override
+    public void onRestored(SnapshotMeta snapshot) {
+        appliedIndex = snapshot.last().index();
+        StateDigest digest = state.digest();
+        oracles.onRestored(node, snapshot, digest.high(), digest.low());
+    }
+
+    @Override
+    public void onApplied(LogEntry entry, byte[] result) {
+        appliedIndex = entry.index();
+        group.onActivity();
+        StateDigest digest = state.digest();
+        byte[] known = group.durable == null ? result : group.durable.resultOf(entry, result);
+        if (!oracles.onApplied(node, entry, known, digest.high(), digest.low())) {
+            return;
+        }
+        world.hash.add(id.groupId()).add(entry.term()).add(entry.payload());
+        if (entry.kind() == EntryKind.CONFIGURATION) {
+            group.checkConfiguration();
+        } else if (result != null && group.isCatalog()) {
+            world.catalog.onExecuted(CatalogBatch.decode(entry.payload()), placements());
+        } else if (result != null && group.durable == null) {
+            group.history.onExecuted(entry, result);
+        }
+    }
+
+    private void trace(RunEvent event) {
+        if (event != null && event.line() != null) {
+            group.trace(node, event::line);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.LocalClock;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.StoreException;
+import java.nio.ByteBuffer;
+
+/** One machine, through all its processes and disks. */
+final class SimHost {
+    private static final int DRIFT_MAX_PPM = 20_000;
+    private static final int INTERRUPTED_START_PERCENT = 10;
+    private static final int WRITES_OF_START_MAX = 16;
+
+    final int id;
+    final LocalClock clock;
+
+    /** Decides what crashes leave behind. */
+    final DrawSequence draws;
+
+    SharedDisk disk;
+    LifeCycleOracle lifeCycle;
+    HostApplications applications;
+
+    /** Null while the machine is down. */
+    HostProcess process;
+
+    // The number of active faults of each kind.
+    int slowDisks;
+    int stalledDisks;
+    int fullDisks;
+
+    boolean hadReadError;
+
+    private final GroupWorld world;
+
+    /** False before it is added to the cluster, and after it was removed. */
+    private boolean inService;
+
+    private int starts;
+
+    SimHost(GroupWorld world, int id, Configuration hosts) {
+        this.world = world;
+        this.id = id;
+        draws = world.draws(RandomStream.CRASH, id, 0);
+        clock = new LocalClock(draws.between(0, 1L << 40), (int) draws.between(-DRIFT_MAX_PPM, DRIFT_MAX_PPM));
+        format(MemberName.first(id), hosts);
+    }
+
+    private void format(Member member, Configuration hosts) {
+        disk = new SharedDisk(member, hosts);
+        lifeCycle = new LifeCycleOracle(world, disk);
+        applications = new HostApplications(world, this);
+    }
+
+    Member member() {
+        return disk.member;
+    }
+
+    boolean isInService() {
+        return inService;
+    }
+
+    boolean hasRun() {
+        return starts > 0;
+    }
+
+    void commission() {
+        inService = true;
+        world.disturbances.begin();
+        start();
+    }
+
+    void decommission() {
+        kill();
+        inService = false;
+        world.disturbances.end();
+    }
+
+    void receive(ByteBuffer frame) {
+        if (process != null) {
+            process.execute(host -> host.receive(frame));
+        }
+    }
+
+    void startAfter(long nanos) {
+        world.after(nanos, this::start);
+    }
+
+    /** Starts a process unless there is one. */
+    void start() {
+        if (process != null || !inService) {
+            return;
+        }
+        if (starts > 0 && draws.percent(INTERRUPTED_START_PERCENT)) {
+            interruptStart();
+        }
+        HostProcess started = new HostProcess(world, this, ++starts);
+        try {
+            started.open();
+        } catch (AmnesiaException refusal) {
+            disk.close();
+            lifeCycle.onCatalogUnusable(refusal.getMessage());
+            replaceDisk();
+            start();
+            return;
+        }
+        trace("starts");
+        world.disturbances.endSilently();
+        process = started;
+        started.start();
+    }
+
+    private void interruptStart() {
+        disk.failAfter(draws.below(WRITES_OF_START_MAX));
+        try {
+            disk.open(world.spec, (lane, work, done) -> {});
+        } catch (StoreException interrupted) {
+            // A refusal of the data is repeated by the next start, which reports it.
+        }
+        trace("loses power while it starts");
+        disk.failPower(world.spec, draws);
+    }
+
+    /** The machine, which is down, gets an empty disk and is another member from now on. */
+    void replaceDisk() {
+        trace("gets an empty disk");
+        world.disturbances.occur();
+        format(new Member(id, member().diskId() + 1), Configuration.NONE);
+    }
+
+    void kill() {
+        if (process != null) {
+            trace("is killed");
+            end(false);
+            disk.close();
+        }
+    }
+
+    void failPower() {
+        trace("loses power");
+        if (process != null) {
+            end(true);
+        }
+        disk.failPower(world.spec, draws);
+        lifeCycle.onDiskChanged();
+    }
+
+    private void end(boolean powerFails) {
+        world.disturbances.begin();
+        world.timing.onHostLost(id);
+        HostProcess ended = process;
+        process = null;
+        ended.end(powerFails);
+    }
+
+    void trace(String what) {
+        world.trace(id, GroupWorld.NO_GROUP, () -> what);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.storage.group.HostWorkers;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The disk's threads of one process. A job takes effect at one moment between its submission and its completion, and
+ * jobs overtake each other. The end of the process interrupts the pending ones at any write.
+ */
+final class SimWorkers implements HostWorkers {
+    private static final int WRITES_OF_JOB_MAX = 8;
+
+    private final GroupWorld world;
+    private final HostProcess process;
+    private final SimHost machine;
+    private final DrawSequence draws;
+    private final List<Runnable> pending = new ArrayList<>();
+
+    SimWorkers(GroupWorld world, HostProcess process, int number) {
+        this.world = world;
+        this.process = process;
+        machine = process.machine;
+        draws = world.draws(RandomStream.DISK, machine.id, number);
+    }
+
+    @Override
+    public void submit(Lane lane, Runnable work, Runnable done) {
+        pending.add(work);
+        later(() -> {
+            pending.remove(work);
+            work.run();
+            machine.disk.completeSyncs();
+            if (lane == Lane.LOG) {
+                process.onLogJobEnded();
+            }
+            later(() -> process.execute(host -> done.run()));
+        });
+    }
+
+    /** Runs an action after half the duration of a job, unless the process ends first. */
+    void later(Runnable action) {
+        long nanosMax = machine.slowDisks > 0 ? world.timeoutNanos / 2 : world.spec.jobNanos() / 2;
+        world.after(draws.between(nanosMax / 8, nanosMax), () -> runUnlessStalled(action));
+    }
+
+    private void runUnlessStalled(Runnable action) {
+        if (process.hasEnded()) {
+            return;
+        }
+        if (machine.stalledDisks > 0) {
+            world.after(draws.between(1, world.timeoutNanos / 4), () -> runUnlessStalled(action));
+        } else {
+            action.run();
+        }
+    }
+
+    void interrupt() {
+        for (Runnable work : pending) {
+            if (draws.percent(60)) {
+                machine.disk.failAfter(draws.below(WRITES_OF_JOB_MAX));
+                work.run();
+                machine.disk.completeSyncs();
+            }
+        }
+    }
+}

@@ -1,0 +1,25 @@
+/**
+ * Simulates three to five hosts with many Raft groups on shared disks and links. Each host runs the real
+ * {@link dev.seaworthy.engine.group.GroupHost} on the real {@link dev.seaworthy.storage.group.GroupStorage}. Start with
+ * {@link dev.seaworthy.sim.group.GroupRun}.
+ *
+ * <p>Every group, the catalog included, has its own {@link dev.seaworthy.sim.oracle.Oracles}, which read its keys on
+ * the shared disks ({@code GroupGhost}, {@code ReplicaMonitor}), and its own history ({@code GroupHistory}). These
+ * properties concern the hosts:
+ *
+ * <ul>
+ *   <li>Catalog: it differs from a reference, or executes a command that was refused or not submitted so often
+ *       ({@code CatalogOracle})
+ *   <li>Move: a group commits a configuration with a retired replica, or one that nobody requested ({@code GroupGhost})
+ *   <li>LifeCycle: a replica is removed while it is needed, is created twice without recovering, or runs after its host
+ *       has reported its group deleted ({@code LifeCycleOracle})
+ *   <li>Verdict: damage is concealed, or is reported for a replica that has none ({@code LifeCycleOracle})
+ *   <li>Halt: a replica or a host halts without an injected cause ({@code HostProcess})
+ *   <li>Failover, Quiescence, Isolation: a settled group elects too late, sends frames while it is idle, or suffers
+ *       from another group ({@code TimingOracle})
+ *   <li>SnapshotRate: a host exceeds its rate limit ({@code SnapshotRateOracle})
+ *   <li>Liveness: after the heal, a group does not serve, a move does not end, a replica lags, leaders are uneven, or
+ *       data of a removed replica remains ({@code ConvergenceOracle})
+ * </ul>
+ */
+package dev.seaworthy.sim.group;
