@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * @param seed the seed of its scenario
  * @param violation the property that was broken and, in one sentence, how
  * @param story what led to the violation, in one paragraph
- * @param scenario the run as data; {@link Simulation#replay} runs it again
+ * @param scenario the run as data; {@link Simulation#replay} runs it again. Null for a {@link GroupSimulation}
  * @param history the clients' calls and answers up to the violation
  */
 public record Failure(long seed, Violation violation, String story, Scenario scenario, History history) {
@@ -33,8 +33,13 @@ public record Failure(long seed, Violation violation, String story, Scenario sce
      * Writes the scenario, including its expected failure, to a file, replacing the file's contents.
      *
      * @throws java.io.UncheckedIOException if the file cannot be written
+     * @throws IllegalStateException if the failure has no scenario
      */
     public void save(Path file) {
+        if (scenario == null) {
+            throw new IllegalStateException(
+                    "a failure of a GroupSimulation has no scenario to save: keep its seed, " + seed);
+        }
         ScenarioJson.write(scenario.expecting(violation.signature()), file);
     }
 
@@ -47,6 +52,9 @@ public record Failure(long seed, Violation violation, String story, Scenario sce
         StringBuilder text = new StringBuilder();
         text.append("seed ").append(seed).append(" violates ").append(property());
         text.append(": ").append(violation.story()).append("\n\n").append(story).append("\n\n");
+        if (scenario == null) {
+            return text.toString();
+        }
         String departures = Departures.sentence(scenario);
         text.append(departures).append(departures.isEmpty() ? "" : "\n\n");
         text.append(count(scenario.nodes(), "node")).append(", ");

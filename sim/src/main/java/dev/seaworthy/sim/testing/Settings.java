@@ -1,10 +1,17 @@
 package dev.seaworthy.sim.testing;
 
+import dev.seaworthy.checker.OutsideTheWorld;
+import dev.seaworthy.sim.RunResult;
+import dev.seaworthy.sim.campaign.Campaign;
+import dev.seaworthy.sim.campaign.CampaignPlan;
+import dev.seaworthy.sim.campaign.CampaignProgress;
+import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.scenario.ClientStep;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import java.util.List;
+import java.util.function.LongFunction;
 
 /**
  * The settings of a simulation. Where a number is 0, each seed draws its own.
@@ -17,6 +24,7 @@ import java.util.List;
  * @param stormNanos the maximum time during which faults may strike, in virtual nanoseconds
  * @param jobs the number of threads, at least one
  */
+@OutsideTheWorld
 record Settings(
         long fromSeed, long toSeed, Portfolio portfolio, int clients, int callsPerClient, long stormNanos, int jobs) {
     static final Settings DEFAULT = new Settings(1, 100, Portfolio.DEFAULT, 0, 0, 0, 1);
@@ -49,6 +57,18 @@ record Settings(
 
     Settings withJobs(int count) {
         return new Settings(fromSeed, toSeed, portfolio, clients, callsPerClient, stormNanos, count);
+    }
+
+    /** Runs all seeds, and blocks until they are done. */
+    CampaignResult run(LongFunction<RunResult> runs) {
+        CampaignPlan plan = new CampaignPlan(fromSeed, toSeed, portfolio, jobs, CampaignPlan.NO_END);
+        try {
+            // Without a time limit, no clock is needed.
+            return new Campaign(runs, plan, () -> 0, () -> 0, CampaignProgress.NONE).run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted before all seeds were run", e);
+        }
     }
 
     /**

@@ -12,9 +12,6 @@ import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.Violation;
-import dev.seaworthy.sim.campaign.Campaign;
-import dev.seaworthy.sim.campaign.CampaignPlan;
-import dev.seaworthy.sim.campaign.CampaignProgress;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.CrashViolation;
 import dev.seaworthy.sim.campaign.Finding;
@@ -258,16 +255,7 @@ public final class Simulation {
     public SimulationResult run() {
         requireWorkload();
         Hashing simulator = new Hashing();
-        CampaignPlan plan = new CampaignPlan(
-                settings.fromSeed(), settings.toSeed(), settings.portfolio(), settings.jobs(), CampaignPlan.NO_END);
-        CampaignResult result;
-        try {
-            // Without a time limit, no clock is needed.
-            result = new Campaign(simulator, plan, () -> 0, CampaignProgress.NONE).run();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted before all seeds were run", e);
-        }
+        CampaignResult result = settings.run(seed -> simulator.run(scenario(seed), null));
         List<Failure> failures = new ArrayList<>();
         for (Finding finding : result.findings()) {
             if (failures.size() < FAILURES_MAX) {
@@ -383,11 +371,9 @@ public final class Simulation {
         return hashes.size() == 1;
     }
 
-    /** Without a workload, every seed would fail at its first call. */
     private void requireWorkload() {
-        if (subject instanceof UserSubject user && user.workload() == null) {
-            throw new IllegalStateException(
-                    "the simulation has no workload: say what clients ask, by workload(…), before it is run");
+        if (subject instanceof UserSubject user) {
+            user.requireWorkload();
         }
     }
 

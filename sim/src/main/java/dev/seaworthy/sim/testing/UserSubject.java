@@ -34,6 +34,14 @@ record UserSubject(
         this(machine, timerId -> null, null, List.of(), new AnyAnswer());
     }
 
+    /** Without a workload, every seed would fail at its first call. */
+    void requireWorkload() {
+        if (workload == null) {
+            throw new IllegalStateException(
+                    "the simulation has no workload: say what clients ask, by workload(…), before it is run");
+        }
+    }
+
     UserSubject with(UserMachine other) {
         return new UserSubject(other, timers, workload, closing, model);
     }

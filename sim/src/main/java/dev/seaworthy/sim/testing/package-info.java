@@ -7,6 +7,8 @@
  * {@link dev.seaworthy.sim.testing.Failure} for each seed that broke a property. A failure can be shrunk, saved to a
  * file and replayed.
  *
+ * <p>{@link dev.seaworthy.sim.testing.GroupSimulation} runs the same state machine, workload and model in many groups.
+ *
  * <p>The same simulation gives the same result, with the same hash, on every JVM and with any number of jobs, provided
  * that the state machine, the workload and the model are deterministic. A state machine that is not deterministic is
  * one of the bugs that a simulation finds.

@@ -21,7 +21,7 @@ final class Scores {
                 .model(Models.counter());
     }
 
-    private static Call next(Turn turn) {
+    static Call next(Turn turn) {
         String player = turn.oneOf(PLAYERS);
         return turn.chance(60) ? add(player, 1 + turn.below(9)) : read(player);
     }

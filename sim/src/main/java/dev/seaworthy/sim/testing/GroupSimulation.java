@@ -1,0 +1,132 @@
+package dev.seaworthy.sim.testing;
+
+import dev.seaworthy.checker.Model;
+import dev.seaworthy.checker.OutsideTheWorld;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.sim.RunResult;
+import dev.seaworthy.sim.campaign.CampaignResult;
+import dev.seaworthy.sim.group.GroupFailureReport;
+import dev.seaworthy.sim.group.GroupRun;
+import dev.seaworthy.sim.group.scenario.GroupScenario;
+import dev.seaworthy.sim.shrink.UnrepeatableException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+
+/**
+ * Runs a state machine in many groups on three to five simulated hosts, with the same host and shared storage as a
+ * {@code RaftHost}. Groups are created, moved and deleted while hosts, disks and links fail.
+ *
+ * <pre>{@code
+ * SimulationResult result = GroupSimulation.of(CounterMachine::new)
+ *         .workload(turn -> turn.chance(50) ? CounterCalls.add(turn.below(9)) : CounterCalls.read())
+ *         .model(Models.counter())
+ *         .run();
+ * }</pre>
+ *
+ * <p>Every group has its own instances, clients and history, which the model judges separately. The other checks are
+ * those of a {@link Simulation}, except that the model does not learn of timers and clients get no events. A
+ * {@link Failure} has no scenario, and its story lists the steps that it needs. To repeat it, run its seed.
+ *
+ * <p>Immutable, and thread safe under the conditions of a {@link Simulation}.
+ */
+@OutsideTheWorld
+public final class GroupSimulation {
+    /** Each replica of a durable state machine takes a real directory. */
+    private static final int DURABLE_GROUPS_MAX = 3;
+
+    private final UserSubject subject;
+    private final Settings settings;
+    private final int groupsMax;
+
+    private GroupSimulation(UserSubject subject, Settings settings, int groupsMax) {
+        this.subject = subject;
+        this.settings = settings;
+        this.groupsMax = groupsMax;
+    }
+
+    /** Like {@link Simulation#of}; {@code machines} is called for every replica that is opened. */
+    public static GroupSimulation of(Supplier<? extends StateMachine> machines) {
+        Objects.requireNonNull(machines, "machines");
+        UserMachine machine = UserMachine.inMemory(probes -> machines.get(), ReplicaProbe.class);
+        return new GroupSimulation(new UserSubject(machine), Settings.DEFAULT, GroupScenario.GROUPS_MAX);
+    }
+
+    /** Like {@link Simulation#ofDurable}. */
+    public static GroupSimulation ofDurable(DurableStateMachine.Factory factory, StateDump dump) {
+        return new GroupSimulation(
+                new UserSubject(UserMachine.durable(factory, dump)), Settings.DEFAULT, DURABLE_GROUPS_MAX);
+    }
+
+    /** Sets the calls that the clients of every group make. Required. */
+    public GroupSimulation workload(Workload workload) {
+        return with(Objects.requireNonNull(workload, "workload"), subject.closing(), subject.model());
+    }
+
+    /** Sets the calls that one client makes to every group after everything is healed. */
+    public GroupSimulation closing(Call... calls) {
+        return with(subject.workload(), List.of(calls), subject.model());
+    }
+
+    /** Sets the model that judges the answers of each group. */
+    public GroupSimulation model(Model<?> model) {
+        return with(subject.workload(), subject.closing(), Objects.requireNonNull(model, "model"));
+    }
+
+    private GroupSimulation with(Workload workload, List<Call> closing, Model<?> model) {
+        UserSubject other = new UserSubject(subject.machine(), subject.timers(), workload, closing, model);
+        return new GroupSimulation(other, settings, groupsMax);
+    }
+
+    /**
+     * Sets the most groups that a run begins with: by default 36, or 3 for a durable state machine.
+     *
+     * @throws IllegalArgumentException if it is less than 1
+     */
+    public GroupSimulation groupsAtMost(int groups) {
+        if (groups < 1) {
+            throw new IllegalArgumentException("a simulation needs at least one group, not " + groups);
+        }
+        return new GroupSimulation(subject, settings, groups);
+    }
+
+    /** Sets the range of seeds, both inclusive; 1 to 100 by default. */
+    public GroupSimulation seeds(long from, long to) {
+        return new GroupSimulation(subject, settings.withSeeds(from, to), groupsMax);
+    }
+
+    /** Sets the number of threads. The result does not depend on it. */
+    public GroupSimulation jobs(int jobs) {
+        return new GroupSimulation(subject, settings.withJobs(jobs), groupsMax);
+    }
+
+    /** Runs all seeds and blocks until they are done. Throws as {@link Simulation#run} does. */
+    public SimulationResult run() {
+        subject.requireWorkload();
+        LongFunction<RunResult> runs = seed -> new GroupRun(GroupScenario.of(seed, groupsMax), subject).run();
+        CampaignResult result = settings.run(runs);
+        List<Failure> failures = result.findings().stream()
+                .limit(Simulation.FAILURES_MAX)
+                .map(finding -> explain(finding.seed()))
+                .toList();
+        return new SimulationResult(
+                result.totals(), result.violations(), failures, result.totals().hash());
+    }
+
+    private Failure explain(long seed) {
+        GroupScenario scenario = GroupScenario.of(seed, groupsMax);
+        try {
+            new GroupRun(scenario, subject).run();
+        } catch (InvalidTestException mistake) {
+            throw mistake;
+        } catch (RuntimeException | AssertionError | StackOverflowError crash) {
+            // The report has it as a violation.
+        }
+        GroupFailureReport report =
+                GroupFailureReport.of(scenario, subject).orElseThrow(() -> new UnrepeatableException(seed));
+        return new Failure(seed, report.violation(), report.text(), null, report.history());
+    }
+}
