@@ -24,9 +24,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.SortedSet;
+import java.util.SortedMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
@@ -45,7 +45,9 @@ public final class CoverageCommand implements Callable<Integer> {
     private static final int JOBS_MAX = 1_024;
 
     private final CommandContext commandContext;
-    private final SortedSet<Long> failedFormations = new ConcurrentSkipListSet<>();
+
+    /** For each seed with a violation, how to see it again. */
+    private final SortedMap<Long, String> failed = new ConcurrentSkipListMap<>();
 
     @Spec
     private CommandSpec spec;
@@ -79,11 +81,11 @@ public final class CoverageCommand implements Callable<Integer> {
     public Integer call() {
         checkOptions();
         try (CoverageRun run = new CoverageRun()) {
-            SortedSet<Long> failed = runSeeds(run);
+            runSeeds(run);
             if (json) {
-                Json.print(spec.commandLine().getOut(), toJson(run.coverage(), failed));
+                Json.print(spec.commandLine().getOut(), toJson(run.coverage()));
             } else {
-                print(spec.commandLine().getOut(), run.coverage(), failed);
+                print(spec.commandLine().getOut(), run.coverage());
             }
             return failed.isEmpty() ? ExitCode.CLEAN : ExitCode.FOUND;
         } catch (IOException failure) {
@@ -105,9 +107,7 @@ public final class CoverageCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the seeds that have a violation, in their scenario or in the formation of a cluster. */
-    private SortedSet<Long> runSeeds(CoverageRun run) {
-        SortedSet<Long> failed = new ConcurrentSkipListSet<>();
+    private void runSeeds(CoverageRun run) {
         AtomicLong next = new AtomicLong(seeds.from());
         ProgressLine progress = new ProgressLine(
                 spec.commandLine().getErr(),
@@ -116,12 +116,7 @@ public final class CoverageCommand implements Callable<Integer> {
                 TimeUnit.SECONDS.toNanos(10));
         Runnable job = () -> {
             for (long seed = next.getAndIncrement(); seed <= seeds.to(); seed = next.getAndIncrement()) {
-                if (!run.runFormation(seed)) {
-                    failedFormations.add(seed);
-                }
-                if (fails(run.runs(), seed) || failedFormations.contains(seed)) {
-                    failed.add(seed);
-                }
+                runSeed(run, seed);
                 synchronized (progress) {
                     if (!json && progress.isDue()) {
                         progress.show(NumberFormats.count(seed - seeds.from() + 1) + " of "
@@ -135,7 +130,18 @@ public final class CoverageCommand implements Callable<Integer> {
             workers.runAll(Collections.nCopies(threads, job));
         }
         progress.erase();
-        return failed;
+    }
+
+    private void runSeed(CoverageRun run, long seed) {
+        if (!run.runFormation(seed)) {
+            failed.put(seed, "run FormationSimulationTest with -Dseaworthy.formation.seeds=" + seed);
+        }
+        if (!run.runGroups(seed)) {
+            failed.put(seed, "./seaworthy replay --groups " + seed);
+        }
+        if (fails(run.runs(), seed)) {
+            failed.put(seed, "./seaworthy replay " + seed);
+        }
     }
 
     private boolean fails(Runs runs, long seed) {
@@ -150,7 +156,7 @@ public final class CoverageCommand implements Callable<Integer> {
         }
     }
 
-    private void print(PrintWriter out, List<ModuleCoverage> modules, SortedSet<Long> failed) {
+    private void print(PrintWriter out, List<ModuleCoverage> modules) {
         for (ModuleCoverage.MissedLine line : missedLines(modules)) {
             out.println(line.file() + ":" + line.line() + ": " + line.executed() + " of " + line.branches()
                     + " branches executed");
@@ -165,14 +171,11 @@ public final class CoverageCommand implements Callable<Integer> {
             out.println();
             out.println(
                     NumberFormats.count(failed.size(), "seed") + " ended early with a violation. To see the first:");
-            out.println(
-                    failedFormations.contains(failed.first())
-                            ? "  run FormationSimulationTest with -Dseaworthy.formation.seeds=" + failed.first()
-                            : "  ./seaworthy replay " + failed.first());
+            out.println("  " + failed.get(failed.firstKey()));
         }
     }
 
-    private ObjectNode toJson(List<ModuleCoverage> modules, SortedSet<Long> failed) {
+    private ObjectNode toJson(List<ModuleCoverage> modules) {
         ObjectNode result = Json.object().put("seeds", seeds.size()).put("violationsFound", failed.size());
         ObjectNode byName = result.putObject("modules");
         for (ModuleCoverage module : modules) {

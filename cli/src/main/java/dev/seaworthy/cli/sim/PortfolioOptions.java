@@ -82,6 +82,14 @@ public final class PortfolioOptions {
         }
     }
 
+    /** The same for the multi-group simulation, in which the seed alone decides the run. */
+    void requireNoneWithGroups(CommandLine command) {
+        if (!asArguments().isEmpty()) {
+            throw new ParameterException(
+                    command, "--groups cannot be combined with " + asArguments().split(" ")[1]);
+        }
+    }
+
     /** How they were given, with a space before the first; empty if none was. */
     public String asArguments() {
         return argument("--nodes", nodes)

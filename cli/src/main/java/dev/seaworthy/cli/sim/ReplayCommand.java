@@ -56,6 +56,9 @@ public final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private StorageOption storage;
 
+    @Option(names = "--groups", description = "The seed is one of 'sim --groups'.")
+    private boolean groups;
+
     @Option(names = "--trace", description = "Print the timeline of the run.")
     private boolean trace;
 
@@ -80,6 +83,9 @@ public final class ReplayCommand implements Callable<Integer> {
         if (json && trace) {
             throw new ParameterException(spec.commandLine(), "--trace and --json cannot be combined");
         }
+        if (groups) {
+            return replayGroups();
+        }
         if (zoo.bug() != null && !storage.asArguments().isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--zoo works only with simulated disks: omit --storage");
         }
@@ -95,6 +101,15 @@ public final class ReplayCommand implements Callable<Integer> {
         try (RunStorage disks = storage.open(commandContext, spec.commandLine())) {
             return run(scenario, disks);
         }
+    }
+
+    private int replayGroups() {
+        if (html != null || storage.isGiven()) {
+            throw new ParameterException(
+                    spec.commandLine(), "--groups cannot be combined with --html, --storage or --data");
+        }
+        long seed = what.groupSeed(spec.commandLine());
+        return new GroupReplay(commandContext, spec.commandLine().getOut(), zoo).replay(seed, trace, json);
     }
 
     private int run(Scenario scenario, RunStorage disks) {

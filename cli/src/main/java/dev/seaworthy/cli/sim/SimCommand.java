@@ -18,11 +18,13 @@ import dev.seaworthy.cli.disk.DirectoryCounts;
 import dev.seaworthy.cli.disk.RunStorage;
 import dev.seaworthy.cli.disk.StorageOption;
 import dev.seaworthy.cli.shard.ShardNumber;
+import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.campaign.Campaign;
 import dev.seaworthy.sim.campaign.CampaignPlan;
 import dev.seaworthy.sim.campaign.CampaignProgress;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Simulator;
+import dev.seaworthy.sim.group.GroupSimulator;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,6 +69,9 @@ public final class SimCommand implements Callable<Integer> {
 
     @Mixin
     private PortfolioOptions options;
+
+    @Option(names = "--groups", description = "Simulate hosts with many Raft groups instead of one group.")
+    private boolean groups;
 
     @Option(names = "--jobs", paramLabel = "J", description = "Number of threads; default: one per core.")
     private Integer jobs;
@@ -128,6 +133,9 @@ public final class SimCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         CampaignPlan plan = plan();
+        if (groups) {
+            return runGroups(plan);
+        }
         if (shard != null) {
             return runShard(plan);
         }
@@ -135,7 +143,8 @@ public final class SimCommand implements Callable<Integer> {
         OutputFolder scenarios = save == null ? null : OutputFolder.create(save);
         CostProfile cost = profileCost && !json ? CostProfile.begin() : null;
         try (RunStorage disks = storage.open(commandContext, spec.commandLine())) {
-            CampaignResult result = run(plan, disks.simulator());
+            Simulator simulator = disks.simulator();
+            CampaignResult result = run(plan, seed -> simulator.run(simulator.scenario(seed, plan.portfolio()), null));
             // What follows runs what failed again, to write it down.
             Optional<DirectoryCounts> counts = disks.counts();
             if (scenarios != null) {
@@ -163,6 +172,23 @@ public final class SimCommand implements Callable<Integer> {
 
     private String replay(long seed) {
         return "./seaworthy replay " + seed + options.asArguments() + storage.asArguments();
+    }
+
+    private int runGroups(CampaignPlan plan) throws InterruptedException {
+        options.requireNoneWithGroups(spec.commandLine());
+        if (out != null || save != null || shard != null || storage.isGiven() || profileCost) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--groups cannot be combined with --out, --save, --shard, --storage, --data or --profile-cost");
+        }
+        CampaignResult result = run(plan, new GroupSimulator()::run);
+        LongFunction<String> replay = seed -> "./seaworthy replay --groups " + seed;
+        if (json) {
+            Json.print(spec.commandLine().getOut(), CampaignJson.of(result, replay));
+        } else {
+            print(plan, result, Optional.empty(), replay);
+        }
+        return result.isClean() ? ExitCode.CLEAN : violationCode.value();
     }
 
     private int runShard(CampaignPlan plan) throws InterruptedException {
@@ -257,20 +283,20 @@ public final class SimCommand implements Callable<Integer> {
                 time == null ? CampaignPlan.NO_END : time.toNanos());
     }
 
-    private CampaignResult run(CampaignPlan plan, Simulator simulator) throws InterruptedException {
+    private CampaignResult run(CampaignPlan plan, LongFunction<RunResult> runs) throws InterruptedException {
         if (json) {
-            return campaign(plan, simulator, CampaignProgress.NONE).run();
+            return campaign(plan, runs, CampaignProgress.NONE).run();
         }
         ProgressBar bar = bar(plan.toSeed() - plan.fromSeed() + 1, plan.wallNanosMax());
         try {
-            return campaign(plan, simulator, bar).run();
+            return campaign(plan, runs, bar).run();
         } finally {
             bar.erase();
         }
     }
 
-    private Campaign campaign(CampaignPlan plan, Simulator simulator, CampaignProgress progress) {
-        return new Campaign(simulator, plan, commandContext.nanoTime(), commandContext.threadNanos(), progress);
+    private Campaign campaign(CampaignPlan plan, LongFunction<RunResult> runs, CampaignProgress progress) {
+        return new Campaign(runs, plan, commandContext.nanoTime(), commandContext.threadNanos(), progress);
     }
 
     private void print(

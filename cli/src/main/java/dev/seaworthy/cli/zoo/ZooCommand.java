@@ -169,7 +169,10 @@ public final class ZooCommand implements Callable<Integer> {
             AtomicInteger done = new AtomicInteger();
             ThreadLocal<PatchableSimulator> simulators = ThreadLocal.withInitial(PatchableSimulator::new);
             return inParallel(threads, builds, build -> {
-                ZooRow row = row(build, simulators.get().with(build), search, atRandom, steered);
+                // The multi-group simulation has no other portfolios, and no scenarios for the corpus.
+                ZooRow row = build.patch().needsGroups()
+                        ? new ZooRow(ZooSearch.huntInGroups(build, from, seeds), null, null, null)
+                        : row(build, simulators.get().with(build), search, atRandom, steered);
                 progress(row, done.incrementAndGet(), builds.size());
                 return row;
             });

@@ -58,7 +58,11 @@ final class ZooMarkdown {
     }
 
     /** The seeds that each bug took with and without steering. A hunt that failed counts with the seeds it tried. */
-    void printSteering(List<ZooRow> rows) {
+    void printSteering(List<ZooRow> all) {
+        List<ZooRow> rows = all.stream().filter(row -> row.steered() != null).toList();
+        if (rows.isEmpty()) {
+            return;
+        }
         out.println();
         out.println("| bug | seeds | steered |");
         out.println("|---|---:|---:|");

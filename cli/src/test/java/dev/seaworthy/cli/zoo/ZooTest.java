@@ -51,6 +51,20 @@ class ZooTest {
             "lost-chunk-never-resent",
             "forwarded-write-not-deduplicated");
 
+    /** One for each property of the hosts. */
+    private static final List<String> QUICK_IN_GROUPS = List.of(
+            "quiet-follower-misses-lost-leader",
+            "replica-id-reused",
+            "removed-replica-created-again",
+            "snapshots-of-removed-replica-kept",
+            "halted-group-stops-host",
+            "shared-commit-not-synced",
+            "flood-takes-all-memory",
+            "snapshots-not-throttled",
+            "catalog-batch-repeated",
+            "lost-commits-ignored",
+            "leader-never-quiet");
+
     @TestFactory
     Stream<DynamicTest> everyPatchAppliesAndCompilesAndShowsInItsScenario() throws IOException {
         List<Path> files = patches();
@@ -72,6 +86,10 @@ class ZooTest {
             assertTrue(
                     found.isPresent() && found.get().isAs(scenario.expect()),
                     () -> recorded.getFileName() + " shows " + found + ", not " + scenario.expect());
+        }
+        if (QUICK_IN_GROUPS.contains(patch.name())) {
+            ZooResult result = ZooSearch.huntInGroups(PatchedBuild.of(patch, HOME), 1, SEEDS_MAX);
+            assertTrue(result.isFound(), () -> patch.name() + " was not found within " + SEEDS_MAX + " seeds");
         }
         if (QUICK.contains(patch.name())) {
             Simulator good = new RaftSimulator();
@@ -96,7 +114,8 @@ class ZooTest {
     @Test
     void quickPatchesExistInTheZoo() throws IOException {
         List<String> files = patches().stream().map(Path::toString).toList();
-        for (String name : QUICK) {
+        for (String name :
+                Stream.concat(QUICK.stream(), QUICK_IN_GROUPS.stream()).toList()) {
             assertTrue(files.stream().anyMatch(file -> file.endsWith("-" + name + ".patch")), name);
         }
     }

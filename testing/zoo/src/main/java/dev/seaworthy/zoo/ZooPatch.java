@@ -33,9 +33,11 @@ import java.util.stream.Collectors;
  * @param breaks the rule it breaks
  * @param source where the bug was seen in the real world
  * @param shows how it shows itself
+ * @param needsGroups whether the header has {@code simulation: groups}, because only hosts with many groups show it
  * @param diff the difference
  */
-public record ZooPatch(Path file, String name, String breaks, String source, String shows, UnifiedDiff diff) {
+public record ZooPatch(
+        Path file, String name, String breaks, String source, String shows, boolean needsGroups, UnifiedDiff diff) {
     private static final Pattern FILE_NAME = Pattern.compile("(?:\\d+-)?(.+)\\.patch");
     private static final Pattern HEADER = Pattern.compile("#?\\s*([A-Za-z]+):\\s*(\\S.*)");
     private static final Pattern CONTINUATION = Pattern.compile("#\\s{2,}(\\S.*)");
@@ -46,7 +48,7 @@ public record ZooPatch(Path file, String name, String breaks, String source, Str
     private static final Logger LIBRARY_LOG = Logger.getLogger(UnifiedDiffReader.class.getName());
 
     private static final Pattern DIFF = Pattern.compile("diff |--- ");
-    private static final List<String> KEYS = List.of("name", "breaks", "source", "shows");
+    private static final List<String> KEYS = List.of("name", "breaks", "source", "shows", "simulation");
 
     /** What a patch without a header says of itself. */
     public static final String UNSPECIFIED = "not said";
@@ -79,6 +81,7 @@ public record ZooPatch(Path file, String name, String breaks, String source, Str
                 header.getOrDefault("breaks", UNSPECIFIED),
                 header.getOrDefault("source", UNSPECIFIED),
                 header.getOrDefault("shows", UNSPECIFIED),
+                "groups".equals(header.get("simulation")),
                 diff(file, text));
     }
 

@@ -3,13 +3,16 @@ package dev.seaworthy.zoo;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.CrashViolation;
 import dev.seaworthy.sim.campaign.EndlessRunException;
+import dev.seaworthy.sim.campaign.GroupRunner;
 import dev.seaworthy.sim.campaign.RunWatchdog;
 import dev.seaworthy.sim.campaign.Runs;
+import dev.seaworthy.sim.group.GroupSimulator;
 import dev.seaworthy.sim.scenario.Scenario;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /**
  * Runs the scenarios of seeds in a broken simulator until one of them shows that it is broken. A scenario that the good
@@ -24,10 +27,13 @@ public final class ZooSearch {
     private final Runs good;
     private final long seedsMax;
     private final RunWatchdog limit;
-    private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 
     /** What a run broke, if anything, and the processor time it took. */
     private record Timed(Optional<Violation> violation, long cpuNanos) {}
+
+    /** One seed, with and without the bug. A seed of the multi-group simulation has no scenario. */
+    private record Trial(
+            long seed, Scenario scenario, Supplier<Optional<Violation>> broken, Supplier<Optional<Violation>> good) {}
 
     /**
      * A hunt.
@@ -54,8 +60,31 @@ public final class ZooSearch {
      * @throws ZooPatchException if the broken modules do not fit those that were not compiled with them
      */
     public ZooResult hunt(ZooPatch patch, Runs broken) throws ZooPatchException {
+        return search(patch, seedsMax, limit, nth -> {
+            Scenario scenario = ofSeed.apply(nth);
+            return new Trial(
+                    scenario.seed(), scenario, () -> broken.run(scenario, null), () -> good.run(scenario, null));
+        });
+    }
+
+    /** Hunts one bug in the multi-group simulation, whose seeds stand for themselves. Throws as the other hunts do. */
+    public static ZooResult huntInGroups(PatchedBuild build, long firstSeed, long seedsMax) throws ZooPatchException {
+        GroupRunner broken = new PatchedClassLoader(build.classes()).groupRunner();
+        GroupRunner sound = new GroupSimulator();
+        return search(build.patch(), seedsMax, RunWatchdog.DEFAULT, nth -> {
+            long seed = firstSeed + nth - 1;
+            return new Trial(
+                    seed,
+                    null,
+                    () -> PatchedRunner.violationOf(broken.verdict(seed, null)),
+                    () -> PatchedRunner.violationOf(sound.verdict(seed, null)));
+        });
+    }
+
+    private static ZooResult search(ZooPatch patch, long seedsMax, RunWatchdog limit, LongFunction<Trial> trials)
+            throws ZooPatchException {
         try {
-            return search(patch, broken);
+            return tryEach(patch, seedsMax, limit, trials);
         } catch (LinkageError misfit) {
             throw new ZooPatchException(
                     patch.file() + " changes what other modules were compiled against: " + misfit, misfit);
@@ -71,7 +100,9 @@ public final class ZooSearch {
     public ZooResult hunt(ZooPatch patch, Runs reused, Runs fresh) throws ZooPatchException {
         ZooResult result = hunt(patch, reused);
         if (result.isFound()) {
-            boolean confirmed = run(fresh, result.scenario()).violation().isPresent();
+            boolean confirmed = run(limit, () -> fresh.run(result.scenario(), null))
+                    .violation()
+                    .isPresent();
             return confirmed ? result : hunt(patch, fresh);
         }
         // A wrong constant shows in the first seeds.
@@ -79,32 +110,34 @@ public final class ZooSearch {
         return again.isFound() ? again : result;
     }
 
-    private ZooResult search(ZooPatch patch, Runs broken) {
+    private static ZooResult tryEach(ZooPatch patch, long seedsMax, RunWatchdog limit, LongFunction<Trial> trials) {
         long cpuNanos = 0;
         long spoilt = 0;
         long tried = 0;
         while (tried < seedsMax && !Thread.currentThread().isInterrupted()) {
             tried++;
-            Scenario scenario = ofSeed.apply(tried);
-            Timed run = run(broken, scenario);
+            Trial trial = trials.apply(tried);
+            Timed run = run(limit, trial.broken());
             cpuNanos += run.cpuNanos();
             if (run.violation().isEmpty()) {
                 continue;
             }
-            if (good.run(scenario, null).isEmpty()) {
-                return new ZooResult(patch, scenario, run.violation().get(), tried, cpuNanos, spoilt);
+            if (trial.good().get().isEmpty()) {
+                return new ZooResult(
+                        patch, trial.seed(), trial.scenario(), run.violation().get(), tried, cpuNanos, spoilt);
             }
             spoilt++;
         }
-        return new ZooResult(patch, null, null, tried, cpuNanos, spoilt);
+        return new ZooResult(patch, 0, null, null, tried, cpuNanos, spoilt);
     }
 
     /** Runs a scenario, which may never end because of the bug. That counts as a violation, too. */
-    private Timed run(Runs broken, Scenario scenario) {
+    private static Timed run(RunWatchdog limit, Supplier<Optional<Violation>> broken) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         try {
             return limit.run(() -> {
                 long start = threads.getCurrentThreadCpuTime();
-                Optional<Violation> violation = broken.run(scenario, null);
+                Optional<Violation> violation = broken.get();
                 return new Timed(violation, threads.getCurrentThreadCpuTime() - start);
             });
         } catch (EndlessRunException endless) {
