@@ -25,6 +25,8 @@ final class CheckpointSender implements CheckpointListener {
 
     private static final byte[] NOTHING = {};
 
+    private record BlockRequest(Member from, Block block) {}
+
     private static final class Receiver {
         private long wantedIndex;
         private long smallestLag = Long.MAX_VALUE;
@@ -41,6 +43,9 @@ final class CheckpointSender implements CheckpointListener {
     private final JobLane transfers;
     private final int stalledChecksMax;
     private final Map<Member, Receiver> receivers = new LinkedHashMap<>();
+
+    /** The reads that wait for the transport's rate limit. It is asked again with every run and heartbeat. */
+    private final Map<BlockRequest, Runnable> throttled = new LinkedHashMap<>();
 
     /** Null if there is no complete checkpoint. */
     private Manifest manifest;
@@ -103,7 +108,7 @@ final class CheckpointSender implements CheckpointListener {
     }
 
     void onBlockRequest(Member from, Block block, byte[] incomingHash, byte[] currentHash) {
-        if (manifest == null || !block.isIn(manifest) || transfers.size() >= WAITING_BLOCKS_MAX) {
+        if (manifest == null || !block.isIn(manifest) || transfers.size() + throttled.size() >= WAITING_BLOCKS_MAX) {
             return;
         }
         Receiver receiver = receivers.get(from);
@@ -111,6 +116,19 @@ final class CheckpointSender implements CheckpointListener {
             receiver.furthest = block;
             receiver.stalledChecks = 0;
         }
+        throttled.put(new BlockRequest(from, block), () -> sendBlock(from, block, incomingHash, currentHash));
+        sendAdmittedBlocks();
+    }
+
+    private void sendAdmittedBlocks() {
+        for (BlockRequest request : List.copyOf(throttled.keySet())) {
+            if (host.admitsChunk(request.from(), request.block().bytes())) {
+                throttled.remove(request).run();
+            }
+        }
+    }
+
+    private void sendBlock(Member from, Block block, byte[] incomingHash, byte[] currentHash) {
         Path file = block.file(files.checkpoint(manifest.id()), manifest);
         transfers.attempt(
                 "reading a checkpoint",
@@ -134,6 +152,9 @@ final class CheckpointSender implements CheckpointListener {
     }
 
     void afterRun() {
+        if (!throttled.isEmpty() && isLeader()) {
+            sendAdmittedBlocks();
+        }
         if (!isLeader()) {
             receivers.clear();
         } else if (host.now() >= checkNanos) {
@@ -167,10 +188,13 @@ final class CheckpointSender implements CheckpointListener {
     }
 
     long nextDeadlineNanos() {
-        return checkNanos;
+        return throttled.isEmpty()
+                ? checkNanos
+                : Math.min(checkNanos, host.now() + host.limits().heartbeatNanos());
     }
 
     private void discard() {
+        throttled.clear();
         if (manifest != null) {
             long id = manifest.id();
             manifest = null;

@@ -82,6 +82,11 @@ public final class ExtensionHost {
         ports.observer().onProbe(probe);
     }
 
+    /** See {@link Transport#admitsChunk}. */
+    public boolean admitsChunk(Member to, int bytes) {
+        return ports.transport().admitsChunk(to, bytes);
+    }
+
     /** Sends a message, which may be lost. The member must have announced a capability for its type. */
     public void send(Member to, ExtensionMessage type, Encodable body) {
         byte[] bytes = Encodable.toBytes(out -> {
