@@ -2,8 +2,6 @@ package dev.seaworthy.node;
 
 import dev.seaworthy.engine.group.FairShare;
 import dev.seaworthy.engine.group.GroupHost;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -14,8 +12,7 @@ import java.util.function.Consumer;
  */
 final class HostRequests {
     private final PendingRequests<GroupHost, Object> pending;
-    private final FairShare memory;
-    private final Map<Long, Long> heldBytes = new HashMap<>();
+    private final GroupMemory memory;
 
     /** Stands for an outcome that depends on the kind of request. */
     private enum Failure {
@@ -24,7 +21,7 @@ final class HostRequests {
     }
 
     HostRequests(Inbox<GroupHost> inbox, CallbackExecutor callbacks, long bytesMax) {
-        memory = new FairShare(bytesMax);
+        memory = new GroupMemory(bytesMax);
         PendingRequests.FailureOutcomes<Object> ends =
                 new PendingRequests.FailureOutcomes<>(() -> Failure.STOPPED, () -> Failure.STOPPED, () -> Failure.LOST);
         pending = new PendingRequests<>(inbox, callbacks, ends, Integer.MAX_VALUE, Long.MAX_VALUE);
@@ -37,14 +34,14 @@ final class HostRequests {
             PendingRequests.FailureOutcomes<O> ends,
             BiConsumer<GroupHost, Consumer<O>> request) {
         long weight = FairShare.REQUEST_OVERHEAD_BYTES + (long) bytes;
-        if (!take(groupId, weight)) {
+        if (!memory.tryTake(groupId, weight)) {
             return CompletableFuture.completedFuture(ends.overloaded().get());
         }
         CompletableFuture<O> result = new CompletableFuture<>();
         // Not thenApply: if the caller ended that future early, the function would never release the memory.
         CompletableFuture<Void> unused = pending.submit(0, (host, done) -> request.accept(host, done::accept))
                 .thenAccept(outcome -> {
-                    account(groupId, -weight);
+                    memory.release(groupId, weight);
                     result.complete(typed(outcome, ends));
                 });
         return result;
@@ -56,19 +53,6 @@ final class HostRequests {
             return (failure == Failure.LOST ? ends.lost() : ends.stopped()).get();
         }
         return (O) outcome;
-    }
-
-    private synchronized boolean take(long groupId, long bytes) {
-        boolean admitted = memory.admits(heldBytes.getOrDefault(groupId, 0L));
-        if (admitted) {
-            account(groupId, bytes);
-        }
-        return admitted;
-    }
-
-    private synchronized void account(long groupId, long bytes) {
-        memory.take(bytes);
-        heldBytes.merge(groupId, bytes, (held, added) -> held + added == 0 ? null : held + added);
     }
 
     /** Accepts no more requests, and waits until none is pending or the time is over. */

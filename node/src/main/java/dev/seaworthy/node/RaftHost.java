@@ -11,6 +11,7 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.HostPorts;
 import dev.seaworthy.engine.group.HostStatus;
@@ -19,6 +20,7 @@ import dev.seaworthy.node.PendingRequests.FailureOutcomes;
 import dev.seaworthy.node.transport.Founding;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Identity;
+import dev.seaworthy.node.transport.JoinHandler;
 import dev.seaworthy.node.transport.NettyTransport;
 import dev.seaworthy.node.transport.PeerNetwork;
 import dev.seaworthy.storage.HostDirectory;
@@ -68,6 +70,7 @@ public final class RaftHost implements AutoCloseable {
     private final CallbackExecutor callbacks;
     private final HostEvents events;
     private final HostRequests requests;
+    private final GroupApplication.Factory applications;
     private final HostDriver driver;
     private final MainLoop<GroupHost> loop;
     private final long closeNanos;
@@ -111,7 +114,8 @@ public final class RaftHost implements AutoCloseable {
         events = new HostEvents(self, wanted.listener, callbacks, transport);
         // More than the host's own budget, so that it is the host that refuses a request.
         requests = new HostRequests(inbox, callbacks, 2 * wanted.options.memoryPartBytes());
-        HostPorts ports = new HostPorts(disk.storage(), transport, wanted.applications.apply(this::execute), events);
+        applications = wanted.applications.apply(this::execute);
+        HostPorts ports = new HostPorts(disk.storage(), transport, applications, events);
         driver = new HostDriver(new GroupHost(self, new SecureRandom().nextLong(), wanted.options, ports), events);
         loop = new MainLoop<>(
                 new MainLoop.Parts<>("seaworthy-end-" + self.nodeId(), transport.thread(), driver, inbox, callbacks),
@@ -292,6 +296,28 @@ public final class RaftHost implements AutoCloseable {
         return inbox.add(task);
     }
 
+    /**
+     * Runs a request on the host's thread, within the group's share of the memory. Internal: not part of the supported
+     * API.
+     *
+     * @param failure gives the outcome if the request is refused by this class, or its outcome is lost in a stop
+     * @param request passes the outcome to its second argument, once
+     */
+    public <O> CompletableFuture<O> submit(
+            long groupId, int bytes, Function<ProposalOutcome, O> failure, BiConsumer<GroupHost, Consumer<O>> request) {
+        FailureOutcomes<ProposalOutcome> causes = RaftGroup.PROPOSAL_FAILURES;
+        FailureOutcomes<O> ends = new FailureOutcomes<>(
+                () -> failure.apply(causes.overloaded().get()),
+                () -> failure.apply(causes.stopped().get()),
+                () -> failure.apply(causes.lost().get()));
+        return requests.submit(groupId, bytes, ends, request);
+    }
+
+    /** Sets the handler of hosts without data that ask to join. Internal: not part of the supported API. */
+    public void serveJoins(JoinHandler handler) {
+        transport.serveJoins(handler);
+    }
+
     /** Stops the host in an orderly way, as {@link RaftNode#close} does. It transfers all its leaderships first. */
     @Override
     public void close() {
@@ -342,7 +368,10 @@ public final class RaftHost implements AutoCloseable {
         ShutdownSequence.run(self.nodeId(), "stop its groups", driver.target()::stop);
         callbacks.finish();
         ShutdownSequence.run(self.nodeId(), "close the network", transport::close);
-        ShutdownSequence.run(self.nodeId(), "close the disk", () -> disk.close(events.halt() == null));
+        ShutdownSequence.run(self.nodeId(), "close the disk", () -> {
+            applications.close();
+            disk.close(events.halt() == null);
+        });
         if (ownCallbacks != null) {
             ownCallbacks.shutdown();
         }

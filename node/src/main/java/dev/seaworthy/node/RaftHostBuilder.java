@@ -6,6 +6,7 @@ import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.node.transport.TransportOptions;
 import dev.seaworthy.node.transport.TransportSecurity;
 import dev.seaworthy.storage.thread.StorageLimits;
@@ -110,9 +111,15 @@ public final class RaftHostBuilder {
         return this;
     }
 
-    /** TLS or plaintext between the hosts; by default plaintext, on the loopback interface only. */
-    public RaftHostBuilder security(TransportSecurity wanted) {
-        security = Objects.requireNonNull(wanted, "wanted");
+    /** See {@link RaftNodeBuilder#tls}. */
+    public RaftHostBuilder tls(TlsFiles files) {
+        security = TransportSecurity.tls(files);
+        return this;
+    }
+
+    /** See {@link RaftNodeBuilder#plaintextOnAnyNetwork}. */
+    public RaftHostBuilder plaintextOnAnyNetwork() {
+        security = TransportSecurity.PLAINTEXT_ANYWHERE;
         return this;
     }
 

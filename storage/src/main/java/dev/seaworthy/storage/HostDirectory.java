@@ -1,6 +1,7 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.Configuration;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -44,6 +45,7 @@ public record HostDirectory(
         SlotStore slots = null;
         BlobStore blobs = null;
         try {
+            deleteFormationState(path);
             slots = FileSlotStore.open(path);
             blobs = FileBlobStore.open(path.resolve(DataDirectory.SNAPSHOTS));
             LogFolder folder = new LogFolder(path, LogStoreKind.LEVELDB);
@@ -59,6 +61,15 @@ public record HostDirectory(
             }
             lock.close();
             throw e;
+        }
+    }
+
+    /** With what an interrupted formation has left, a host that loses its files could resume its old identity. */
+    private static void deleteFormationState(Path path) {
+        try {
+            FormationDirectory.deleteState(path);
+        } catch (IOException e) {
+            throw new StoreException("the data directory " + path + " cannot be written", e);
         }
     }
 
