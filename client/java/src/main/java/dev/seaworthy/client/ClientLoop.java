@@ -38,7 +38,7 @@ public final class ClientLoop {
             Executors.newCachedThreadPool(daemonFactory("seaworthy-client-listener"));
 
     /** Long enough for an election, during which members let requests wait. */
-    private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final long originNanos = System.nanoTime();
     private final List<MemberChannel> members;
@@ -94,21 +94,26 @@ public final class ClientLoop {
 
     /** Creates a loop for these members, the nearest one first. The caller closes their channels. */
     public ClientLoop(List<MemberChannel> members) {
-        this(members, new StateMachineProtocol(), newThread(), true);
+        this(members, new StateMachineProtocol(), ATTEMPT_NANOS, newThread(), true);
     }
 
     /** Creates a loop on a {@linkplain #newThread thread} that the caller ends. */
-    ClientLoop(List<MemberChannel> members, MemberProtocol protocol, ScheduledExecutorService thread) {
-        this(members, protocol, thread, false);
+    ClientLoop(
+            List<MemberChannel> members, MemberProtocol protocol, long attemptNanos, ScheduledExecutorService thread) {
+        this(members, protocol, attemptNanos, thread, false);
     }
 
     private ClientLoop(
-            List<MemberChannel> members, MemberProtocol protocol, ScheduledExecutorService thread, boolean ownsThread) {
+            List<MemberChannel> members,
+            MemberProtocol protocol,
+            long attemptNanos,
+            ScheduledExecutorService thread,
+            boolean ownsThread) {
         this.members = List.copyOf(members);
         this.protocol = protocol;
         this.thread = thread;
         this.ownsThread = ownsThread;
-        core = new ClientCore(members.size(), ATTEMPT_NANOS);
+        core = new ClientCore(members.size(), attemptNanos);
     }
 
     static ScheduledExecutorService newThread() {

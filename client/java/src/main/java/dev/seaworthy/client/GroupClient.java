@@ -59,7 +59,7 @@ public final class GroupClient implements AutoCloseable {
         }
         timeout = options.timeout();
         loops = new GroupLoops(options);
-        catalog = loops.of(0);
+        catalog = loops.of(GroupLoops.CATALOG);
     }
 
     /**

@@ -7,12 +7,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** What a {@link GroupClient} runs on: a loop for each group in use, and what they all share. Thread-safe. */
 final class GroupLoops {
+    /** The group that records the others. */
+    static final long CATALOG = 0;
+
     /** An evicted group costs a new session and a search for its leader when it is used again. */
     private static final int IDLE_GROUPS_MAX = 16_384;
+
+    /**
+     * A change of the catalog gets three attempt times, and is not repeated. They have to exceed the 10 s after which a
+     * host gives up, or a burst of changes would end as unknown although the host is about to answer.
+     */
+    private static final long CATALOG_ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final List<MemberChannel> hosts;
     private final ScheduledExecutorService thread = ClientLoop.newThread();
@@ -32,7 +42,8 @@ final class GroupLoops {
     }
 
     private ClientLoop newLoop(long groupId) {
-        return new ClientLoop(hosts, new GroupProtocol(groupId), thread);
+        long attemptNanos = groupId == CATALOG ? CATALOG_ATTEMPT_NANOS : ClientLoop.ATTEMPT_NANOS;
+        return new ClientLoop(hosts, new GroupProtocol(groupId), attemptNanos, thread);
     }
 
     /** The requests to a group. The result holds no resources. */
@@ -72,7 +83,7 @@ final class GroupLoops {
 
     private synchronized CompletableFuture<Void> closeLoops() {
         if (closedLoop == null) {
-            closedLoop = newLoop(0);
+            closedLoop = newLoop(CATALOG);
             closed = CompletableFuture.allOf(Stream.concat(Stream.of(closedLoop), loops.states().stream())
                     .map(ClientLoop::close)
                     .toArray(CompletableFuture<?>[]::new));
