@@ -59,7 +59,8 @@ final class HostApplications implements GroupApplication.Factory {
         databases.remove(id);
     }
 
-    void close() {
+    @Override
+    public void close() {
         databases.values().forEach(DurableReplica::close);
     }
 
