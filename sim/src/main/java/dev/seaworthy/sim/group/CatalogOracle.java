@@ -46,6 +46,12 @@ final class CatalogOracle {
             holders.addAll(target);
             return new Entry(placement.version(), target, holders, placement.moving());
         }
+
+        @Override
+        public String toString() {
+            return "version " + version + (moving ? " moving to " : " on ") + EventEmitter.names(List.copyOf(target))
+                    + " (held by " + EventEmitter.names(List.copyOf(holders)) + ")";
+        }
     }
 
     private final GroupWorld world;

@@ -32,7 +32,7 @@ final class ConvergenceOracle {
                 .filter(group -> !group.isDeleted())
                 .toList();
         List<SimHost> hosts = world.hosts.stream().filter(SimHost::isInService).toList();
-        return first(groups, this::ofGroup)
+        return first(groups, ConvergenceOracle::ofGroup)
                 .or(() -> first(hosts, this::ofHost))
                 .or(() -> first(groups, this::ofBalance));
     }
@@ -41,15 +41,12 @@ final class ConvergenceOracle {
         return subjects.stream().map(check).filter(Objects::nonNull).findFirst();
     }
 
-    private Defect ofGroup(GroupGhost group) {
+    private static Defect ofGroup(GroupGhost group) {
         Configuration committed = group.oracles.committedConfiguration();
         if (group.oracles.leader() == 0) {
             return new Defect(group, "NO_LEADER", "no replica leads");
         }
-        if (!group.isCatalog()
-                && (group.placement().moving()
-                        || !committed.equals(
-                                Configuration.ofVoters(group.placement().target())))) {
+        if (!group.isCatalog() && (group.placement().moving() || !group.isAtTarget())) {
             return new Defect(
                     group, "MOVE_UNFINISHED", "the move to " + group.placement().hosts() + " has not ended");
         }

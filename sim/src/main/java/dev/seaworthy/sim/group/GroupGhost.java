@@ -65,10 +65,13 @@ final class GroupGhost implements DurableView, ViolationSink {
     /** Null for the catalog, and after the group was deleted. */
     private GroupPlacement placement;
 
+    private Runnable trigger = () -> {};
+
     GroupGhost(GroupWorld world, long id, Configuration founders) {
         this.world = world;
         this.id = id;
         replicas = new StoredReplica[world.scenario.hosts() + 1];
+        targets.add(founders.voters());
         oracles = new Oracles(this, founders, world.timeoutNanos, this);
         ApplicationCode code = isCatalog() ? null : codeOf(world, id);
         DrawSequence draws = world.draws(RandomStream.DATABASE, id, 0);
@@ -118,8 +121,25 @@ final class GroupGhost implements DurableView, ViolationSink {
         }
     }
 
+    /** Runs an action once, when the group next commits the target of a move. */
+    void onNextTargetCommitted(Runnable action) {
+        trigger = action;
+    }
+
+    void onConfigurationCommitted() {
+        checkConfiguration();
+        if (placement != null && placement.moving() && isAtTarget() && world.now() < world.scenario.healNanos()) {
+            trigger.run();
+            trigger = () -> {};
+        }
+    }
+
+    boolean isAtTarget() {
+        return oracles.committedConfiguration().equals(Configuration.ofVoters(placement.target()));
+    }
+
     /** A retired replica is about to be removed, so data on it would be lost. */
-    void checkConfiguration() {
+    private void checkConfiguration() {
         if (placement == null) {
             return;
         }

@@ -137,8 +137,11 @@ final class GroupOperator {
         }
     }
 
-    void transfer(GroupGhost group, SimHost via, DrawSequence draws) {
-        long target = draws.below(world.hosts.size() + 1);
+    /** Mostly asks the leader, for a transfer to this host; if that is the leader, for one to any other. */
+    void transfer(GroupGhost group, SimHost successor, DrawSequence draws) {
+        int leader = group.oracles.leader();
+        SimHost via = leader == 0 || draws.percent(10) ? successor : world.host(leader);
+        long target = successor.id == leader ? 0 : successor.id;
         group.onChange();
         via.process.execute(host -> {
             OutcomeOracle.Request pending = world.outcomes.asked(via.id, "a transfer of g" + group.id, world.now());

@@ -58,7 +58,7 @@ final class HostProcess implements HostObserver {
         this.machine = machine;
         this.number = number;
         workers = new SimWorkers(world, this, number);
-        budget = new TurnBudget(world.spec);
+        budget = new TurnBudget(world.spec, world.draws(RandomStream.PACE, machine.id, number));
         snapshotRate = new SnapshotRateOracle(world, machine.id);
     }
 

@@ -48,12 +48,12 @@ final class LifeCycleOracle {
         present = disk.registered();
     }
 
-    /** Runs an action once, when the next replica is created or removed, or the next deletion is reported. */
+    /** Runs an action once, when the next replica is created, stopped or removed, or the next deletion is reported. */
     void onNextChange(Runnable action) {
         trigger = action;
     }
 
-    private void onChange(long groupId, Supplier<String> what) {
+    void onChange(long groupId, Supplier<String> what) {
         world.trace((int) disk.member.nodeId(), groupId, what);
         trigger.run();
         trigger = () -> {};

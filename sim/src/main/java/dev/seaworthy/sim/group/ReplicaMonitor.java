@@ -23,6 +23,7 @@ import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.narration.EventEmitter;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
+import dev.seaworthy.sim.oracle.ghost.MemberName;
 import java.util.List;
 
 /** Observes one replica in one process, and informs the oracles of its group. */
@@ -129,6 +130,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     public void onEffect(Effect effect) {
         if (effect instanceof Effect.Halt) {
             // The host halts each replica that it stops. HostProcess judges the other halts.
+            process.machine.lifeCycle.onChange(id.groupId(), () -> "stops " + MemberName.of(id.member()));
             end();
         }
         if (!running) {
@@ -245,7 +247,7 @@ final class ReplicaMonitor implements ReplicaObserver {
         }
         world.hash.add(id.groupId()).add(entry.term()).add(entry.payload());
         if (entry.kind() == EntryKind.CONFIGURATION) {
-            group.checkConfiguration();
+            group.onConfigurationCommitted();
         } else if (result != null && group.isCatalog()) {
             world.catalog.onExecuted(CatalogBatch.decode(entry.payload()), placements());
         } else if (result != null && group.durable == null) {

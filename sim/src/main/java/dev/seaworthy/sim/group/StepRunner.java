@@ -14,8 +14,8 @@ final class StepRunner {
     private static final int DRAIN_TIMEOUTS_MAX = 2;
     private static final int CALLS_MAX = 16;
 
-    /** A slow command takes this part of a heartbeat. */
-    private static final int SLOW_COMMAND_DIVISOR = 8;
+    /** A slow command takes this part of an election timeout. Each step of another group's request may wait for one. */
+    private static final int SLOW_COMMAND_DIVISOR = 24;
 
     private final GroupWorld world;
     private final GroupOperator operator;
@@ -46,7 +46,7 @@ final class StepRunner {
             case CREATE -> operator.create(step.groupId(), host, draws);
             case MOVE -> operator.move(step.groupId(), host, draws);
             case DELETE -> operator.delete(step.groupId(), host);
-            case TRIGGERED_POWER_FAILURE -> failPowerOnChange(step, host, draws);
+            case TRIGGERED_CRASH -> crashOnChange(step, host, draws);
             case ADD_HOST -> operator.addHost();
             case REMOVE_HOST -> operator.removeHost(host);
             case BIT_FLIP, LOST_COMMITS, LOST_DISK -> losses.inject(step, host, draws);
@@ -59,7 +59,7 @@ final class StepRunner {
             case FULL_DISK ->
                 fillDisk(
                         step, host, draws.percent(50) ? 0 : world.spec.storage().fullBytes() - 1);
-            case CALLS, FLOOD, SLOW_GROUP, THROWING_MACHINE, TRANSFER, SNAPSHOT -> {
+            case CALLS, TRIGGERED_MOVE, FLOOD, SLOW_GROUP, THROWING_MACHINE, TRANSFER, SNAPSHOT -> {
                 if (group != null) {
                     onGroup(step, group, host, draws);
                 }
@@ -109,12 +109,16 @@ final class StepRunner {
         });
     }
 
-    private void failPowerOnChange(HostStep step, SimHost host, DrawSequence draws) {
+    private void crashOnChange(HostStep step, SimHost host, DrawSequence draws) {
         long endNanos = world.now() + step.forNanos();
         host.lifeCycle.onNextChange(() ->
                 world.after(draws.percent(50) ? 0 : draws.between(0, world.spec.jobNanos()), () -> {
                     if (world.now() < endNanos && host.process != null) {
-                        host.failPower();
+                        if (draws.percent(50)) {
+                            host.kill();
+                        } else {
+                            host.failPower();
+                        }
                         host.startAfter(draws.between(0, endNanos - world.now()));
                     }
                 }));
@@ -185,6 +189,10 @@ final class StepRunner {
             addClient(group, calls, step.forNanos(), step.forNanos() / calls, () -> {});
         } else if (step.kind() == HostStep.Kind.FLOOD || step.kind() == HostStep.Kind.SLOW_GROUP) {
             flood(step, group);
+        } else if (step.kind() == HostStep.Kind.TRIGGERED_MOVE) {
+            group.onNextTargetCommitted(() -> world.after(
+                    draws.between(0, 2 * world.spec.limits().heartbeatNanos()),
+                    () -> operator.move(group.id, host, draws)));
         } else if (host.process != null) {
             GroupGhost chosen = draws.percent(20) ? world.groups.get(GroupCatalog.GROUP_ID) : group;
             switch (step.kind()) {
@@ -210,10 +218,10 @@ final class StepRunner {
         }
         flooding = true;
         boolean slow = step.kind() == HostStep.Kind.SLOW_GROUP;
-        group.commandNanos = slow ? world.spec.limits().heartbeatNanos() / SLOW_COMMAND_DIVISOR : 0;
-        group.flooders = (int) (world.spec.options().memoryPartBytes() / FairShare.REQUEST_OVERHEAD_BYTES);
+        group.commandNanos = slow ? world.timeoutNanos / SLOW_COMMAND_DIVISOR : 0;
+        group.flooders = (int) (3 * world.spec.options().memoryPartBytes() / 2 / FairShare.REQUEST_OVERHEAD_BYTES);
         for (int left = group.flooders; left > 0; left--) {
-            addClient(group, 2, step.forNanos(), 0, () -> {
+            addClient(group, slow ? 2 : 1, step.forNanos(), 0, () -> {
                 group.onChange();
                 if (--group.flooders == 0) {
                     group.commandNanos = 0;

@@ -2,14 +2,20 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.group.HostBudget;
 import dev.seaworthy.sim.group.scenario.HostSpec;
+import dev.seaworthy.sim.kernel.DrawSequence;
 
 /** Limits the runs of a host by counts, and by the time for which slow state machines have blocked its thread. */
 final class TurnBudget implements HostBudget {
+    /** Real turns are timed, so the replay of a log is sliced differently each time. */
+    private static final int EARLY_END_PERCENT = 20;
+
     private final HostSpec spec;
+    private final DrawSequence draws;
     private long spentNanos;
 
-    TurnBudget(HostSpec spec) {
+    TurnBudget(HostSpec spec, DrawSequence draws) {
         this.spec = spec;
+        this.draws = draws;
     }
 
     void spend(long nanos) {
@@ -30,7 +36,7 @@ final class TurnBudget implements HostBudget {
 
     @Override
     public boolean mayApply(int done) {
-        return done == 0 || done < spec.appliesPerTurnMax() && spentNanos == 0;
+        return done == 0 || done < spec.appliesPerTurnMax() && spentNanos == 0 && !draws.percent(EARLY_END_PERCENT);
     }
 
     @Override

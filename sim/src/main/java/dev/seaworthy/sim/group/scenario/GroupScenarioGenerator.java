@@ -27,7 +27,10 @@ final class GroupScenarioGenerator {
 
     private static final Set<Kind> LOSES_DATA = EnumSet.of(Kind.BIT_FLIP, Kind.LOST_COMMITS, Kind.LOST_DISK);
     private static final Set<Kind> OF_CATALOG = EnumSet.of(Kind.CREATE, Kind.MOVE, Kind.DELETE);
-    private static final Set<Kind> LOADS = EnumSet.of(Kind.FLOOD, Kind.SLOW_GROUP, Kind.THROWING_MACHINE);
+
+    /** Steps that matter only while clients call. */
+    private static final List<Kind> NEED_CALLS = List.of(Kind.FLOOD, Kind.SLOW_GROUP, Kind.THROWING_MACHINE, Kind.LOSS);
+
     private static final List<Kind> CRASHES = List.of(Kind.POWER_FAILURE, Kind.KILL);
 
     private final long seed;
@@ -78,7 +81,7 @@ final class GroupScenarioGenerator {
         for (int episodes = 1 + draws.below(3); episodes > 0; episodes--) {
             boolean pauses = draws.percent(45);
             nowNanos += pauses ? (PAUSE_TIMEOUTS + 1) * timeoutNanos : 0;
-            nowNanos = pauses && draws.percent(70) ? single(nowNanos) : storm(nowNanos);
+            nowNanos = pauses && draws.percent(75) ? settled(nowNanos) : storm(nowNanos);
         }
         steps.sort(Comparator.comparingLong(HostStep::atNanos));
         boolean removes = steps.stream().anyMatch(step -> step.kind() == Kind.REMOVE_HOST);
@@ -88,10 +91,10 @@ final class GroupScenarioGenerator {
     }
 
     /** One step that strikes a settled cluster, so that the bounds on failover and latency apply. */
-    private long single(long atNanos) {
-        HostStep step = add(atNanos, draws.oneOf(kinds), anyGroup());
-        if (LOADS.contains(step.kind()) || draws.percent(30)) {
-            addCalls(atNanos, timeoutNanos / 2, 3);
+    private long settled(long atNanos) {
+        HostStep step = add(atNanos, draws.oneOf(draws.percent(30) ? NEED_CALLS : kinds), anyGroup());
+        if (NEED_CALLS.contains(step.kind()) || draws.percent(50)) {
+            addCalls(atNanos, step.forNanos() / 2, 4);
         }
         return Math.max(end(), atNanos + 3 * timeoutNanos);
     }
@@ -104,6 +107,8 @@ final class GroupScenarioGenerator {
             HostStep step = add(atNanos, draws.oneOf(kinds), draws.percent(50) ? favorite : anyGroup());
             if (OF_CATALOG.contains(step.kind()) && draws.percent(50)) {
                 interrupt(step);
+            } else if (step.kind() == Kind.LOST_COMMITS) {
+                add(atNanos + step.forNanos() / 8, Kind.CREATE, groups + anyGroup());
             } else if (step.forNanos() > timeoutNanos && draws.percent(isOutage(step) ? 100 : 30)) {
                 changeCatalogDuring(step);
             }
@@ -115,8 +120,11 @@ final class GroupScenarioGenerator {
 
     /** Hits the short time in which the hosts carry a command out. */
     private void interrupt(HostStep command) {
+        if (command.kind() == Kind.MOVE && draws.percent(40)) {
+            add(command.atNanos(), Kind.TRIGGERED_MOVE, command.groupId());
+        }
         if (draws.percent(30)) {
-            add(command.atNanos(), Kind.TRIGGERED_POWER_FAILURE, command.groupId());
+            add(command.atNanos(), Kind.TRIGGERED_CRASH, command.groupId());
         }
         for (int left = 1 + draws.below(2); left > 0; left--) {
             Kind next = draws.oneOf(draws.percent(60) ? kinds : CRASHES);
@@ -124,15 +132,23 @@ final class GroupScenarioGenerator {
         }
     }
 
-    /** The host that is down or cut off finds the catalog changed when it returns, and may soon crash. */
+    /** The host that is down or cut off finds the catalog changed when it returns, and may soon lead or crash. */
     private void changeCatalogDuring(HostStep fault) {
-        long groupId = draws.percent(70) ? fault.groupId() : anyGroup();
         long endNanos = fault.atNanos() + fault.forNanos();
-        add(fault.atNanos() + timeoutNanos / 20, Kind.MOVE, groupId, fault.host());
+        boolean creates = draws.percent(25);
+        long groupId = creates ? groups + anyGroup() : fault.groupId();
+        long heartbeatNanos = spec.limits().heartbeatNanos();
+        // A move that begins just before the fault leaves the host with an outdated target.
+        long firstNanos = fault.atNanos() + (creates || draws.percent(40) ? heartbeatNanos : -heartbeatNanos);
+        add(firstNanos, creates ? Kind.CREATE : Kind.MOVE, groupId, fault.host());
         add(draws.between(fault.atNanos(), endNanos), Kind.MOVE, groupId);
-        add(draws.between(fault.atNanos(), endNanos), draws.percent(70) ? Kind.MOVE : Kind.DELETE, groupId);
-        Kind crash = draws.percent(50) ? Kind.TRIGGERED_POWER_FAILURE : draws.oneOf(CRASHES);
-        add(endNanos + (draws.percent(50) ? 0 : draws.between(0, timeoutNanos)), crash, groupId, fault.host());
+        add(draws.between(fault.atNanos(), endNanos), creates || draws.percent(20) ? Kind.DELETE : Kind.MOVE, groupId);
+        if (creates || draws.percent(50)) {
+            Kind crash = draws.percent(50) ? Kind.TRIGGERED_CRASH : draws.oneOf(CRASHES);
+            add(endNanos + (draws.percent(50) ? 0 : draws.between(0, timeoutNanos)), crash, groupId, fault.host());
+        } else {
+            add(endNanos + draws.between(heartbeatNanos, timeoutNanos), Kind.TRANSFER, groupId, fault.host());
+        }
     }
 
     private boolean isOutage(HostStep step) {
@@ -164,7 +180,7 @@ final class GroupScenarioGenerator {
 
     private long duration(Kind kind) {
         return switch (kind) {
-            case CREATE, MOVE, DELETE, TRANSFER, SNAPSHOT, ADD_HOST, REMOVE_HOST -> 0;
+            case CREATE, MOVE, TRIGGERED_MOVE, DELETE, TRANSFER, SNAPSHOT, ADD_HOST, REMOVE_HOST -> 0;
             case CALLS, FLOOD, SLOW_GROUP -> draws.logUniform(timeoutNanos / 4, 2 * timeoutNanos);
             default ->
                 draws.percent(35)

@@ -19,8 +19,8 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
     public enum Kind {
         POWER_FAILURE,
         KILL,
-        /** The power fails just after the host next creates or removes a replica, or reports a deletion. */
-        TRIGGERED_POWER_FAILURE,
+        /** The host crashes just after it next creates, stops or removes a replica, or reports a deletion. */
+        TRIGGERED_CRASH,
         PAUSE,
         /** The host transfers its leaderships, and stops in an orderly way. */
         DRAIN,
@@ -51,6 +51,8 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
         SLOW_GROUP,
         CREATE,
         MOVE,
+        /** Replaces the group's next move at the last moment: when the group has committed its target. */
+        TRIGGERED_MOVE,
         DELETE,
         TRANSFER,
         SNAPSHOT,
