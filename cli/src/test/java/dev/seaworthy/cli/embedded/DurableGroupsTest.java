@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.node.HostListener;
+import dev.seaworthy.node.NodeHalt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +67,13 @@ class DurableGroupsTest {
     @Test
     void groupsThatBlockOrFailLeaveTheOthersRunning() throws Exception {
         CompletableFuture<Void> released = new CompletableFuture<>();
+        CompletableFuture<String> halted = new CompletableFuture<>();
+        HostListener listener = new HostListener() {
+            @Override
+            public void onGroupHalted(long groupId, NodeHalt halt) {
+                halted.complete(groupId + ": " + halt.evidence());
+            }
+        };
         LongFunction<DurableStateMachine.Factory> factories = group -> directory -> {
             if (group == 1) {
                 released.join();
@@ -73,7 +82,8 @@ class DurableGroupsTest {
             }
             return group == 3 ? new BlockedQueries(directory, released) : new LevelDbCounter(directory);
         };
-        try (GroupCluster cluster = new GroupCluster(home, 1, (id, server) -> server.durableStateMachines(factories))) {
+        try (GroupCluster cluster = new GroupCluster(
+                home, 1, (id, server) -> server.durableStateMachines(factories).listener(listener))) {
             try {
                 for (long id = 1; id <= 4; id++) {
                     cluster.client.createGroup(id, List.of(1L)).join();
@@ -89,7 +99,7 @@ class DurableGroupsTest {
 
                 assertEquals(1, cluster.execute(4, "add"));
                 assertEquals(1, cluster.read(4));
-                await(() -> cluster.server(1).status(2).join().detail().contains("no such table"));
+                assertTrue(halted.get().matches("2: .*no such table"), halted.get());
             } finally {
                 released.complete(null);
             }

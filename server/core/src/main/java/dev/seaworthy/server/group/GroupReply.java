@@ -71,7 +71,7 @@ public sealed interface GroupReply<T> {
             case NOT_LEADER -> Failure.NOT_LEADER;
             case OVERLOADED, TOO_MANY_UNCOMMITTED_BYTES, DISK_BUSY -> Failure.OVERLOADED;
             case GROUP_DELETED -> Failure.NO_GROUP;
-            case PAYLOAD_TOO_LARGE, QUERY_FAILED, NO_TARGET -> Failure.REFUSED;
+            case PAYLOAD_TOO_LARGE, QUERY_FAILED -> Failure.REFUSED;
             default -> Failure.UNAVAILABLE;
         };
     }

@@ -1,6 +1,7 @@
 package dev.seaworthy.server.group;
 
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
@@ -8,7 +9,9 @@ import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.TransferOutcome;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -55,19 +58,37 @@ public final class ReplicaCalls {
                 done.accept(new GroupReply.Failed<>(
                         GroupReply.Failure.REFUSED,
                         "node " + nodeId + " is not a voter of group " + groupId + ": choose one of " + voters));
+            } else if (voters.size() == 1) {
+                done.accept(new GroupReply.Failed<>(
+                        GroupReply.Failure.REFUSED,
+                        "group " + groupId + " has only one voter: add a host to it first"));
             } else {
-                host.requests()
-                        .transferLeadership(
-                                groupId,
-                                nodeId,
-                                outcome -> done.accept(
-                                        outcome instanceof TransferOutcome.Failed failed
-                                                ? GroupReply.refusal(groupId, failed.reason(), failed.leaderId())
-                                                : new GroupReply.Done<>(((TransferOutcome.HandedOver) outcome)
-                                                        .target()
-                                                        .nodeId())));
+                transferIfReady(groupId, status.replica(), nodeId, done);
             }
         });
+    }
+
+    /** A transfer blocks the group's commands. Clients retry, so none is begun that is bound to time out. */
+    private void transferIfReady(long groupId, Status leader, long nodeId, Consumer<GroupReply<Long>> done) {
+        List<Long> reachable = host.status().reachable();
+        Optional<Long> target = leader.peers().stream()
+                .filter(peer ->
+                        peer.caughtUp() && leader.configuration().voters().contains(peer.member()))
+                .sorted(Comparator.comparingLong(PeerStatus::matchIndex).reversed())
+                .map(peer -> peer.member().nodeId())
+                .filter(it -> reachable.contains(it) && (nodeId == 0 || it == nodeId))
+                .findFirst();
+        if (target.isEmpty()) {
+            String who = nodeId == 0 ? "every other voter" : "node " + nodeId;
+            done.accept(new GroupReply.Failed<>(
+                    GroupReply.Failure.UNAVAILABLE, "group " + groupId + ": " + who + " is unreachable or behind"));
+            return;
+        }
+        TransferOutcome.Listener listener = outcome -> done.accept(
+                outcome instanceof TransferOutcome.Failed failed
+                        ? GroupReply.refusal(groupId, failed.reason(), failed.leaderId())
+                        : new GroupReply.Done<>(target.get()));
+        host.requests().transferLeadership(groupId, target.get(), listener);
     }
 
     private <T> void atLeader(long groupId, Consumer<GroupReply<T>> done, Consumer<GroupStatus> call) {

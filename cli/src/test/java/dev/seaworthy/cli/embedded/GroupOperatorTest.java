@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
-class GroupCommandsTest {
+class GroupOperatorTest {
     @TempDir
     Path home;
 
@@ -54,21 +54,8 @@ class GroupCommandsTest {
             assertRefused("member list --group 7", "group 7 was deleted");
 
             cluster.stop(1);
-            cluster.stop(2);
             await(() -> run("status").out().contains("the catalog has no leader"));
-            String noQuorum = Shell.run(
-                            "group",
-                            "create",
-                            "8",
-                            "--hosts",
-                            "3",
-                            "--endpoints",
-                            cluster.endpoints(),
-                            "--timeout",
-                            "2s")
-                    .expect(ExitCode.UNAVAILABLE)
-                    .err();
-            assertTrue(noQuorum.contains("the catalog of groups cannot be read"), noQuorum);
+            await(() -> runBriefly("group create 8 --hosts 3").contains("the catalog of groups cannot be read"));
         }
     }
 
@@ -88,6 +75,9 @@ class GroupCommandsTest {
     }
 
     private void groupIsInspected() throws InterruptedException {
+        await(() -> cluster.client.group(7).status().join().quiet());
+        JsonNode handedOver = run("transfer --group 7 --json").expect(0).json();
+        assertEquals(3, handedOver.get("from").asInt() + handedOver.get("to").asInt());
         assertEquals(
                 2, run("transfer 2 --group 7 --json").expect(0).json().get("to").asInt());
         await(() -> run("status --group 7").code() == 0 && run("status").code() == 0);
@@ -131,7 +121,21 @@ class GroupCommandsTest {
                         .get("members")
                         .size());
         cluster.stop(4);
+        transferToAStoppedHostIsNotBegun();
         assertEquals(1, cluster.read(7));
+    }
+
+    private void transferToAStoppedHostIsNotBegun() throws InterruptedException {
+        cluster.stop(2);
+        await(() -> !cluster.server(1).status().join().reachable().contains(2L)
+                && !cluster.server(3).status().join().reachable().contains(2L));
+        await(() -> runBriefly("transfer 2 --group 7").contains("node 2 is unreachable or behind"));
+    }
+
+    /** Runs a command that cannot succeed, and returns its message. */
+    private String runBriefly(String command) {
+        return Shell.run((command + " --timeout 1s --endpoints " + cluster.endpoints()).split(" "))
+                .err();
     }
 
     @Test
