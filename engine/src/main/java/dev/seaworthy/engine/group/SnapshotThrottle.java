@@ -29,6 +29,10 @@ final class SnapshotThrottle {
     }
 
     boolean admits(long groupId, long nodeId, int bytes, long nowNanos) {
+        if (bytes == 0) {
+            // An empty chunk polls a member that is fetching a checkpoint, and must not use the time of a block.
+            return true;
+        }
         Transfer transfer = new Transfer(groupId, nodeId);
         Long reservedNanos = reservations.remove(transfer);
         if (reservedNanos == null) {
