@@ -19,6 +19,7 @@ import dev.seaworthy.sim.narration.EventEmitter;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.DurableView;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.oracle.ghost.NodeLogs;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.ArrayList;
 import java.util.List;
@@ -226,9 +227,10 @@ final class GroupGhost implements DurableView, ViolationSink {
         if (term != 0 || replica == null || replica.exists()) {
             return term;
         }
-        boolean held = index
-                <= Math.min(oracles.committedIndex(), oracles.ghost().logs().last(node));
-        return held ? oracles.committedEntry(index).term() : 0;
+        NodeLogs logs = oracles.ghost().logs();
+        return index <= logs.base(node)
+                ? oracles.committedEntry(index).term()
+                : oracles.ghost().tree().term(logs.at(node, index));
     }
 
     @Override

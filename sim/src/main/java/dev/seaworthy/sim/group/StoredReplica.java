@@ -78,6 +78,7 @@ final class StoredReplica {
         return disk.keys.durableValue(registryKey) != null;
     }
 
+    /** After its removal, the last one that was seen. */
     HardState hardState() {
         decode();
         return hardState;
@@ -150,7 +151,7 @@ final class StoredReplica {
                 firstCopy = first;
                 secondCopy = second;
                 HardStateRecord newest = HardStateCopies.newest(asSlot(first), asSlot(second));
-                hardState = newest == null ? HardState.INITIAL : newest.state();
+                hardState = newest == null ? hardState : newest.state();
             }
             if (record != startRecord) {
                 startRecord = record;
