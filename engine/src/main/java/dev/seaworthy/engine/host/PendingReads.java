@@ -114,6 +114,7 @@ final class PendingReads {
      * Answers confirmed reads whose index the state machine has applied; at least one, and more as long as there is
      * time.
      */
+    @SuppressWarnings("ReferenceEquality") // a user's empty query equals the barrier, but is not that array
     void serve(long appliedIndex, StateMachine stateMachine, ExternalState external, WorkBudget budget) {
         while (!unapplied.isEmpty() && unapplied.peek().number() <= appliedIndex) {
             ready.addAll(unapplied.remove().reads());
