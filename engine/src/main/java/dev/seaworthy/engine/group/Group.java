@@ -201,7 +201,7 @@ final class Group implements Transport {
         if (!host.peers.isUp(to)) {
             return false;
         }
-        boolean admitted = host.throttle.admits(groupId(), to.nodeId(), bytes, host.now);
+        boolean admitted = host.throttle.admits(groupId(), to, bytes, host.now);
         if (!admitted) {
             host.probe(HostProbe.CHUNK_THROTTLED);
         }

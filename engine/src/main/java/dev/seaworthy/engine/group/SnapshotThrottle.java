@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.group;
 
+import dev.seaworthy.engine.core.Member;
 import java.util.Comparator;
 import java.util.TreeMap;
 
@@ -10,7 +11,8 @@ import java.util.TreeMap;
 final class SnapshotThrottle {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    private record Transfer(long groupId, long nodeId) {}
+    /** After a disk was replaced, a group has two members on one node. */
+    private record Transfer(long groupId, Member to) {}
 
     private final long bytesPerSecond;
 
@@ -19,7 +21,7 @@ final class SnapshotThrottle {
 
     private final long expiryNanos;
     private final TreeMap<Transfer, Long> reservations =
-            new TreeMap<>(Comparator.comparingLong(Transfer::groupId).thenComparingLong(Transfer::nodeId));
+            new TreeMap<>(Comparator.comparingLong(Transfer::groupId).thenComparing(Transfer::to));
     private long freeNanos = Long.MIN_VALUE;
 
     SnapshotThrottle(HostOptions options) {
@@ -28,12 +30,12 @@ final class SnapshotThrottle {
         expiryNanos = options.limits().electionTimeoutMinNanos();
     }
 
-    boolean admits(long groupId, long nodeId, int bytes, long nowNanos) {
+    boolean admits(long groupId, Member to, int bytes, long nowNanos) {
         if (bytes == 0) {
             // An empty chunk polls a member that is fetching a checkpoint, and must not use the time of a block.
             return true;
         }
-        Transfer transfer = new Transfer(groupId, nodeId);
+        Transfer transfer = new Transfer(groupId, to);
         Long reservedNanos = reservations.remove(transfer);
         if (reservedNanos == null) {
             reservedNanos = Math.max(freeNanos, nowNanos - burstNanos);
