@@ -129,8 +129,8 @@ public final class GroupsBench implements Callable<Integer> {
             long total = Arrays.stream(puts).sum();
             double rate = total / elapsed;
             print(
-                    "%,5d groups x %,d in flight, %-5s %,8.0f puts/s (%.2f), %5.1f us of processor time per put, %2.0f %%"
-                            + " of it compiling; slowest group %.2f of the mean; %,d failed",
+                    "%,5d groups x %,d in flight, %-5s %,8.0f puts/s (%.2f), %5.1f us of processor time per put,"
+                            + " %2.0f %% of it compiling; slowest group %.2f of the mean; %,d failed",
                     groups,
                     perGroup,
                     system.name().toLowerCase(Locale.ROOT),
