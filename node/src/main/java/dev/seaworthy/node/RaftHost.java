@@ -139,7 +139,7 @@ public final class RaftHost implements AutoCloseable {
                         return founders;
                     }
                 });
-        tcp.addresses(wanted.addresses);
+        tcp.addresses(wanted.addresses, wanted.addresses);
         return tcp;
     }
 
@@ -157,9 +157,13 @@ public final class RaftHost implements AutoCloseable {
         return transport.listening();
     }
 
-    /** See {@link RaftNode#addresses(Map)}. */
+    /**
+     * Replaces the addresses on which the hosts listen, by node id. A host that does not answer at its address is tried
+     * at the one that it advertises when it connects.
+     */
     public void addresses(Map<Long, HostPort> ofNodes) {
-        transport.addresses(Objects.requireNonNull(ofNodes, "ofNodes"), Map.of());
+        Objects.requireNonNull(ofNodes, "ofNodes");
+        transport.addresses(ofNodes, ofNodes);
     }
 
     /** The group with this id, whether or not it exists. */

@@ -10,6 +10,7 @@ import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.node.transport.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.LongStream;
 
@@ -28,10 +30,16 @@ final class HostCluster implements AutoCloseable {
 
     private final Path home;
     private final HostOptions options;
+    private final LongFunction<StateMachine> machines;
     private final Map<Long, RaftHost> running = new TreeMap<>();
     private final Map<Long, HostPort> addresses = new TreeMap<>();
 
     HostCluster(Path home, int hosts, HostOptions options) throws IOException {
+        this(home, hosts, options, groupId -> new CounterMachine());
+    }
+
+    HostCluster(Path home, int hosts, HostOptions options, LongFunction<StateMachine> machines) throws IOException {
+        this.machines = machines;
         this.home = home;
         this.options = options;
         Configuration initial = Configuration.ofVoters(
@@ -51,15 +59,21 @@ final class HostCluster implements AutoCloseable {
     }
 
     void start(long nodeId) throws IOException {
+        addresses.put(nodeId, startUnannounced(nodeId).listening());
+        running.values().forEach(it -> it.addresses(Map.copyOf(addresses)));
+    }
+
+    /** Starts a host on a new port, of which the others are not told. */
+    RaftHost startUnannounced(long nodeId) throws IOException {
         RaftHost host = RaftHost.builder()
                 .directory(directory(nodeId))
                 .identity(CLUSTER_ID, member(nodeId))
                 .options(options)
-                .stateMachines(groupId -> new CounterMachine())
+                .addresses(addresses)
+                .stateMachines(machines)
                 .start();
         running.put(nodeId, host);
-        addresses.put(nodeId, host.listening());
-        running.values().forEach(it -> it.addresses(Map.copyOf(addresses)));
+        return host;
     }
 
     RaftHost host(long nodeId) {

@@ -15,10 +15,17 @@ import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.storage.StoreException;
+import java.io.InputStream;
+import java.io.NotSerializableException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -150,6 +157,61 @@ class RaftHostTest {
             cluster.countTo(2, 3);
             assertEquals(DONE, cluster.host(1).deleteGroup(1).get());
             Await.until(() -> state(cluster, 1, 1) == GroupStatus.State.DELETED);
+        }
+    }
+
+    @Test
+    void errorsAndCheckedExceptionsOfAGroupDoNotHaltItsHost() throws Exception {
+        List<Long> one = List.of(1L);
+        try (HostCluster cluster = new HostCluster(
+                home, 1, HostOptions.DEFAULT, id -> id == 4 ? new CounterMachine() : new BrokenMachine(id))) {
+            cluster.createGroups(4, one);
+            RaftHost host = cluster.host(1);
+            assertEquals(
+                    new ReadOutcome.Failed(Reason.HALTED, 0),
+                    host.group(1).readLocal(new byte[0]).get());
+            for (long id = 2; id <= 3; id++) {
+                cluster.propose(id, CounterMachine.bytes(1));
+                assertEquals(OptionalLong.empty(), host.group(id).takeSnapshot().get());
+            }
+            assertEquals(3, host.status().get().halted());
+            cluster.countTo(4, 3);
+        }
+    }
+
+    /** Its queries throw an error, and its snapshots an error in group 2 and a checked exception in the others. */
+    private record BrokenMachine(long groupId) implements StateMachine {
+        @Override
+        public byte[] apply(long index, long timeNanos, byte[] command) {
+            return command;
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            throw new ServiceConfigurationError("no provider");
+        }
+
+        @Override
+        public SnapshotView snapshot() {
+            return out -> {
+                if (groupId == 2) {
+                    throw new ServiceConfigurationError("no provider");
+                }
+                throw new NotSerializableException("the state");
+            };
+        }
+
+        @Override
+        public void restore(InputStream in) {}
+    }
+
+    @Test
+    void hostThatReturnsAtAnotherAddressIsFoundThere() throws Exception {
+        try (HostCluster cluster = new HostCluster(home, 3, HostOptions.DEFAULT)) {
+            cluster.createGroups(1, THREE);
+            cluster.detach(3).stopNow();
+            RaftHost moved = cluster.startUnannounced(3);
+            Await.until(() -> moved.status().get().reachable().equals(List.of(1L, 2L)));
         }
     }
 

@@ -215,7 +215,10 @@ final class Group implements Transport {
                 open();
             }
             return replica == null ? Long.MAX_VALUE : runReplica(budget);
-        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+        } catch (OutOfMemoryError e) {
+            // It says nothing about the group that happened to run.
+            throw e;
+        } catch (Exception | Error e) {
             halt(HaltCode.STATE_MACHINE_FAILED, (replica == null ? "it cannot be opened: " : "it has thrown ") + e);
             return Long.MAX_VALUE;
         }
@@ -266,7 +269,9 @@ final class Group implements Transport {
         int capabilities = Capabilities.ALL | application.capabilities();
         CoreOptions core =
                 new CoreOptions(id.member(), limits, host.nextSeed(), 0, null, capabilities, INTERNAL_LIMITS);
-        long cacheBytesMax = Math.min(host.options.memoryPartBytes(), 2 * limits.inflightBytesMax());
+        // This also sizes the batches in which the log is replayed, which all groups do at once after a restart.
+        long share = host.options.memoryPartBytes() / host.groups.all().size();
+        long cacheBytesMax = Math.min(Math.max(share, limits.appendBytesMax()), 2 * limits.inflightBytesMax());
         return new ReplicaOptions(core, host.options.snapshotEntries(), cacheBytesMax, SNAPSHOT_LOG_BYTES);
     }
 

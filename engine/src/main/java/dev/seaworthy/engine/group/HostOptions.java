@@ -26,13 +26,14 @@ public record HostOptions(
     private static final int ENTRIES_IN_MEMORY_MIN = 12;
 
     /**
-     * A heartbeat every 100 ms, election timeouts of 500 to 1,000 ms, a snapshot every 10,000 entries, 192 MiB of
-     * memory, snapshots at 64 MiB/s, 20,000 groups per host, and balanced leaders.
+     * A heartbeat every 100 ms, election timeouts of 500 to 1,000 ms, entries of 2 MiB, a snapshot every 10,000
+     * entries, 192 MiB of memory, snapshots at 64 MiB/s, 20,000 groups per host, and balanced leaders.
      */
     public static final HostOptions DEFAULT = new HostOptions(
             Limits.DEFAULT
                     .withTimeoutsNanos(100_000_000L, 500_000_000L, 1_000_000_000L)
                     .withDiskStallNanos(2_000_000_000L)
+                    .withEntryBytesMax(2 << 20)
                     .withInflightBytesMax(1 << 20)
                     .withTrailingEntries(1_000),
             10_000,

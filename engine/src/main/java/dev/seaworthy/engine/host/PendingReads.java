@@ -157,6 +157,10 @@ final class PendingReads {
             // A failed query has changed nothing, so the replica need not halt.
             fail(List.of(read), Reason.QUERY_FAILED, HardState.NOBODY);
             return;
+        } catch (Error e) {
+            // The runtime halts the replica, which no longer knows of this read.
+            fail(List.of(read), Reason.HALTED, HardState.NOBODY);
+            throw e;
         }
         read.listener().onOutcome(new ReadOutcome.Answered(appliedIndex, result));
     }

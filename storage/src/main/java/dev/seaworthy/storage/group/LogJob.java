@@ -32,6 +32,13 @@ final class LogJob {
     /** Why the log cannot be used any longer; null if it can. */
     String failure;
 
+    /** How many more bytes it may read. The size of a read is known only afterwards. */
+    private long readBytesLeft;
+
+    LogJob(long readBytesMax) {
+        readBytesLeft = readBytesMax;
+    }
+
     /** Adds a replica's task. If it fails, only that replica halts. */
     void add(ReplicaLogQueue queue, ReplicaLogQueue.Task task, Runnable ended) {
         steps.add(log -> {
@@ -43,10 +50,14 @@ final class LogJob {
         });
     }
 
-    private static Runnable attempt(SharedLog log, ReplicaLogQueue queue, ReplicaLogQueue.Task task) {
+    private Runnable attempt(SharedLog log, ReplicaLogQueue queue, ReplicaLogQueue.Task task) {
         try {
             if (task instanceof ReplicaLogQueue.Read read) {
+                if (readBytesLeft <= 0) {
+                    return () -> queue.putBack(read);
+                }
                 List<LogEntry> entries = log.read(queue.id, read.firstIndex(), read.lastIndex());
+                readBytesLeft -= BatchMerge.bytesOf(new StorageBatch(0, null, 0, null, entries));
                 return () -> queue.inbox.accept(replica -> replica.entriesRead(entries));
             }
             StorageBatch batch = BatchMerge.of(((ReplicaLogQueue.Write) task).batches());

@@ -111,7 +111,7 @@ final class LogScheduler {
     }
 
     private LogJob nextJob() {
-        LogJob next = new LogJob();
+        LogJob next = new LogJob(limits.mergeBytesMax());
         while (!changes.isEmpty() && next.steps.size() < CHANGES_PER_JOB_MAX) {
             Change change = changes.element();
             if (change.needsCommit() && !next.steps.isEmpty()) {

@@ -57,6 +57,16 @@ final class ReplicaLogQueue implements LogStore {
         scheduler.account(this, bytesOf(task));
     }
 
+    /** Returns a read that a job had no memory for. It stays ahead of the later writes. */
+    void putBack(Read read) {
+        if (!closed) {
+            if (tasks.isEmpty()) {
+                scheduler.onWaiting(this);
+            }
+            tasks.addFirst(read);
+        }
+    }
+
     static long bytesOf(Task task) {
         return task instanceof Write write ? write.bytes() : 0;
     }

@@ -13,6 +13,7 @@ import dev.seaworthy.storage.group.HostWorkers.Lane;
 import dev.seaworthy.storage.thread.SnapshotReceiver;
 import dev.seaworthy.storage.thread.SnapshotSaver;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -52,13 +53,26 @@ final class ReplicaSnapshots implements SnapshotStore {
         SnapshotSaver saver = new SnapshotSaver(archive, jobs.space, jobs.limits, () -> saveCancelled);
         Supplier<SnapshotSaver.Attempt> attempt = () -> {
             try {
-                return saver.save(last, timeNanos, configurationIndex, configuration, view);
-            } catch (AssertionError | LinkageError | StackOverflowError e) {
+                return saver.save(last, timeNanos, configurationIndex, configuration, out -> write(view, out));
+            } catch (OutOfMemoryError e) {
+                throw e;
+            } catch (Error e) {
                 return new SnapshotSaver.ViewFailed(e);
             }
         };
         // Behind the earlier drops, which may concern an equal snapshot.
         transfer(() -> () -> attemptSave(attempt, 0));
+    }
+
+    /** The disk fails with unchecked exceptions, so a checked one is the view's own and must not fail the host. */
+    private static void write(SnapshotView view, OutputStream out) {
+        try {
+            view.writeTo(out);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private void attemptSave(Supplier<SnapshotSaver.Attempt> attempt, long neededBytes) {
@@ -142,7 +156,9 @@ final class ReplicaSnapshots implements SnapshotStore {
             try {
                 task.run();
                 return report(Replica::snapshotLoaded);
-            } catch (AssertionError | LinkageError | StackOverflowError e) {
+            } catch (OutOfMemoryError e) {
+                throw e;
+            } catch (Exception | Error e) {
                 return report(replica -> replica.stateMachineFailed("its state could not be restored: " + e));
             }
         });
