@@ -120,20 +120,23 @@ public final class GroupCommand implements Runnable {
                 ObjectNode json = Json.object();
                 ArrayNode all = json.putArray("groups");
                 groups.forEach(it -> describe(all.addObject(), it.getGroup(), it.getHostsList())
-                        .put("moving", it.getMoving()));
+                        .put("moving", it.getMoving())
+                        .put("degraded", it.getLostHostsCount() > 0));
                 Json.print(options.out(), json);
             } else {
                 options.out().printf(Locale.ROOT, ROW, "group", "state", "hosts");
-                groups.forEach(it -> options.out()
-                        .printf(
-                                Locale.ROOT,
-                                ROW,
-                                it.getGroup(),
-                                it.getMoving() ? "moving" : "placed",
-                                joined(it.getHostsList())));
+                groups.forEach(it ->
+                        options.out().printf(Locale.ROOT, ROW, it.getGroup(), stateOf(it), joined(it.getHostsList())));
             }
             return ExitCode.CLEAN;
         });
+    }
+
+    private static String stateOf(ListGroupsResponse.Group group) {
+        if (group.getLostHostsCount() > 0) {
+            return "degraded";
+        }
+        return group.getMoving() ? "moving" : "placed";
     }
 
     private static List<ListGroupsResponse.Group> allGroups(KvClient client) {

@@ -96,12 +96,15 @@ record GroupMembers(GroupOption group, ClientOptions options) {
 
     private int move(List<Long> removed, List<Long> added) {
         return run(client -> {
-            List<Long> hosts = members(client).getMembersList().stream()
+            List<GroupMembersResponse.Member> current = members(client).getMembersList();
+            List<Long> hosts = current.stream()
                     .filter(it -> it.getRole() == GroupMembersResponse.Role.VOTER)
                     .map(GroupMembersResponse.Member::getNode)
                     .collect(Collectors.toCollection(ArrayList::new));
             String hint = " of group " + group.id() + "; see 'seaworthy member list --group " + group.id() + "'";
-            if (!hosts.containsAll(removed)) {
+            boolean removesLost = current.stream()
+                    .anyMatch(it -> it.getRole() == GroupMembersResponse.Role.LOST && removed.contains(it.getNode()));
+            if (!hosts.containsAll(removed) && !removesLost) {
                 throw new BadInputException("node " + removed.get(0) + " is not a member" + hint);
             }
             hosts.removeAll(removed);
@@ -109,6 +112,9 @@ record GroupMembers(GroupOption group, ClientOptions options) {
                 throw new BadInputException("node " + added.get(0) + " is already a member" + hint);
             }
             hosts.addAll(added);
+            if (hosts.isEmpty()) {
+                throw new BadInputException("group " + group.id() + " needs a member: add another one, or delete it");
+            }
             ChangeGroupResponse unused = client.callMutating(
                     GroupsGrpc.getMoveMethod(),
                     PlaceGroupRequest.newBuilder()

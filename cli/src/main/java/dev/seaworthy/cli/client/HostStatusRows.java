@@ -25,6 +25,14 @@ final class HostStatusRows {
                 .put("quiet", host.getQuiet())
                 .put("halted", host.getHalted());
         ArrayNode errors = row.putArray("errors");
+        if (!host.getHostsList().isEmpty() && !host.getHostsList().contains(host.getNode())) {
+            errors.add("it is not a host of the cluster: stop it, and delete its directory if it was removed");
+            return;
+        }
+        if (host.getDegraded() > 0) {
+            errors.add("replicas were lost in " + NumberFormats.count(host.getDegraded(), "group")
+                    + ": see 'seaworthy group list', and move each degraded one");
+        }
         if (host.getCatalogLeader() == 0) {
             errors.add("the catalog has no leader");
         }

@@ -143,6 +143,9 @@ public final class SnapshotCommand implements Runnable {
             });
             worst = Math.max(worst, code);
         }
+        if (worst == ExitCode.CLEAN && snapshots.isEmpty()) {
+            throw new BadInputException("no snapshot was taken: list the hosts of the group in --endpoints");
+        }
         if (options.json()) {
             Json.print(out, all);
         }

@@ -71,6 +71,11 @@ class GroupOperatorTest {
         assertRefused("member promote 3 --group 7", "becomes a voter by itself");
         assertRefused("member add", "Missing required option: '--peer=HOST:PORT'");
         assertRefused("snapshot save " + home.resolve("backup") + " --group 7", "cannot be backed up");
+        String third = cluster.server(3).clientAddress().toString();
+        assertTrue(runAt(third, "snapshot take --group 7")
+                .expect(ExitCode.BAD_INPUT)
+                .err()
+                .contains("no snapshot was taken"));
         assertRefused("get key", "this is a GroupServer");
     }
 
@@ -122,6 +127,7 @@ class GroupOperatorTest {
                         .size());
         cluster.stop(4);
         transferToAStoppedHostIsNotBegun();
+        replicaOfARemovedHostIsReportedAsLost();
         assertEquals(1, cluster.read(7));
     }
 
@@ -130,6 +136,16 @@ class GroupOperatorTest {
         await(() -> !cluster.server(1).status().join().reachable().contains(2L)
                 && !cluster.server(3).status().join().reachable().contains(2L));
         await(() -> runBriefly("transfer 2 --group 7").contains("node 2 is unreachable or behind"));
+    }
+
+    private void replicaOfARemovedHostIsReportedAsLost() throws InterruptedException {
+        run("member remove 2 --group 0").expect(0);
+        assertTrue(run("group list").expect(0).out().contains("7  degraded  1,2,3"));
+        assertTrue(run("member list --group 7").expect(0).out().contains("2 lost"));
+        await(() -> run("status").out().contains("replicas were lost in 1 group"));
+        run("member remove 2 --group 7").expect(0);
+        cluster.awaitPlaced(7);
+        assertTrue(run("group list").expect(0).out().contains("7  placed    1,3"));
     }
 
     /** Runs a command that cannot succeed, and returns its message. */

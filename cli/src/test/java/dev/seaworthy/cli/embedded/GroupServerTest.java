@@ -75,8 +75,8 @@ class GroupServerTest {
             assertEquals(2, cluster.execute(1, "add"));
             assertEquals(
                     List.of(
-                            new GroupClient.GroupInfo(1, ALL, false),
-                            new GroupClient.GroupInfo(2, List.of(2L, 3L), false)),
+                            new GroupClient.GroupInfo(1, ALL, false, List.of()),
+                            new GroupClient.GroupInfo(2, List.of(2L, 3L), false, List.of())),
                     cluster.client.groups(0, 10).join());
         }
     }

@@ -37,8 +37,9 @@ public final class GroupClient implements AutoCloseable {
      *
      * @param hosts the node ids of the hosts where it is, or is moving to, in ascending order
      * @param moving whether a move is in progress
+     * @param lostHosts those of the hosts that were removed from the cluster; move the group to replace their replicas
      */
-    public record GroupInfo(long groupId, List<Long> hosts, boolean moving) {}
+    public record GroupInfo(long groupId, List<Long> hosts, boolean moving, List<Long> lostHosts) {}
 
     /**
      * A host of the cluster.
@@ -126,7 +127,11 @@ public final class GroupClient implements AutoCloseable {
                 RetryPolicy.READ,
                 timeout,
                 page -> page.getGroupsList().stream()
-                        .map(it -> new GroupInfo(it.getGroup(), List.copyOf(it.getHostsList()), it.getMoving()))
+                        .map(it -> new GroupInfo(
+                                it.getGroup(),
+                                List.copyOf(it.getHostsList()),
+                                it.getMoving(),
+                                List.copyOf(it.getLostHostsList())))
                         .toList());
     }
 

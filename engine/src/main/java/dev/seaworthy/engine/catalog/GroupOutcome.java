@@ -22,7 +22,7 @@ public sealed interface GroupOutcome {
     enum Cause {
         DUPLICATE_GROUP(1, "exists already: choose another id"),
         UNKNOWN_GROUP(2, "does not exist: check the id, or create it"),
-        GROUP_DELETED(3, "was deleted, and its id cannot be used again: choose another id"),
+        GROUP_DELETED(3, "was deleted, and its id cannot be used again: name another group"),
         TOO_MANY_GROUPS(4, "would exceed the limit of groups per host: choose other hosts, or raise groupsPerHostMax"),
         UNKNOWN_HOST(5, "names a node that is not a host of this cluster: check the ids, or add the host first"),
         NO_LEADER(6, "was not changed, because the catalog has no leader: start a majority of the hosts, and retry"),

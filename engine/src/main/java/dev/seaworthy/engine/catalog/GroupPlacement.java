@@ -54,6 +54,18 @@ public record GroupPlacement(
         return target().stream().map(Member::nodeId).toList();
     }
 
+    /**
+     * The node ids of the {@link #hosts} whose replicas are lost, because their disks are no longer in the cluster. The
+     * group has that many replicas less until it is moved.
+     */
+    public List<Long> lostHosts(Configuration cluster) {
+        return replicas.stream()
+                .filter(it -> it.wanted() && !cluster.contains(it.host()))
+                .map(it -> it.host().nodeId())
+                .sorted()
+                .toList();
+    }
+
     /** The replica on a host; null if there is none. */
     public Assignment replicaOn(Member host) {
         return replicas.stream().filter(it -> it.host().equals(host)).findAny().orElse(null);

@@ -244,6 +244,9 @@ public final class GroupHost {
                 count(group -> !group.isHalted() && group.leaderId() == 0),
                 count(Group::isQuiet),
                 count(Group::isHalted),
+                (int) catalog.placementsAfter(GroupCatalog.GROUP_ID).stream()
+                        .filter(it -> !it.lostHosts(host.peers.hosts()).isEmpty())
+                        .count(),
                 refusedFrames);
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
  * @param leaderless how many of them have not halted, but know no leader
  * @param quiet how many of them are quiet
  * @param halted how many of them have halted
+ * @param degraded how many groups of the whole cluster have a replica on a host that was removed
  * @param refusedFrames how many frames of other hosts were malformed
  */
 public record HostStatus(
@@ -28,4 +29,5 @@ public record HostStatus(
         int leaderless,
         int quiet,
         int halted,
+        int degraded,
         long refusedFrames) {}

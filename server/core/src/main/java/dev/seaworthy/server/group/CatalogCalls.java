@@ -4,6 +4,7 @@ import dev.seaworthy.engine.catalog.CatalogCommand;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupStatus;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.function.Consumer;
 public final class CatalogCalls {
     /** The most groups in one page of {@link #list}. */
     public static final int PAGE_MAX = 10_000;
+
+    /** Groups, and the hosts of the cluster at the same moment. */
+    public record Placements(List<GroupPlacement> groups, Configuration hosts) {}
 
     private final GroupHost host;
     private final CatalogReads catalog;
@@ -49,21 +53,20 @@ public final class CatalogCalls {
     }
 
     /** Yields up to {@code limit} groups with an id above this one, in ascending order. */
-    public void list(long afterGroupId, int limit, Consumer<GroupReply<List<GroupPlacement>>> done) {
+    public void list(long afterGroupId, int limit, Consumer<GroupReply<Placements>> done) {
         if (limit < 1 || limit > PAGE_MAX) {
             done.accept(refused("a page has 1 to " + PAGE_MAX + " groups, not " + limit));
         } else {
-            catalog.whenCurrent(
-                    done, () -> done.accept(new GroupReply.Done<>(host.placementsAfter(afterGroupId, limit))));
+            catalog.whenCurrent(done, () -> done.accept(withHosts(host.placementsAfter(afterGroupId, limit))));
         }
     }
 
     /** Yields the placement of a group. */
-    public void placement(long groupId, Consumer<GroupReply<GroupPlacement>> done) {
+    public void placement(long groupId, Consumer<GroupReply<Placements>> done) {
         catalog.whenCurrent(done, () -> {
             GroupStatus status = host.status(groupId);
             if (status.placement() != null) {
-                done.accept(new GroupReply.Done<>(status.placement()));
+                done.accept(withHosts(List.of(status.placement())));
             } else {
                 done.accept(CatalogReads.missing(
                         groupId,
@@ -72,6 +75,11 @@ public final class CatalogCalls {
                                 : GroupOutcome.Cause.GROUP_DELETED));
             }
         });
+    }
+
+    private GroupReply<Placements> withHosts(List<GroupPlacement> groups) {
+        Configuration hosts = host.status(GroupCatalog.GROUP_ID).replica().configuration();
+        return new GroupReply.Done<>(new Placements(groups, hosts));
     }
 
     private static boolean isValid(long groupId, List<Long> nodeIds, Consumer<GroupReply<Void>> done) {

@@ -101,7 +101,8 @@ public final class HostMembership {
             } else if (applicant == null || hasDisk(status, applicant.diskId())) {
                 done.accept(new GroupReply.Failed<>(
                         GroupReply.Failure.UNAVAILABLE,
-                        "no host at " + address + " asks to join: start it with join() and an empty directory"));
+                        "start the host " + address + " with join() and an empty directory: its request to join has not"
+                                + " arrived"));
             } else if (status.configuration().members().size() >= Configuration.MEMBERS_MAX) {
                 refuse(done, "a cluster has at most " + Configuration.MEMBERS_MAX + " hosts: remove one first");
             } else if (!isCertified(applicant, nodeId)) {

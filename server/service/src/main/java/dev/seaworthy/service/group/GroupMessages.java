@@ -10,6 +10,7 @@ import dev.seaworthy.etcd.groups.GroupMembersResponse;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
 import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
+import dev.seaworthy.server.group.CatalogCalls;
 import java.util.Comparator;
 import java.util.List;
 
@@ -17,12 +18,15 @@ import java.util.List;
 final class GroupMessages {
     private GroupMessages() {}
 
-    static ListGroupsResponse page(List<GroupPlacement> groups) {
+    static ListGroupsResponse page(CatalogCalls.Placements placements) {
         ListGroupsResponse.Builder page = ListGroupsResponse.newBuilder();
-        groups.forEach(it -> page.addGroupsBuilder()
-                .setGroup(it.groupId())
-                .addAllHosts(it.hosts())
-                .setMoving(it.moving()));
+        placements
+                .groups()
+                .forEach(it -> page.addGroupsBuilder()
+                        .setGroup(it.groupId())
+                        .addAllHosts(it.hosts())
+                        .addAllLostHosts(it.lostHosts(placements.hosts()))
+                        .setMoving(it.moving()));
         return page.build();
     }
 
@@ -37,16 +41,21 @@ final class GroupMessages {
         return response.build();
     }
 
-    static GroupMembersResponse replicas(GroupPlacement placement) {
+    static GroupMembersResponse replicas(CatalogCalls.Placements one) {
+        GroupPlacement placement = one.groups().get(0);
         GroupMembersResponse.Builder response =
                 GroupMembersResponse.newBuilder().setMoving(placement.moving());
         placement.replicas().stream()
                 .sorted(Comparator.comparing(GroupPlacement.Assignment::host))
-                .forEach(it -> add(
-                        response,
-                        it.host(),
-                        it.wanted() ? GroupMembersResponse.Role.VOTER : GroupMembersResponse.Role.LEAVING));
+                .forEach(it -> add(response, it.host(), roleOf(it, one.hosts())));
         return response.build();
+    }
+
+    private static GroupMembersResponse.Role roleOf(GroupPlacement.Assignment replica, Configuration hosts) {
+        if (!replica.wanted()) {
+            return GroupMembersResponse.Role.LEAVING;
+        }
+        return hosts.contains(replica.host()) ? GroupMembersResponse.Role.VOTER : GroupMembersResponse.Role.LOST;
     }
 
     private static void add(GroupMembersResponse.Builder response, Member host, GroupMembersResponse.Role role) {
@@ -84,6 +93,7 @@ final class GroupMessages {
                 .setLeaderless(host.leaderless())
                 .setQuiet(host.quiet())
                 .setHalted(host.halted())
+                .setDegraded(host.degraded())
                 .build();
     }
 

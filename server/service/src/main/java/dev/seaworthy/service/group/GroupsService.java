@@ -5,7 +5,6 @@ import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.catalog.GroupCatalog;
-import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostStatus;
@@ -39,11 +38,11 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
+import dev.seaworthy.server.group.CatalogCalls;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.service.group.HostCalls.Call;
 import io.grpc.stub.StreamObserver;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -166,7 +165,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
 
     @Override
     public void list(ListGroupsRequest request, StreamObserver<ListGroupsResponse> client) {
-        Call<List<GroupPlacement>> call = new Call<>(
+        Call<CatalogCalls.Placements> call = new Call<>(
                 CATALOG, false, (core, done) -> core.catalog().list(request.getAfter(), request.getLimit(), done));
         calls.serve(request, client, call, GroupMessages::page);
     }
@@ -179,7 +178,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
                     new Call<>(CATALOG, false, (core, done) -> core.hosts().list(done));
             calls.serve(request, client, call, GroupMessages::hosts);
         } else {
-            Call<GroupPlacement> call =
+            Call<CatalogCalls.Placements> call =
                     new Call<>(CATALOG, false, (core, done) -> core.catalog().placement(groupId, done));
             calls.serve(request, client, call, GroupMessages::replicas);
         }

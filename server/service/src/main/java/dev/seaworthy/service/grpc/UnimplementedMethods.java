@@ -29,7 +29,8 @@ public final class UnimplementedMethods extends HandlerRegistry {
             Status.UNIMPLEMENTED.withDescription("seaworthy: this member runs a single group, and is no GroupServer:"
                     + " omit --group, or use StateMachineClient");
     private static final Status MANY_GROUPS = Status.UNIMPLEMENTED.withDescription(
-            "seaworthy: this is a GroupServer, without a key-value store: use a command with --group, or GroupClient");
+            "seaworthy: this is a GroupServer, without a key-value store: use a command with --group (0 for the"
+                    + " hosts), or GroupClient");
 
     /** The refusal for each service; null for one that gRPC itself reports as unknown. */
     private final Function<String, Status> refusals;

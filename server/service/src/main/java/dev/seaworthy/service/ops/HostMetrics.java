@@ -66,6 +66,10 @@ public final class HostMetrics {
                     .gauge("seaworthy_host_groups_quiet", "Replicas that are idle and send nothing.", now.quiet())
                     .gauge("seaworthy_host_groups_halted", "Replicas that have failed.", now.halted())
                     .gauge(
+                            "seaworthy_host_groups_degraded",
+                            "Groups of the cluster with a replica on a host that was removed.",
+                            now.degraded())
+                    .gauge(
                             "seaworthy_host_catalog_has_leader",
                             "Whether this host knows the catalog's leader.",
                             now.catalogLeaderId() != 0)
