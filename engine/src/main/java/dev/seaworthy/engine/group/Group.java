@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.host.Ports;
@@ -96,6 +97,11 @@ final class Group implements Transport {
 
     boolean isQuiet() {
         return replica != null && liveness.isQuiet();
+    }
+
+    /** See {@link GroupLiveness#isFollowedBy}. */
+    boolean isFollowedBy(PeerStatus peer) {
+        return liveness.isFollowedBy(peer);
     }
 
     /** Why it has halted, or what was wrong with its data; empty otherwise. */

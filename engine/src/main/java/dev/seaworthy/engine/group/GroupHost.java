@@ -41,6 +41,8 @@ public final class GroupHost {
     /** Null unless the host is giving away its leaderships. */
     private Runnable drained;
 
+    private int idleDrainRounds;
+
     /**
      * Creates a host that does nothing before {@link #start}.
      *
@@ -162,7 +164,9 @@ public final class GroupHost {
         host.throttle.expire(host.now);
         if (drained != null && !balancer.isTransferring()) {
             balancer.round();
-            if (!balancer.isTransferring()) {
+            // A leader that was elected or woken a moment ago has no target before its followers have replied.
+            idleDrainRounds = balancer.isTransferring() ? 0 : idleDrainRounds + 1;
+            if (idleDrainRounds > 1) {
                 drained.run();
                 drained = null;
             }

@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.group;
 
+import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.host.ReplicaControl;
@@ -22,6 +23,9 @@ final class GroupLiveness {
     private long rollCall;
     private boolean quietLeader;
     private boolean wakeWanted;
+
+    /** When the leader was last woken, or its contacts were last taken from the hosts' heartbeats. */
+    private long uncertainUntilNanos = Long.MIN_VALUE;
 
     /** The process that has claimed to lead {@link #leaderTerm}, and has not resigned; null if there is none. */
     private PeerProcess leaderProcess;
@@ -69,6 +73,7 @@ final class GroupLiveness {
     /** Makes a leader send heartbeats again. Returns whether the replica has to run for that. */
     boolean wake() {
         rollCall = 0;
+        uncertainUntilNanos = host.now;
         wakeWanted = quietLeader;
         return quietLeader;
     }
@@ -89,6 +94,7 @@ final class GroupLiveness {
     void beforeRun() {
         if (quietLeader) {
             core.onHostContact(host.now, host.peers::contactNanos);
+            uncertainUntilNanos = host.now;
             quietLeader = !wakeWanted;
             wakeWanted = false;
         } else if (reliesOnLeaderProcess()) {
@@ -118,6 +124,11 @@ final class GroupLiveness {
 
     private boolean isIdleLeader() {
         return core.role() == RoleName.LEADER && !control.awaitsRollCall() && core.isIdle(host.peers::isUp, 0);
+    }
+
+    /** Whether a member's replica, and not only its host, is known to follow this leader. */
+    boolean isFollowedBy(PeerStatus peer) {
+        return quietLeader ? !wakeWanted : peer.contactNanos() > uncertainUntilNanos;
     }
 
     /** Whether the replica needs none of its core's timers. */

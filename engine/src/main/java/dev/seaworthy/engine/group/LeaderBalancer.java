@@ -99,7 +99,9 @@ final class LeaderBalancer {
         long best = 0;
         for (PeerStatus peer : status.peers()) {
             long nodeId = peer.member().nodeId();
+            // A restarted replica ignores the transfer until it knows its leader, and proposals wait meanwhile.
             if (peer.caughtUp()
+                    && group.isFollowedBy(peer)
                     && status.configuration().voters().contains(peer.member())
                     && quotas.getOrDefault(nodeId, 0) > quotas.getOrDefault(best, 0)) {
                 best = nodeId;

@@ -23,6 +23,7 @@ import dev.seaworthy.sim.oracle.ghost.NodeLogs;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
@@ -48,6 +49,9 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     /** How many clients flood it. */
     int flooders;
+
+    /** The size of the largest snapshot that each member has been sent a chunk of. */
+    final TreeMap<Member, Long> snapshotBytes = new TreeMap<>();
 
     /** When it last had work: a request, an entry, a snapshot or a change. */
     long activeNanos;

@@ -95,7 +95,7 @@ public final class GroupRun {
             if (defect.isEmpty()) {
                 return;
             }
-            if (world.now() >= deadlineNanos) {
+            if (world.now() >= deadlineNanos + snapshotNanos()) {
                 defect.get()
                         .sink()
                         .report(
@@ -107,6 +107,15 @@ public final class GroupRun {
                                 " election timeouts after the last fault");
             }
         }
+    }
+
+    /** How long the rate limit needs for one snapshot to each member that is sent any. Repetitions get no time. */
+    private long snapshotNanos() {
+        long bytes = world.groups.values().stream()
+                .flatMap(group -> group.snapshotBytes.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
+        return bytes * 1_000_000_000L / world.spec.options().snapshotBytesPerSecond();
     }
 
     private Optional<Defect> firstDefect() {

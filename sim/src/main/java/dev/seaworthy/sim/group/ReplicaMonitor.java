@@ -212,6 +212,7 @@ final class ReplicaMonitor implements ReplicaObserver {
         oracles.onSent(node, message);
         if (message instanceof Message.InstallSnapshot chunk) {
             group.onChange();
+            group.snapshotBytes.merge(chunk.to(), chunk.snapshot().bytes(), Math::max);
             process.snapshotRate.onSent(chunk.chunk().bytes());
         } else if (message instanceof Message.TimeoutNow) {
             group.onChange();

@@ -69,6 +69,14 @@ class GroupRunTest {
         assertTrue(host.disk.open(run.world().spec, (lane, work, done) -> {}).catalogVersion() >= 2);
     }
 
+    /** The first found a transfer to a restarted host; the second needs longer than the heal for its rate limit. */
+    @Test
+    void seedsThatOnceFailedAreClean() {
+        for (long seed : new long[] {100_906, 109_907}) {
+            assertEquals(Optional.empty(), simulator.run(seed).violation(), "seed " + seed);
+        }
+    }
+
     private static HostStep step(long atMillis, Kind kind, int host, long forMillis) {
         return new HostStep(atMillis * MILLIS, kind, host, 1, forMillis * MILLIS, atMillis);
     }
