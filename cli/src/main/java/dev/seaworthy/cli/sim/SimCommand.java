@@ -18,7 +18,6 @@ import dev.seaworthy.cli.disk.DirectoryCounts;
 import dev.seaworthy.cli.disk.RunStorage;
 import dev.seaworthy.cli.disk.StorageOption;
 import dev.seaworthy.cli.shard.ShardNumber;
-import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.campaign.Campaign;
 import dev.seaworthy.sim.campaign.CampaignPlan;
 import dev.seaworthy.sim.campaign.CampaignProgress;
@@ -31,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -144,7 +144,10 @@ public final class SimCommand implements Callable<Integer> {
         CostProfile cost = profileCost && !json ? CostProfile.begin() : null;
         try (RunStorage disks = storage.open(commandContext, spec.commandLine())) {
             Simulator simulator = disks.simulator();
-            CampaignResult result = run(plan, seed -> simulator.run(simulator.scenario(seed, plan.portfolio()), null));
+            CampaignResult result = run(
+                    plan,
+                    progress -> new Campaign(
+                            simulator, plan, commandContext.nanoTime(), commandContext.threadNanos(), progress));
             // What follows runs what failed again, to write it down.
             Optional<DirectoryCounts> counts = disks.counts();
             if (scenarios != null) {
@@ -181,7 +184,14 @@ public final class SimCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--groups cannot be combined with --out, --save, --shard, --storage, --data or --profile-cost");
         }
-        CampaignResult result = run(plan, new GroupSimulator()::run);
+        CampaignResult result = run(
+                plan,
+                progress -> new Campaign(
+                        new GroupSimulator()::run,
+                        plan,
+                        commandContext.nanoTime(),
+                        commandContext.threadNanos(),
+                        progress));
         LongFunction<String> replay = seed -> "./seaworthy replay --groups " + seed;
         if (json) {
             Json.print(spec.commandLine().getOut(), CampaignJson.of(result, replay));
@@ -283,20 +293,17 @@ public final class SimCommand implements Callable<Integer> {
                 time == null ? CampaignPlan.NO_END : time.toNanos());
     }
 
-    private CampaignResult run(CampaignPlan plan, LongFunction<RunResult> runs) throws InterruptedException {
+    private CampaignResult run(CampaignPlan plan, Function<CampaignProgress, Campaign> campaign)
+            throws InterruptedException {
         if (json) {
-            return campaign(plan, runs, CampaignProgress.NONE).run();
+            return campaign.apply(CampaignProgress.NONE).run();
         }
         ProgressBar bar = bar(plan.toSeed() - plan.fromSeed() + 1, plan.wallNanosMax());
         try {
-            return campaign(plan, runs, bar).run();
+            return campaign.apply(bar).run();
         } finally {
             bar.erase();
         }
-    }
-
-    private Campaign campaign(CampaignPlan plan, LongFunction<RunResult> runs, CampaignProgress progress) {
-        return new Campaign(runs, plan, commandContext.nanoTime(), commandContext.threadNanos(), progress);
     }
 
     private void print(
