@@ -50,6 +50,9 @@ final class GroupGhost implements DurableView, ViolationSink {
     /** How many clients flood it. */
     int flooders;
 
+    /** Whether the last request to take over the leadership has reached a replica. */
+    boolean timeoutNowDelivered;
+
     /** The size of the largest snapshot that each member has been sent a chunk of. */
     final TreeMap<Member, Long> snapshotBytes = new TreeMap<>();
 

@@ -55,6 +55,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     private boolean running;
     private boolean halted;
     private boolean leading;
+    private boolean transferring;
     private long appliedIndex;
 
     /** Whether it has changed its hard state or removed entries, and its disk may not show that yet. */
@@ -160,6 +161,9 @@ final class ReplicaMonitor implements ReplicaObserver {
             onConfigurationAppended(append.configuration());
         } else if (effect instanceof Effect.ChangeRole change) {
             onRoleChanged(change);
+        } else if (effect instanceof Effect.EndTransfer) {
+            noteUndeliveredTransfer();
+            transferring = false;
         }
     }
 
@@ -215,9 +219,20 @@ final class ReplicaMonitor implements ReplicaObserver {
             group.snapshotBytes.merge(chunk.to(), chunk.snapshot().bytes(), Math::max);
             process.snapshotRate.onSent(chunk.chunk().bytes());
         } else if (message instanceof Message.TimeoutNow) {
+            // A leader that steps down sends one too, but waits for nothing.
+            transferring = replica.core().status().transferTarget() != null;
+            group.timeoutNowDelivered = false;
             group.onChange();
         }
+        noteUndeliveredTransfer();
         world.timing.onSent(group, node, message);
+    }
+
+    /** The request is sent once. If the network has lost it, the group is disturbed until the transfer times out. */
+    private void noteUndeliveredTransfer() {
+        if (transferring && !group.timeoutNowDelivered) {
+            group.onChange();
+        }
     }
 
     @Override
@@ -227,6 +242,7 @@ final class ReplicaMonitor implements ReplicaObserver {
                 trace(emitter.received(message, replica.core()));
             }
             oracles.onReceived(node, message);
+            group.timeoutNowDelivered |= message instanceof Message.TimeoutNow;
         }
     }
 

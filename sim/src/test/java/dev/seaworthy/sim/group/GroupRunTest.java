@@ -69,10 +69,10 @@ class GroupRunTest {
         assertTrue(host.disk.open(run.world().spec, (lane, work, done) -> {}).catalogVersion() >= 2);
     }
 
-    /** The first found a transfer to a restarted host; the second needs longer than the heal for its rate limit. */
+    /** A transfer to a restarted host; a rate limit that outlasts the heal; a transfer whose request is lost. */
     @Test
     void seedsThatOnceFailedAreClean() {
-        for (long seed : new long[] {100_906, 109_907}) {
+        for (long seed : new long[] {100_906, 109_907, 119_542}) {
             assertEquals(Optional.empty(), simulator.run(seed).violation(), "seed " + seed);
         }
     }
