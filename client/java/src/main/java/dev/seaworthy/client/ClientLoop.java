@@ -18,16 +18,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
 
 /**
- * Runs a {@link ClientCore} on a thread, which the loops of several groups may share, with the real clock and real
- * connections. Public for the service, not for applications. Thread-safe.
+ * Runs a {@link ClientCore} on a thread of its own, with the real clock and real connections. Public for the service,
+ * not for applications. Thread-safe.
  */
 public final class ClientLoop {
     /** The timeout of a request that may take any time. */
@@ -38,13 +36,15 @@ public final class ClientLoop {
             Executors.newCachedThreadPool(daemonFactory("seaworthy-client-listener"));
 
     /** Long enough for an election, during which members let requests wait. */
-    static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** How often to look for the leader's address at most; it may not be among those that this client has. */
+    private static final long IDENTIFY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final long originNanos = System.nanoTime();
     private final List<MemberChannel> members;
-    private final MemberProtocol protocol;
-    private final ScheduledExecutorService thread;
-    private final boolean ownsThread;
+    private final ScheduledThreadPoolExecutor thread =
+            new ScheduledThreadPoolExecutor(1, daemonFactory("seaworthy-client"));
     /** Null until {@link #close} is called. Guarded by this object's lock. */
     private CompletableFuture<Void> closed;
 
@@ -55,10 +55,11 @@ public final class ClientLoop {
     private final ClientCore core;
     private final Map<Long, RequestListener> listeners = new HashMap<>();
     /** The attempts at calls of the store whose replies the core still wants. */
-    private final IdentityHashMap<Send, StoreAttempt> attempts = new IdentityHashMap<>(1);
+    private final IdentityHashMap<Send, StoreAttempt> attempts = new IdentityHashMap<>();
 
     private ScheduledFuture<?> alarm;
     private long alarmNanos = Long.MAX_VALUE;
+    private long nextIdentifyNanos;
 
     /** Hands a request to the core, and returns its number. */
     public interface Submission {
@@ -94,32 +95,9 @@ public final class ClientLoop {
 
     /** Creates a loop for these members, the nearest one first. The caller closes their channels. */
     public ClientLoop(List<MemberChannel> members) {
-        this(members, new StateMachineProtocol(), ATTEMPT_NANOS, newThread(), true);
-    }
-
-    /** Creates a loop on a {@linkplain #newThread thread} that the caller ends. */
-    ClientLoop(
-            List<MemberChannel> members, MemberProtocol protocol, long attemptNanos, ScheduledExecutorService thread) {
-        this(members, protocol, attemptNanos, thread, false);
-    }
-
-    private ClientLoop(
-            List<MemberChannel> members,
-            MemberProtocol protocol,
-            long attemptNanos,
-            ScheduledExecutorService thread,
-            boolean ownsThread) {
         this.members = List.copyOf(members);
-        this.protocol = protocol;
-        this.thread = thread;
-        this.ownsThread = ownsThread;
-        core = new ClientCore(members.size(), attemptNanos);
-    }
-
-    static ScheduledExecutorService newThread() {
-        ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, daemonFactory("seaworthy-client"));
+        core = new ClientCore(members.size(), ATTEMPT_NANOS);
         thread.setRemoveOnCancelPolicy(true);
-        return thread;
     }
 
     private static ThreadFactory daemonFactory(String name) {
@@ -206,7 +184,7 @@ public final class ClientLoop {
             attempt.start();
         } else {
             CompletableFuture<Void> unused =
-                    protocol.send(member, send.call()).thenAccept(response -> post(() -> onResponse(send, response)));
+                    member.send(send.call()).thenAccept(response -> post(() -> onResponse(send, response)));
         }
     }
 
@@ -242,27 +220,28 @@ public final class ClientLoop {
         core.onReply(now(), attempt, reply);
     }
 
-    private void onResponse(Send attempt, MemberProtocol.Response response) {
+    private void onResponse(Send attempt, MemberChannel.Response response) {
         if (response.leaderId() != 0) {
-            withPositionOf(
-                    response.leaderId(),
-                    response.reply() instanceof MemberReply.Failed ? core::onRedirect : core::onLeader);
+            updateLeader(response.leaderId());
         }
         core.onReply(now(), attempt, response.reply());
     }
 
     /** Goes by node ids, because this client may know the members by other addresses than they know each other. */
-    private void withPositionOf(long nodeId, IntConsumer action) {
+    private void updateLeader(long leaderId) {
         for (int member = 0; member < members.size(); member++) {
-            if (members.get(member).nodeId() == nodeId) {
-                action.accept(member);
+            if (members.get(member).nodeId() == leaderId) {
+                core.onLeader(member);
                 return;
             }
         }
-        members.forEach(protocol::identify);
+        if (now() >= nextIdentifyNanos) {
+            nextIdentifyNanos = now() + IDENTIFY_NANOS;
+            members.forEach(MemberChannel::fetchNodeId);
+        }
     }
 
-    /** Ends all requests, then the session, and the thread unless it is shared. */
+    /** Ends all requests, then the session and the thread. */
     public CompletableFuture<Void> close() {
         return close(ClientCore.CLOSED);
     }
@@ -271,27 +250,15 @@ public final class ClientLoop {
     synchronized CompletableFuture<Void> close(String reason) {
         if (closed == null) {
             closeReason = reason;
-            closed = CompletableFuture.completedFuture(reason)
-                    .thenComposeAsync(this::end, thread)
-                    .thenRun(this::releaseThread);
+            closed = CompletableFuture.runAsync(this::end, thread);
         }
         return closed;
     }
 
-    private CompletableFuture<Void> end(String reason) {
-        Optional<SessionId> session = core.close(reason);
+    private void end() {
+        Optional<SessionId> session = core.close(closeReason);
         carryOut();
-        if (alarm != null) {
-            alarm.cancel(false);
-        }
-        return session.isEmpty()
-                ? CompletableFuture.completedFuture(null)
-                : protocol.closeSession(members.get(core.preferredMember(now())), session.get());
-    }
-
-    private void releaseThread() {
-        if (ownsThread) {
-            thread.shutdownNow();
-        }
+        session.ifPresent(members.get(core.preferredMember(now()))::closeSession);
+        thread.shutdownNow();
     }
 }

@@ -17,7 +17,6 @@
  * </ul>
  *
  * <p>Start reading at {@link dev.seaworthy.server.ServerCore}, then {@code CallGate} and {@code Router}. Only
- * {@code ServerCore}, {@code api}, {@code port} and {@code watch} are for other modules. The package {@code group} is
- * the counterpart for a host of many groups.
+ * {@code ServerCore}, {@code api}, {@code port} and {@code watch} are for other modules.
  */
 package dev.seaworthy.server;

@@ -11,18 +11,12 @@ import org.slf4j.LoggerFactory;
 final class DurableEvents implements DurableObserver {
     private static final Logger LOG = LoggerFactory.getLogger(DurableEvents.class);
 
-    private final String subject;
-    private final String onHalt;
+    private final long nodeId;
     private final DurableMeters meters;
     private final Complaints warnings = new Complaints(System::nanoTime, LOG::warn);
 
-    /**
-     * @param subject names the replica in the log
-     * @param onHalt what a fatal failure means, and its remedy
-     */
-    DurableEvents(String subject, String onHalt, DurableMeters meters) {
-        this.subject = subject;
-        this.onHalt = onHalt;
+    DurableEvents(long nodeId, DurableMeters meters) {
+        this.nodeId = nodeId;
         this.meters = meters;
     }
 
@@ -60,8 +54,8 @@ final class DurableEvents implements DurableObserver {
 
     private void log(String action, Manifest manifest) {
         LOG.info(
-                "{} {} a checkpoint of {} bytes, up to entry {}",
-                subject,
+                "node {} {} a checkpoint of {} bytes, up to entry {}",
+                nodeId,
                 action,
                 manifest.bytes(),
                 manifest.coveredIndex());
@@ -70,9 +64,9 @@ final class DurableEvents implements DurableObserver {
     @Override
     public void onFailure(String action, Throwable cause, boolean fatal) {
         meters.recordFailure();
-        String message = subject + ": the durable state machine failed while " + action;
+        String message = "node " + nodeId + ": the durable state machine failed while " + action;
         if (fatal) {
-            LOG.error("{}. {}", message, onHalt, cause);
+            LOG.error("{}. The member halts: correct the code or the disk, and start it again", message, cause);
         } else {
             // Clients can make queries fail at any rate.
             warnings.say(action + cause.getClass().getName(), message, line -> LOG.warn(line, cause));
