@@ -4,6 +4,7 @@ import dev.seaworthy.cli.client.AuthCommand;
 import dev.seaworthy.cli.client.DeleteCommand;
 import dev.seaworthy.cli.client.ElectCommand;
 import dev.seaworthy.cli.client.GetCommand;
+import dev.seaworthy.cli.client.GroupCommand;
 import dev.seaworthy.cli.client.ImportCommand;
 import dev.seaworthy.cli.client.LeaseCommand;
 import dev.seaworthy.cli.client.LockCommand;
@@ -169,6 +170,7 @@ public final class Main implements Runnable {
                         new StatusCommand(),
                         new MemberCommand(),
                         new TransferCommand(),
+                        new GroupCommand(),
                         new SnapshotCommand(),
                         new ImportCommand(context),
                         new RecoverCommand(),

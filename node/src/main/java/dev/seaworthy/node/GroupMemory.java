@@ -4,18 +4,18 @@ import dev.seaworthy.engine.group.FairShare;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The bytes that each group holds of a {@link FairShare}. Thread-safe. */
-final class GroupMemory {
+/** The bytes that each group holds of a {@link FairShare}. Thread-safe. Internal: not part of the supported API. */
+public final class GroupMemory {
     private final FairShare memory;
     private final Map<Long, Long> heldBytes = new HashMap<>();
 
     /** Creates a budget of which nothing is taken. */
-    GroupMemory(long bytes) {
+    public GroupMemory(long bytes) {
         memory = new FairShare(bytes);
     }
 
     /** Takes bytes for a group. Returns false instead if it has used up its share. */
-    synchronized boolean tryTake(long groupId, long bytes) {
+    public synchronized boolean tryTake(long groupId, long bytes) {
         boolean admitted = memory.admits(heldBytes.getOrDefault(groupId, 0L));
         if (admitted) {
             account(groupId, bytes);
@@ -24,7 +24,7 @@ final class GroupMemory {
     }
 
     /** Returns bytes that a group has taken. */
-    synchronized void release(long groupId, long bytes) {
+    public synchronized void release(long groupId, long bytes) {
         account(groupId, -bytes);
     }
 

@@ -20,6 +20,7 @@ import dev.seaworthy.node.PendingRequests.FailureOutcomes;
 import dev.seaworthy.node.transport.Founding;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Identity;
+import dev.seaworthy.node.transport.JoinHandler;
 import dev.seaworthy.node.transport.NettyTransport;
 import dev.seaworthy.node.transport.PeerNetwork;
 import dev.seaworthy.storage.HostDirectory;
@@ -113,7 +114,7 @@ public final class RaftHost implements AutoCloseable {
         events = new HostEvents(self, wanted.listener, callbacks, transport);
         // More than the host's own budget, so that it is the host that refuses a request.
         requests = new HostRequests(inbox, callbacks, 2 * wanted.options.memoryPartBytes());
-        applications = wanted.applications;
+        applications = wanted.applications.apply(this::execute);
         HostPorts ports = new HostPorts(disk.storage(), transport, applications, events);
         driver = new HostDriver(new GroupHost(self, new SecureRandom().nextLong(), wanted.options, ports), events);
         loop = new MainLoop<>(
@@ -140,6 +141,10 @@ public final class RaftHost implements AutoCloseable {
                 });
         tcp.addresses(wanted.addresses, wanted.addresses);
         return tcp;
+    }
+
+    private void execute(Runnable task) {
+        inbox.add(host -> task.run());
     }
 
     /** This host. */
@@ -284,6 +289,37 @@ public final class RaftHost implements AutoCloseable {
     /** Why the host has halted by itself, if it has. */
     public Optional<NodeHalt> halt() {
         return Optional.ofNullable(events.halt());
+    }
+
+    /**
+     * Runs a task on the host's thread, and the host after it. Internal: not part of the supported API.
+     *
+     * @return false if the host has stopped. A task that was accepted just before may be dropped, too
+     */
+    public boolean onHostThread(Consumer<GroupHost> task) {
+        return inbox.add(task);
+    }
+
+    /**
+     * Runs a request on the host's thread, within the group's share of the memory. Internal: not part of the supported
+     * API.
+     *
+     * @param failure gives the outcome if the request is refused by this class, or its outcome is lost in a stop
+     * @param request passes the outcome to its second argument, once
+     */
+    public <O> CompletableFuture<O> submit(
+            long groupId, int bytes, Function<ProposalOutcome, O> failure, BiConsumer<GroupHost, Consumer<O>> request) {
+        FailureOutcomes<ProposalOutcome> causes = RaftGroup.PROPOSAL_FAILURES;
+        FailureOutcomes<O> ends = new FailureOutcomes<>(
+                () -> failure.apply(causes.overloaded().get()),
+                () -> failure.apply(causes.stopped().get()),
+                () -> failure.apply(causes.lost().get()));
+        return requests.submit(groupId, bytes, ends, request);
+    }
+
+    /** Sets the handler of hosts without data that ask to join. Internal: not part of the supported API. */
+    public void serveJoins(JoinHandler handler) {
+        transport.serveJoins(handler);
     }
 
     /** Stops the host in an orderly way, as {@link RaftNode#close} does. It transfers all its leaderships first. */

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
@@ -26,7 +27,7 @@ public final class RaftHostBuilder {
     Path directory;
     long clusterId;
     Member member;
-    GroupApplication.Factory applications;
+    Function<Executor, GroupApplication.Factory> applications;
     HostOptions options = HostOptions.DEFAULT;
     HostPort listen = HostPort.anyLoopback();
     HostPort advertised;
@@ -63,7 +64,7 @@ public final class RaftHostBuilder {
      */
     public RaftHostBuilder stateMachines(LongFunction<? extends StateMachine> factory) {
         Objects.requireNonNull(factory, "factory");
-        applications = (replica, tasks) -> GroupApplication.of(checked(factory.apply(replica.groupId())));
+        applications = thread -> (replica, tasks) -> GroupApplication.of(checked(factory.apply(replica.groupId())));
         return this;
     }
 
@@ -74,6 +75,16 @@ public final class RaftHostBuilder {
                     + " implement only StateMachine");
         }
         return Objects.requireNonNull(machine, "the factory of state machines has returned null");
+    }
+
+    /**
+     * In place of {@link #stateMachines}. Internal: not part of the supported API.
+     *
+     * @param factory gets an executor that runs tasks on the host's thread, and drops them once that has ended
+     */
+    public RaftHostBuilder applications(Function<Executor, GroupApplication.Factory> factory) {
+        applications = Objects.requireNonNull(factory, "factory");
+        return this;
     }
 
     /** Timeouts, limits and budgets; {@link HostOptions#DEFAULT} by default. */

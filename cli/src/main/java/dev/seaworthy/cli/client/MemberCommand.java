@@ -58,7 +58,10 @@ public final class MemberCommand implements Runnable {
     }
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Print all members.")
-    int list(@Mixin ClientOptions options) {
+    int list(@Mixin GroupOption group, @Mixin ClientOptions options) {
+        if (group.isGiven()) {
+            return new GroupMembers(group, options).list();
+        }
         return options.run(client -> {
             MemberListRequest request =
                     MemberListRequest.newBuilder().setLinearizable(true).build();
@@ -79,12 +82,25 @@ public final class MemberCommand implements Runnable {
             @Option(
                             names = "--peer",
                             paramLabel = "HOST:PORT",
-                            required = true,
                             converter = HostPortConverter.class,
-                            description = "The address at which it will listen for other members.")
+                            description = "The address at which it will listen for other members. "
+                                    + "Required, except for a group other than 0.")
                     HostPort peer,
+            @Option(names = "--host", paramLabel = "ID", description = "With --group: the number of the host.")
+                    Long host,
             @Option(names = "--learner", description = "Keep it a learner until it is promoted.") boolean learner,
+            @Mixin GroupOption group,
             @Mixin ClientOptions options) {
+        if (group.isGiven()) {
+            return new GroupMembers(group, options).add(host, peer, learner);
+        }
+        if (peer == null || host != null) {
+            throw new ParameterException(
+                    spec.subcommands().get("add"),
+                    peer == null && host == null
+                            ? "Missing required option: '--peer=HOST:PORT'"
+                            : "--host needs --group");
+        }
         return options.run(client -> {
             MemberAddRequest request = MemberAddRequest.newBuilder()
                     .addPeerURLs(options.urlOf(peer))
@@ -127,7 +143,11 @@ public final class MemberCommand implements Runnable {
             description = "Turn a learner that has caught up into a voter.")
     int promote(
             @Parameters(paramLabel = "ID", description = "The number of the member.") long id,
+            @Mixin GroupOption group,
             @Mixin ClientOptions options) {
+        if (group.isGiven()) {
+            return new GroupMembers(group, options).promote(id);
+        }
         return options.run(client -> {
             MemberPromoteRequest request =
                     MemberPromoteRequest.newBuilder().setID(id).build();
@@ -145,7 +165,11 @@ public final class MemberCommand implements Runnable {
             description = "Remove a member. Its data cannot be used again.")
     int remove(
             @Parameters(paramLabel = "ID", description = "The number of the member.") long id,
+            @Mixin GroupOption group,
             @Mixin ClientOptions options) {
+        if (group.isGiven()) {
+            return new GroupMembers(group, options).remove(id);
+        }
         return options.run(client -> {
             MemberRemoveRequest request =
                     MemberRemoveRequest.newBuilder().setID(id).build();
@@ -171,9 +195,13 @@ public final class MemberCommand implements Runnable {
                             required = true,
                             description =
                                     "The number of the member that takes its place: a running learner, added with "
-                                            + "'member add --learner'.")
+                                            + "'member add --learner'; with --group, any other host.")
                     long fresh,
+            @Mixin GroupOption group,
             @Mixin ClientOptions options) {
+        if (group.isGiven()) {
+            return new GroupMembers(group, options).replace(id, fresh);
+        }
         return options.run(client -> {
             MemberPromoteRequest request = MemberPromoteRequest.newBuilder()
                     .setID(fresh)
@@ -215,7 +243,9 @@ public final class MemberCommand implements Runnable {
                             converter = HostPortConverter.class,
                             description = "The new address.")
                     HostPort peer,
+            @Mixin GroupOption group,
             @Mixin ClientOptions options) {
+        group.reject("the addresses of hosts are in their configuration, so change that and restart them");
         return options.run(client -> {
             MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
                     .setID(id)

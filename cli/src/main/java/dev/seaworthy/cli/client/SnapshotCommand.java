@@ -16,6 +16,8 @@ import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.TakeSnapshotRequest;
 import dev.seaworthy.etcd.TakeSnapshotResponse;
+import dev.seaworthy.etcd.groups.GroupSnapshotResponse;
+import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.node.transport.HostPort;
@@ -75,7 +77,9 @@ public final class SnapshotCommand implements Runnable {
                     + "acknowledged so far. The file gets its name when its checksum has been verified.")
     int save(
             @Parameters(paramLabel = "FILE", description = "The file to create. It must not exist yet.") Path file,
+            @Mixin GroupOption group,
             @Mixin ClientOptions options) {
+        group.reject("a group cannot be backed up to a file; 'snapshot take' compacts its log");
         return create(
                 file,
                 part -> options.run(client -> {
@@ -117,28 +121,47 @@ public final class SnapshotCommand implements Runnable {
             mixinStandardHelpOptions = true,
             description = "Let every member at --endpoints, one after another, take a snapshot on its own disk and "
                     + "compact its log. After a restart, it applies no write again that was acknowledged so far.")
-    int take(@Mixin ClientOptions options) {
+    int take(@Mixin GroupOption group, @Mixin ClientOptions options) {
         PrintWriter out = spec.commandLine().getOut();
         ObjectNode all = Json.object();
         ArrayNode snapshots = all.putArray("snapshots");
         int worst = ExitCode.CLEAN;
         for (HostPort endpoint : options.endpoints()) {
             int code = options.runAt(List.of(endpoint), client -> {
-                TakeSnapshotResponse taken = client.askAt(
-                        endpoint, MaintenanceGrpc.getTakeSnapshotMethod(), TakeSnapshotRequest.getDefaultInstance());
-                long node = taken.getHeader().getMemberId();
-                snapshots.addObject().put("node", node).put("index", taken.getIndex());
+                Taken taken = takeAt(client, endpoint, group);
+                boolean hasReplica = !group.isGiven() || taken.index() > 0;
+                if (hasReplica) {
+                    snapshots.addObject().put("node", taken.node()).put("index", taken.index());
+                }
                 if (!options.json()) {
-                    out.println("node " + node + " has a snapshot up to entry " + taken.getIndex());
+                    out.println("node " + taken.node()
+                            + (hasReplica
+                                    ? " has a snapshot up to entry " + taken.index()
+                                    : " has no replica with entries"));
                 }
                 return ExitCode.CLEAN;
             });
             worst = Math.max(worst, code);
         }
+        if (worst == ExitCode.CLEAN && snapshots.isEmpty()) {
+            throw new BadInputException("no snapshot was taken: list the hosts of the group in --endpoints");
+        }
         if (options.json()) {
             Json.print(out, all);
         }
         return worst;
+    }
+
+    private record Taken(long node, long index) {}
+
+    private static Taken takeAt(KvClient client, HostPort endpoint, GroupOption group) {
+        if (group.isGiven()) {
+            GroupSnapshotResponse taken = client.askAt(endpoint, GroupsGrpc.getTakeSnapshotMethod(), group.request());
+            return new Taken(taken.getNode(), taken.getIndex());
+        }
+        TakeSnapshotResponse taken = client.askAt(
+                endpoint, MaintenanceGrpc.getTakeSnapshotMethod(), TakeSnapshotRequest.getDefaultInstance());
+        return new Taken(taken.getHeader().getMemberId(), taken.getIndex());
     }
 
     @Command(

@@ -13,9 +13,12 @@ import dev.seaworthy.etcd.Member;
 import dev.seaworthy.etcd.MemberListRequest;
 import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.StatusResponse;
+import dev.seaworthy.etcd.groups.GroupsGrpc;
+import dev.seaworthy.etcd.groups.HostStatusRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
+import io.grpc.Status;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +33,8 @@ import picocli.CommandLine.Option;
         description = {
             "Ask every endpoint for its status, and print a table.",
             "The lag is the number of entries that any member knows to be committed and this one "
-                    + "has not applied yet."
+                    + "has not applied yet.",
+            "Without --group, a host of many groups reports the numbers of its replicas."
         },
         footerHeading = "%nExit codes: ",
         footer = "0 all answer, know a leader and report no problem, 1 one of them does not, 2 bad "
@@ -40,6 +44,9 @@ public final class StatusCommand implements Callable<Integer> {
     private boolean cluster;
 
     @Mixin
+    private GroupOption group;
+
+    @Mixin
     private ClientOptions options;
 
     @Override
@@ -47,6 +54,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (!cluster) {
             return fetchStatuses(options.endpoints(), List.of());
         }
+        group.reject("hosts do not know each other's client addresses, so omit --cluster and list all in --endpoints");
         List<HostPort> everywhere = new ArrayList<>();
         List<Long> silent = new ArrayList<>();
         int code = options.run(client -> {
@@ -82,7 +90,11 @@ public final class StatusCommand implements Callable<Integer> {
             ObjectNode member = members.addObject().put("endpoint", "").put("node", node);
             printError(member.put("reachable", false), "its client address is unknown: was it ever started?");
         }
-        StatusTable table = new StatusTable(members);
+        if (group.isGiven()) {
+            HostStatusRows.reportIfNoneHasReplica(members, group.id());
+        }
+        List<String> withoutGroup = members.findValue("groups") == null ? StatusTable.MEMBERS : StatusTable.HOSTS;
+        StatusTable table = new StatusTable(members, group.isGiven() ? StatusTable.REPLICAS : withoutGroup);
         table.addLag();
         if (options.json()) {
             Json.print(out, json);
@@ -96,19 +108,41 @@ public final class StatusCommand implements Callable<Integer> {
         return trouble.isEmpty() ? ExitCode.CLEAN : ExitCode.FOUND;
     }
 
-    private static void describe(KvClient client, HostPort endpoint, ObjectNode member) {
+    private void describe(KvClient client, HostPort endpoint, ObjectNode member) {
         member.put("endpoint", endpoint.toString());
-        StatusResponse status;
         try {
-            status = client.askAt(endpoint, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+            if (group.isGiven()) {
+                HostStatusRows.describe(
+                        client.askAt(endpoint, GroupsGrpc.getReplicaStatusMethod(), group.request()), member);
+            } else {
+                describeMemberOrHost(client, endpoint, member);
+            }
         } catch (KvClientException e) {
-            if (e.getMessage().equals(LoginInterceptor.USER_EMPTY.getDescription())) {
+            boolean wrongGroup = group.isGiven() && e.kind() == KvClientException.Kind.REFUSED;
+            if (wrongGroup || e.getMessage().equals(LoginInterceptor.USER_EMPTY.getDescription())) {
                 // The member is reachable, and nothing is known to be wrong with it.
                 throw e;
             }
             printError(member.put("reachable", false), e.getMessage());
-            return;
         }
+    }
+
+    private static void describeMemberOrHost(KvClient client, HostPort endpoint, ObjectNode member) {
+        try {
+            describeMember(
+                    client.askAt(endpoint, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()),
+                    member);
+        } catch (KvClientException e) {
+            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            HostStatusRows.describe(
+                    client.askAt(endpoint, GroupsGrpc.getHostStatusMethod(), HostStatusRequest.getDefaultInstance()),
+                    member);
+        }
+    }
+
+    private static void describeMember(StatusResponse status, ObjectNode member) {
         long node = status.getHeader().getMemberId();
         String role = status.getIsLearner() ? "learner" : status.getLeader() == node ? "leader" : "follower";
         member.put("reachable", true)

@@ -11,20 +11,31 @@ import java.util.Locale;
 
 /** The members that {@code seaworthy status} has asked, as a table whose columns are as wide as they have to be. */
 final class StatusTable {
-    private static final List<String> HEAD =
+    /** The columns for the members of a cluster with one group. */
+    static final List<String> MEMBERS =
             List.of("member", "endpoint", "role", "term", "commit", "applied", "lag", "disk", "size", "version");
 
+    /** The columns for the replicas of one group of many. */
+    static final List<String> REPLICAS =
+            List.of("member", "endpoint", "role", "term", "commit", "applied", "lag", "state");
+
+    /** The columns for hosts of many groups. */
+    static final List<String> HOSTS =
+            List.of("host", "endpoint", "role", "groups", "leaders", "leaderless", "quiet", "halted");
+
     /** Columns of words; the others hold numbers, which end below each other. */
-    private static final List<String> TEXT_COLUMNS = List.of("endpoint", "role", "disk", "version");
+    private static final List<String> TEXT_COLUMNS = List.of("endpoint", "role", "disk", "version", "state");
 
     private static final String NOTHING = "-";
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
     private static final double UNIT = 1024;
 
     private final ArrayNode members;
+    private final List<String> head;
 
     /** @param members each as the command's JSON has it */
-    StatusTable(ArrayNode members) {
+    StatusTable(ArrayNode members, List<String> head) {
+        this.head = head;
         this.members = members;
     }
 
@@ -35,7 +46,7 @@ final class StatusTable {
             committed = Math.max(committed, member.path("commitIndex").asLong());
         }
         for (JsonNode member : members) {
-            if (isReachable(member)) {
+            if (member.has("appliedIndex")) {
                 ((ObjectNode) member)
                         .put(
                                 "lag",
@@ -70,9 +81,10 @@ final class StatusTable {
 
     void print(PrintWriter out) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(HEAD);
-        members.forEach(member -> rows.add(row(member)));
-        int[] widths = new int[HEAD.size()];
+        rows.add(head);
+        members.forEach(member ->
+                rows.add(head.stream().map(column -> cell(member, column)).toList()));
+        int[] widths = new int[head.size()];
         for (List<String> row : rows) {
             for (int column = 0; column < widths.length; column++) {
                 widths[column] = Math.max(widths[column], row.get(column).length());
@@ -82,7 +94,7 @@ final class StatusTable {
         for (int line = 0; line < rows.size(); line++) {
             StringBuilder text = new StringBuilder();
             for (int column = 0; column < widths.length; column++) {
-                String sign = TEXT_COLUMNS.contains(HEAD.get(column)) ? "-" : "";
+                String sign = TEXT_COLUMNS.contains(head.get(column)) ? "-" : "";
                 text.append(String.format(
                         Locale.ROOT,
                         "%" + sign + widths[column] + "s  ",
@@ -95,19 +107,15 @@ final class StatusTable {
         }
     }
 
-    private static List<String> row(JsonNode member) {
-        boolean reachable = isReachable(member);
-        return List.of(
-                member.path("node").asText(NOTHING),
-                member.path("endpoint").asText(),
-                reachable ? member.path("role").asText() : "unreachable",
-                member.path("term").asText(NOTHING),
-                member.path("commitIndex").asText(NOTHING),
-                member.path("appliedIndex").asText(NOTHING),
-                member.path("lag").asText(NOTHING),
-                reachable ? member.path("disk").asText() : NOTHING,
-                reachable ? size(member.path("bytesOnDisk").asLong()) : NOTHING,
-                reachable ? member.path("version").asText() : NOTHING);
+    private static String cell(JsonNode member, String column) {
+        return switch (column) {
+            case "member", "host" -> member.path("node").asText(NOTHING);
+            case "role" -> isReachable(member) ? member.path("role").asText(NOTHING) : "unreachable";
+            case "commit", "applied" -> member.path(column + "Index").asText(NOTHING);
+            case "size" ->
+                member.has("bytesOnDisk") ? size(member.path("bytesOnDisk").asLong()) : NOTHING;
+            default -> member.path(column).asText(NOTHING);
+        };
     }
 
     private static String errors(JsonNode member) {

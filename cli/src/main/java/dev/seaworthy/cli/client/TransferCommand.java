@@ -12,6 +12,9 @@ import dev.seaworthy.etcd.MemberListRequest;
 import dev.seaworthy.etcd.MoveLeaderRequest;
 import dev.seaworthy.etcd.MoveLeaderResponse;
 import dev.seaworthy.etcd.StatusRequest;
+import dev.seaworthy.etcd.groups.GroupTransferRequest;
+import dev.seaworthy.etcd.groups.GroupTransferResponse;
+import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import java.util.List;
@@ -31,8 +34,12 @@ public final class TransferCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "ID",
             arity = "0..1",
-            description = "The node that takes over; default: the first voter that does not lead.")
+            description = "The node that takes over; default: the first voter that does not lead; "
+                    + "with --group, the best placed one.")
     private Long target;
+
+    @Mixin
+    private GroupOption group;
 
     @Mixin
     private ClientOptions options;
@@ -42,6 +49,9 @@ public final class TransferCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (group.isGiven()) {
+            return options.run(this::transferGroup);
+        }
         Plan[] plan = new Plan[1];
         int code = options.run(client -> {
             plan[0] = plan(client);
@@ -52,16 +62,29 @@ public final class TransferCommand implements Callable<Integer> {
         }
         Plan wanted = plan[0];
         if (wanted.leader() == wanted.target()) {
-            printResult(wanted);
+            printResult(wanted.leader(), wanted.target());
             return ExitCode.CLEAN;
         }
         return options.runAt(List.of(wanted.leaderAt()), client -> {
             MoveLeaderRequest request =
                     MoveLeaderRequest.newBuilder().setTargetID(wanted.target()).build();
             MoveLeaderResponse unused = client.askAt(wanted.leaderAt(), MaintenanceGrpc.getMoveLeaderMethod(), request);
-            printResult(wanted);
+            printResult(wanted.leader(), wanted.target());
             return ExitCode.CLEAN;
         });
+    }
+
+    private int transferGroup(KvClient client) {
+        if (target != null && target < 1) {
+            throw new BadInputException("node ids begin at 1, not at " + target);
+        }
+        GroupTransferRequest request = GroupTransferRequest.newBuilder()
+                .setGroup(group.id())
+                .setTarget(target == null ? 0 : target)
+                .build();
+        GroupTransferResponse done = client.callIdempotent(GroupsGrpc.getTransferMethod(), request);
+        printResult(done.getFrom(), done.getTo());
+        return ExitCode.CLEAN;
     }
 
     private Plan plan(KvClient client) {
@@ -101,10 +124,8 @@ public final class TransferCommand implements Callable<Integer> {
         throw new BadInputException("node " + target + " is not a member; see 'seaworthy member list'");
     }
 
-    private void printResult(Plan done) {
-        String did = done.leader() == done.target()
-                ? " is already the leader."
-                : " has handed over to node " + done.target() + ".";
-        options.print(Json.object().put("from", done.leader()).put("to", done.target()), "Node " + done.leader() + did);
+    private void printResult(long from, long to) {
+        String did = from == to ? " is already the leader." : " has handed over to node " + to + ".";
+        options.print(Json.object().put("from", from).put("to", to), "Node " + from + did);
     }
 }

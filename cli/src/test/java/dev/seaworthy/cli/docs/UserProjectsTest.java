@@ -79,6 +79,7 @@ class UserProjectsTest {
         write("as-shown", ours);
         copySample("box-office", "sample");
         copySample("job-queue", "durable");
+        copySample("sharded-counters", "sharded");
         write("jqwik", ours, jqwik);
         write("jqwik-junit-5", ours, olderJqwik);
 
@@ -100,6 +101,8 @@ class UserProjectsTest {
                         scores,
                         "sample",
                         "BoxOfficeTest 1 of 1",
+                        "sharded",
+                        "ShardedCountersTest 1 of 1",
                         "jqwik",
                         both,
                         "jqwik-junit-5",

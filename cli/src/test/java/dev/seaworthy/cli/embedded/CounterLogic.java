@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.seaworthy.engine.machine.CommandContext;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.service.RaftServer;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.time.Duration;
@@ -31,7 +32,11 @@ abstract class CounterLogic implements CommandHandler {
     }
 
     static long metric(RaftServer server, String name) {
-        var point = server.metrics().collect().stream()
+        return metric(server.metrics(), name);
+    }
+
+    static long metric(MultiCollector metrics, String name) {
+        var point = metrics.collect().stream()
                 .filter(it -> it.getMetadata().getName().equals("seaworthy_" + name))
                 .findFirst()
                 .orElseThrow()

@@ -167,6 +167,15 @@ public final class ClientCore {
         choice.setLeader(member);
     }
 
+    /**
+     * Learns that a member, which does not forward calls, has named the one at this position as the one to ask. It is
+     * asked next even if it has failed before, because no other can serve in its place.
+     */
+    public void onRedirect(int member) {
+        choice.setLeader(member);
+        choice.onAnswered(member);
+    }
+
     /** Takes the reply to an attempt. Replies may come late, twice or never; see also {@link StoreCall.Watch}. */
     public void onReply(long nowNanos, Send attempt, MemberReply reply) {
         scheduler.advanceTo(nowNanos);

@@ -18,14 +18,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 
 /**
- * Runs a {@link ClientCore} on a thread of its own, with the real clock and real connections. Public for the service,
- * not for applications. Thread-safe.
+ * Runs a {@link ClientCore} on a thread, which the loops of several groups may share, with the real clock and real
+ * connections. Public for the service, not for applications. Thread-safe.
  */
 public final class ClientLoop {
     /** The timeout of a request that may take any time. */
@@ -36,15 +38,13 @@ public final class ClientLoop {
             Executors.newCachedThreadPool(daemonFactory("seaworthy-client-listener"));
 
     /** Long enough for an election, during which members let requests wait. */
-    private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
-
-    /** How often to look for the leader's address at most; it may not be among those that this client has. */
-    private static final long IDENTIFY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final long originNanos = System.nanoTime();
     private final List<MemberChannel> members;
-    private final ScheduledThreadPoolExecutor thread =
-            new ScheduledThreadPoolExecutor(1, daemonFactory("seaworthy-client"));
+    private final MemberProtocol protocol;
+    private final ScheduledExecutorService thread;
+    private final boolean ownsThread;
     /** Null until {@link #close} is called. Guarded by this object's lock. */
     private CompletableFuture<Void> closed;
 
@@ -55,11 +55,10 @@ public final class ClientLoop {
     private final ClientCore core;
     private final Map<Long, RequestListener> listeners = new HashMap<>();
     /** The attempts at calls of the store whose replies the core still wants. */
-    private final IdentityHashMap<Send, StoreAttempt> attempts = new IdentityHashMap<>();
+    private final IdentityHashMap<Send, StoreAttempt> attempts = new IdentityHashMap<>(1);
 
     private ScheduledFuture<?> alarm;
     private long alarmNanos = Long.MAX_VALUE;
-    private long nextIdentifyNanos;
 
     /** Hands a request to the core, and returns its number. */
     public interface Submission {
@@ -95,9 +94,32 @@ public final class ClientLoop {
 
     /** Creates a loop for these members, the nearest one first. The caller closes their channels. */
     public ClientLoop(List<MemberChannel> members) {
+        this(members, new StateMachineProtocol(), ATTEMPT_NANOS, newThread(), true);
+    }
+
+    /** Creates a loop on a {@linkplain #newThread thread} that the caller ends. */
+    ClientLoop(
+            List<MemberChannel> members, MemberProtocol protocol, long attemptNanos, ScheduledExecutorService thread) {
+        this(members, protocol, attemptNanos, thread, false);
+    }
+
+    private ClientLoop(
+            List<MemberChannel> members,
+            MemberProtocol protocol,
+            long attemptNanos,
+            ScheduledExecutorService thread,
+            boolean ownsThread) {
         this.members = List.copyOf(members);
-        core = new ClientCore(members.size(), ATTEMPT_NANOS);
+        this.protocol = protocol;
+        this.thread = thread;
+        this.ownsThread = ownsThread;
+        core = new ClientCore(members.size(), attemptNanos);
+    }
+
+    static ScheduledExecutorService newThread() {
+        ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, daemonFactory("seaworthy-client"));
         thread.setRemoveOnCancelPolicy(true);
+        return thread;
     }
 
     private static ThreadFactory daemonFactory(String name) {
@@ -184,7 +206,7 @@ public final class ClientLoop {
             attempt.start();
         } else {
             CompletableFuture<Void> unused =
-                    member.send(send.call()).thenAccept(response -> post(() -> onResponse(send, response)));
+                    protocol.send(member, send.call()).thenAccept(response -> post(() -> onResponse(send, response)));
         }
     }
 
@@ -220,28 +242,27 @@ public final class ClientLoop {
         core.onReply(now(), attempt, reply);
     }
 
-    private void onResponse(Send attempt, MemberChannel.Response response) {
+    private void onResponse(Send attempt, MemberProtocol.Response response) {
         if (response.leaderId() != 0) {
-            updateLeader(response.leaderId());
+            withPositionOf(
+                    response.leaderId(),
+                    response.reply() instanceof MemberReply.Failed ? core::onRedirect : core::onLeader);
         }
         core.onReply(now(), attempt, response.reply());
     }
 
     /** Goes by node ids, because this client may know the members by other addresses than they know each other. */
-    private void updateLeader(long leaderId) {
+    private void withPositionOf(long nodeId, IntConsumer action) {
         for (int member = 0; member < members.size(); member++) {
-            if (members.get(member).nodeId() == leaderId) {
-                core.onLeader(member);
+            if (members.get(member).nodeId() == nodeId) {
+                action.accept(member);
                 return;
             }
         }
-        if (now() >= nextIdentifyNanos) {
-            nextIdentifyNanos = now() + IDENTIFY_NANOS;
-            members.forEach(MemberChannel::fetchNodeId);
-        }
+        members.forEach(protocol::identify);
     }
 
-    /** Ends all requests, then the session and the thread. */
+    /** Ends all requests, then the session, and the thread unless it is shared. */
     public CompletableFuture<Void> close() {
         return close(ClientCore.CLOSED);
     }
@@ -250,15 +271,27 @@ public final class ClientLoop {
     synchronized CompletableFuture<Void> close(String reason) {
         if (closed == null) {
             closeReason = reason;
-            closed = CompletableFuture.runAsync(this::end, thread);
+            closed = CompletableFuture.completedFuture(reason)
+                    .thenComposeAsync(this::end, thread)
+                    .thenRun(this::releaseThread);
         }
         return closed;
     }
 
-    private void end() {
-        Optional<SessionId> session = core.close(closeReason);
+    private CompletableFuture<Void> end(String reason) {
+        Optional<SessionId> session = core.close(reason);
         carryOut();
-        session.ifPresent(members.get(core.preferredMember(now()))::closeSession);
-        thread.shutdownNow();
+        if (alarm != null) {
+            alarm.cancel(false);
+        }
+        return session.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : protocol.closeSession(members.get(core.preferredMember(now())), session.get());
+    }
+
+    private void releaseThread() {
+        if (ownsThread) {
+            thread.shutdownNow();
+        }
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.seaworthy.retry.RetryPolicy;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -16,7 +17,7 @@ public final class InProcessClient {
     /** @param timeout for each request, including retries */
     public InProcessClient(MemberChannel member, Duration timeout) {
         this.timeout = timeout;
-        runtime = new ClientRuntime(member, StateMachineException::new);
+        runtime = new ClientRuntime(List.of(member), StateMachineException::new);
         stateMachine = new StateMachineClient(runtime, timeout);
     }
 
@@ -34,6 +35,6 @@ public final class InProcessClient {
     /** Calls any other unary method. The future fails with a {@link StateMachineException}. */
     public <Q extends Message, R, T> CompletableFuture<T> call(
             MethodDescriptor<Q, R> method, Q request, RetryPolicy policy, Function<R, T> decode) {
-        return runtime.call(method, request, policy, timeout, decode);
+        return runtime.requests().call(method, request, policy, timeout, decode);
     }
 }

@@ -1,40 +1,31 @@
 package dev.seaworthy.client;
 
-import com.google.protobuf.UnsafeByteOperations;
-import dev.seaworthy.etcd.ClusterGrpc;
-import dev.seaworthy.etcd.MemberListRequest;
-import dev.seaworthy.etcd.machine.CloseRequest;
-import dev.seaworthy.etcd.machine.ExecuteRequest;
-import dev.seaworthy.etcd.machine.ExecuteResponse;
-import dev.seaworthy.etcd.machine.ExecuteVersionedRequest;
-import dev.seaworthy.etcd.machine.OpenRequest;
-import dev.seaworthy.etcd.machine.OpenResponse;
-import dev.seaworthy.etcd.machine.QueryRequest;
-import dev.seaworthy.etcd.machine.QueryResponse;
-import dev.seaworthy.etcd.machine.StateMachineGrpc;
-import dev.seaworthy.retry.MemberCall;
-import dev.seaworthy.retry.MemberReply;
-import dev.seaworthy.retry.SessionId;
 import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
- * The connection to one member, and the calls of a user's state machine over it. Public for the service, not for
+ * The connection to one member, over which a {@link MemberProtocol} makes its calls. Public for the service, not for
  * applications. Thread-safe; futures are completed on threads that must not block.
  */
 public final class MemberChannel {
     /** Longer than a member takes to say that an outcome is unknown. */
     private static final long CALL_SECONDS = 10;
+
+    /** How often to ask for the node id at most; the leader may not be among the members that a client has. */
+    private static final long IDENTIFY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long CLOSE_SECONDS = 1;
     private static final int PING_SECONDS = 10;
@@ -44,9 +35,7 @@ public final class MemberChannel {
     private final String address;
     private final ManagedChannel channel;
     private volatile long nodeId;
-
-    /** @param leaderId the node that has executed the call as the leader; 0 if there is none */
-    record Response(MemberReply reply, long leaderId) {}
+    private long nextIdentifyNanos = System.nanoTime();
 
     /**
      * Uses a channel that does not retry, and accepts responses of any size.
@@ -58,8 +47,21 @@ public final class MemberChannel {
         this.channel = channel;
     }
 
-    /** Creates a channel, which connects when it is first used. */
-    static MemberChannel connect(String address, ChannelCredentials security, Optional<LoginInterceptor> login) {
+    /** Creates a channel to each member, which connects when it is first used. */
+    static List<MemberChannel> connectAll(ConnectOptions options) {
+        Optional<LoginInterceptor> login = options.user().map(LoginInterceptor::new);
+        List<MemberChannel> members = new ArrayList<>();
+        try {
+            options.members().forEach(it -> members.add(connect(it, options.security(), login)));
+        } catch (RuntimeException e) {
+            members.forEach(MemberChannel::close);
+            throw e;
+        }
+        return List.copyOf(members);
+    }
+
+    private static MemberChannel connect(
+            String address, ChannelCredentials security, Optional<LoginInterceptor> login) {
         int colon = address.lastIndexOf(':');
         int port = Integer.parseInt(address.substring(colon + 1));
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.substring(0, colon), port, security)
@@ -85,85 +87,42 @@ public final class MemberChannel {
         return nodeId;
     }
 
-    /** Finds out the {@link #nodeId} in the background, if the member answers. */
-    void fetchNodeId() {
-        CompletableFuture<Void> unused = unary(
-                        ClusterGrpc.getMemberListMethod(),
-                        MemberListRequest.getDefaultInstance(),
-                        withDeadline(CALL_SECONDS))
-                .thenAccept(list -> nodeId = list.getHeader().getMemberId());
+    void setNodeId(long answering) {
+        nodeId = answering;
     }
 
-    /** Sends a call of the state machine. The future never fails. */
-    CompletableFuture<Response> send(MemberCall call) {
-        if (call instanceof MemberCall.Execute execute) {
-            ExecuteRequest request = ExecuteRequest.newBuilder()
-                    .setClusterId(execute.session().clusterId())
-                    .setSession(execute.session().number())
-                    .setSequence(execute.sequence())
-                    .setFirstUnanswered(execute.firstUnanswered())
-                    .setCommand(UnsafeByteOperations.unsafeWrap(execute.command()))
-                    .build();
-            if (execute.version() == 1) {
-                return attempt(call, StateMachineGrpc.getExecuteMethod(), request, this::fromExecuteResponse);
-            }
-            ExecuteVersionedRequest versioned = ExecuteVersionedRequest.newBuilder()
-                    .setRequest(request)
-                    .setVersion(execute.version())
-                    .build();
-            return attempt(call, StateMachineGrpc.getExecuteVersionedMethod(), versioned, this::fromExecuteResponse);
+    /** Finds out the {@link #nodeId} in the background, unless that was tried recently. Called on a loop's thread. */
+    <Q, R> void identify(MethodDescriptor<Q, R> method, Q request, ToLongFunction<R> idOf) {
+        if (System.nanoTime() - nextIdentifyNanos >= 0) {
+            nextIdentifyNanos = System.nanoTime() + IDENTIFY_NANOS;
+            CompletableFuture<Void> unused = unary(method, request, withDeadline(CALL_SECONDS))
+                    .thenAccept(response -> nodeId = idOf.applyAsLong(response));
         }
-        if (call instanceof MemberCall.Query query) {
-            QueryRequest request = QueryRequest.newBuilder()
-                    .setQuery(UnsafeByteOperations.unsafeWrap(query.query()))
-                    .setSerializable(query.stale())
-                    .build();
-            return attempt(call, StateMachineGrpc.getQueryMethod(), request, MemberChannel::fromQueryResponse);
-        }
-        return attempt(
-                call, StateMachineGrpc.getOpenMethod(), OpenRequest.getDefaultInstance(), this::fromOpenResponse);
     }
 
-    private Response fromOpenResponse(OpenResponse response) {
-        nodeId = response.getHeader().getMemberId();
-        SessionId session = new SessionId(response.getHeader().getClusterId(), response.getSession());
-        return new Response(new MemberReply.Opened(session), response.getLeader());
-    }
-
-    private Response fromExecuteResponse(ExecuteResponse response) {
-        nodeId = response.getHeader().getMemberId();
-        MemberReply reply = MemberReply.ofCommand(
-                address, response.getOutcome().name(), response.getResult().toByteArray());
-        return new Response(reply, response.getLeader());
-    }
-
-    private static Response fromQueryResponse(QueryResponse response) {
-        return new Response(new MemberReply.Answered(response.getResult().toByteArray()), 0);
-    }
-
-    private <Q, R> CompletableFuture<Response> attempt(
-            MemberCall call, MethodDescriptor<Q, R> method, Q request, Function<R, Response> read) {
+    /**
+     * Makes one attempt at a call. The future never fails.
+     *
+     * @param readFailure also gets whether the call was certainly not executed
+     */
+    <Q, R> CompletableFuture<MemberProtocol.Response> attempt(
+            MethodDescriptor<Q, R> method,
+            Q request,
+            Function<R, MemberProtocol.Response> read,
+            BiFunction<Throwable, Boolean, MemberProtocol.Response> readFailure) {
         ExecutionTracker certainty = new ExecutionTracker();
         return unary(method, request, certainty.withTracer(withDeadline(CALL_SECONDS)))
                 .handle((response, failure) -> failure == null
                         ? read.apply(response)
-                        : new Response(toFailureReply(call, failure, certainty), 0));
+                        : readFailure.apply(
+                                failure,
+                                failure instanceof StatusRuntimeException received
+                                        && certainty.isNotExecuted(received)));
     }
 
-    private MemberReply toFailureReply(MemberCall call, Throwable failure, ExecutionTracker certainty) {
-        boolean notExecuted = failure instanceof StatusRuntimeException received && certainty.isNotExecuted(received);
-        return StatusTable.replyTo(call, address, Status.fromThrowable(failure), notExecuted);
-    }
-
-    /** Ends a session, and waits briefly for that. If it fails, the session expires by itself. */
-    void closeSession(SessionId session) {
-        CloseRequest request = CloseRequest.newBuilder()
-                .setClusterId(session.clusterId())
-                .setSession(session.number())
-                .build();
-        unary(StateMachineGrpc.getCloseMethod(), request, withDeadline(CLOSE_SECONDS))
-                .exceptionally(failure -> null)
-                .join();
+    /** Makes a call whose outcome does not matter, with a short timeout. The future never fails. */
+    <Q, R> CompletableFuture<Void> sendBriefly(MethodDescriptor<Q, R> method, Q request) {
+        return unary(method, request, withDeadline(CLOSE_SECONDS)).handle((response, failure) -> null);
     }
 
     void close() {

@@ -66,8 +66,13 @@ public final class SeaworthyClient implements AutoCloseable {
 
     /** Sets the value of a key. */
     public CompletableFuture<Put.Result> put(Put put) {
-        return runtime.call(
-                KVGrpc.getPutMethod(), StoreMessages.encode(put), RetryPolicy.WRITE, timeout, StoreMessages::decode);
+        return runtime.requests()
+                .call(
+                        KVGrpc.getPutMethod(),
+                        StoreMessages.encode(put),
+                        RetryPolicy.WRITE,
+                        timeout,
+                        StoreMessages::decode);
     }
 
     /** Sets the value of a key, both in UTF-8. */
@@ -78,35 +83,39 @@ public final class SeaworthyClient implements AutoCloseable {
     /** Reads keys. */
     public CompletableFuture<Get.Result> get(Get get) {
         RetryPolicy policy = get.serializable() ? RetryPolicy.STALE_READ : RetryPolicy.READ;
-        return runtime.call(KVGrpc.getRangeMethod(), StoreMessages.encode(get), policy, timeout, StoreMessages::decode);
+        return runtime.requests()
+                .call(KVGrpc.getRangeMethod(), StoreMessages.encode(get), policy, timeout, StoreMessages::decode);
     }
 
     /** Reads one key, given in UTF-8, linearizably. The result is empty if the key does not exist. */
     public CompletableFuture<Optional<KeyValue>> get(String key) {
         RangeRequest request = StoreMessages.encode(Get.of(KeyRange.key(key)));
-        return runtime.call(
-                KVGrpc.getRangeMethod(),
-                request,
-                RetryPolicy.READ,
-                timeout,
-                found -> StoreMessages.decode(found).keyValues().stream().findFirst());
+        return runtime.requests()
+                .call(
+                        KVGrpc.getRangeMethod(),
+                        request,
+                        RetryPolicy.READ,
+                        timeout,
+                        found ->
+                                StoreMessages.decode(found).keyValues().stream().findFirst());
     }
 
     /** Deletes keys. */
     public CompletableFuture<Delete.Result> delete(Delete delete) {
-        return runtime.call(
-                KVGrpc.getDeleteRangeMethod(),
-                StoreMessages.encode(delete),
-                RetryPolicy.WRITE,
-                timeout,
-                StoreMessages::decode);
+        return runtime.requests()
+                .call(
+                        KVGrpc.getDeleteRangeMethod(),
+                        StoreMessages.encode(delete),
+                        RetryPolicy.WRITE,
+                        timeout,
+                        StoreMessages::decode);
     }
 
     /** Executes a transaction. A condition that does not hold is a result, not a failure. */
     public CompletableFuture<Transaction.Result> transact(Transaction transaction) {
         RetryPolicy policy = transaction.isReadOnly() ? RetryPolicy.READ : RetryPolicy.WRITE;
-        return runtime.call(
-                KVGrpc.getTxnMethod(), StoreMessages.encode(transaction), policy, timeout, StoreMessages::decode);
+        return runtime.requests()
+                .call(KVGrpc.getTxnMethod(), StoreMessages.encode(transaction), policy, timeout, StoreMessages::decode);
     }
 
     /**
@@ -174,7 +183,7 @@ public final class SeaworthyClient implements AutoCloseable {
 
     /** Executes a command of a later version, like {@link StateMachineClient#execute(byte[], int)}. */
     public CompletableFuture<byte[]> execute(byte[] command, int version) {
-        return runtime.execute(command, version, timeout);
+        return runtime.requests().execute(command, version, timeout);
     }
 
     /** Subscribes to your state machine's events, like {@link StateMachineClient#subscribe(String, Consumer)}. */
@@ -189,12 +198,12 @@ public final class SeaworthyClient implements AutoCloseable {
 
     /** Reads your state machine linearizably, like {@link StateMachineClient#query(byte[])}. */
     public CompletableFuture<byte[]> query(byte[] query) {
-        return runtime.query(query, false, timeout);
+        return runtime.requests().query(query, false, timeout);
     }
 
     /** Reads the state of the nearest member, however old, like {@link StateMachineClient#queryNearest(byte[])}. */
     public CompletableFuture<byte[]> queryNearest(byte[] query) {
-        return runtime.query(query, true, timeout);
+        return runtime.requests().query(query, true, timeout);
     }
 
     /**

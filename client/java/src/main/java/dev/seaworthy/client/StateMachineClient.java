@@ -70,7 +70,7 @@ public final class StateMachineClient implements AutoCloseable {
      * @throws IllegalArgumentException if the version or the timeout is not positive
      */
     public CompletableFuture<byte[]> execute(byte[] command, int version, Duration timeout) {
-        return runtime.execute(command, version, timeout);
+        return runtime.requests().execute(command, version, timeout);
     }
 
     /**
@@ -112,7 +112,7 @@ public final class StateMachineClient implements AutoCloseable {
      * @throws IllegalArgumentException if the timeout is not positive
      */
     public CompletableFuture<byte[]> query(byte[] query, Duration timeout) {
-        return runtime.query(query, false, timeout);
+        return runtime.requests().query(query, false, timeout);
     }
 
     /**
@@ -132,7 +132,7 @@ public final class StateMachineClient implements AutoCloseable {
      * @throws IllegalArgumentException if the timeout is not positive
      */
     public CompletableFuture<byte[]> queryNearest(byte[] query, Duration timeout) {
-        return runtime.query(query, true, timeout);
+        return runtime.requests().query(query, true, timeout);
     }
 
     /**

@@ -38,6 +38,11 @@ final class StatusTable {
         if (isNewCall && status.getCode() == Status.Code.UNIMPLEMENTED) {
             return new MemberReply.Refused(address + " runs a release without events and versions: upgrade it");
         }
+        return classifiedReplyTo(call, address, status, notExecuted);
+    }
+
+    /** The same for a service that has had all its methods in every release. */
+    static MemberReply classifiedReplyTo(MemberCall call, String address, Status status, boolean notExecuted) {
         return classify(status).replyTo(call, notExecuted, address + ": " + describe(status));
     }
 

@@ -39,4 +39,16 @@ public record DurableLimits(
             throw new IllegalArgumentException("every limit of a durable state machine must be positive");
         }
     }
+
+    /** A copy with another {@code runningQueriesMax}. */
+    public DurableLimits withRunningQueriesMax(int queries) {
+        return new DurableLimits(
+                batchCommandsMax,
+                batchBytesMax,
+                backlogEntriesMax,
+                waitingQueriesMax,
+                deltaRecordsMin,
+                queries,
+                stalledTimeoutsMax);
+    }
 }

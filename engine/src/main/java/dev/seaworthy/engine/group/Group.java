@@ -148,6 +148,14 @@ final class Group implements Transport {
     }
 
     void onStored(HostStorage.Stored found) {
+        if (stopped || found.restored() == null) {
+            scheduleOpening(found);
+        } else {
+            factory.prepare(id, () -> scheduleOpening(found));
+        }
+    }
+
+    private void scheduleOpening(HostStorage.Stored found) {
         if (!stopped) {
             stored = found;
             host.groups.markReady(this);

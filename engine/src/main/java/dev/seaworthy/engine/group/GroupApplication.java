@@ -14,6 +14,15 @@ public interface GroupApplication {
         default void retainOnly(List<ReplicaId> replicas) {}
 
         /**
+         * Does the part of opening that would block, on another thread.
+         *
+         * @param ready to be called once, on the host's thread. {@link #open} follows unless the replica has stopped
+         */
+        default void prepare(ReplicaId replica, Runnable ready) {
+            ready.run();
+        }
+
+        /**
          * Opens the application of a replica. If this throws, only that replica halts.
          *
          * @param tasks runs a task, and the replica after it; must be called on the host's thread

@@ -60,6 +60,16 @@ public final class GroupRequests {
         }
     }
 
+    /** Answers when this host's copy of the catalog has every change that was committed before this call. */
+    public void readCatalog(ReadOutcome.Listener listener) {
+        Group group = host.groups.get(GroupCatalog.GROUP_ID);
+        if (group.isRunning()) {
+            group.control().readBarrier(listener);
+        } else {
+            listener.onOutcome(new ReadOutcome.Failed(Reason.STOPPED, 0));
+        }
+    }
+
     /** Changes the hosts of the cluster, which are the members of the catalog. See {@link Replica#changeMembership}. */
     public void changeHosts(MembershipChange change, ProposalOutcome.Listener listener) {
         Group group = host.groups.get(GroupCatalog.GROUP_ID);

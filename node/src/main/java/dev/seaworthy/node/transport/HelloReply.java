@@ -21,7 +21,10 @@ enum HelloReply {
     FORMING(10, "it has no data yet, and is waiting for a new cluster to form; its log says for whom"),
     NOT_ADDED(11, "no member has the caller's address"),
     HAS_RUN(12, "the member with the caller's address has run before"),
-    UNDECIDED(13, "it cannot change the members now, usually because it reaches no leader"),
+    UNDECIDED(
+            13,
+            "it cannot change the members now: it reaches no leader or, as a host of many groups, waits for"
+                    + " 'seaworthy member add --group 0'"),
     UNKNOWN(255, "for a reason that this release does not know");
 
     private final int code;

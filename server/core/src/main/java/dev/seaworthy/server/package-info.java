@@ -17,6 +17,7 @@
  * </ul>
  *
  * <p>Start reading at {@link dev.seaworthy.server.ServerCore}, then {@code CallGate} and {@code Router}. Only
- * {@code ServerCore}, {@code api}, {@code port} and {@code watch} are for other modules.
+ * {@code ServerCore}, {@code api}, {@code port} and {@code watch} are for other modules. The package {@code group} is
+ * the counterpart for a host of many groups.
  */
 package dev.seaworthy.server;

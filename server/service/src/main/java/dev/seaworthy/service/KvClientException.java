@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.GroupTrailers;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import io.grpc.Status;
@@ -76,6 +77,7 @@ public final class KvClientException extends RuntimeException {
     private static boolean isAnswer(StatusRuntimeException failure) {
         Status status = failure.getStatus();
         return !UNREACHABLE.contains(status.getCode())
+                || GroupTrailers.nodeId(failure, GroupTrailers.NODE) != 0
                 || status.getDescription() != null && status.getDescription().startsWith("etcdserver: ");
     }
 

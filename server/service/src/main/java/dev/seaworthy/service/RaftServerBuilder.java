@@ -1,5 +1,8 @@
 package dev.seaworthy.service;
 
+import static dev.seaworthy.service.BuilderChecks.require;
+import static dev.seaworthy.service.BuilderChecks.requireLoopback;
+
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.CoreOptions;
@@ -28,7 +31,6 @@ import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ref.WeakReference;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,17 +101,7 @@ public final class RaftServerBuilder {
 
     /** The same as a map. */
     public RaftServerBuilder members(Map<Long, HostPort> addresses) {
-        addresses.forEach((id, address) -> {
-            require(id > 0, "node ids begin at 1, not at " + id);
-            require(
-                    address.port() != 0 || addresses.size() == 1,
-                    "the other members cannot reach node " + id
-                            + " at port 0: choose a port, or use EmbeddedCluster in a test");
-        });
-        require(
-                Set.copyOf(addresses.values()).size() == addresses.size(),
-                "each member needs an address of its own: " + addresses);
-        members = new TreeMap<>(addresses);
+        members = BuilderChecks.checkedMembers(addresses);
         return this;
     }
 
@@ -353,14 +345,6 @@ public final class RaftServerBuilder {
         }
     }
 
-    /** The listeners enforce this, too, but cannot name the options. */
-    private static void requireLoopback(HostPort address) {
-        InetSocketAddress resolved = new InetSocketAddress(address.host(), address.port());
-        require(
-                resolved.isUnresolved() || resolved.getAddress().isLoopbackAddress(),
-                address + " is not on the loopback interface: call tls(files), or plaintextOnAnyNetwork()");
-    }
-
     private static void claim(StateMachine machine) {
         synchronized (USED) {
             USED.removeIf(used -> used.refersTo(null));
@@ -423,11 +407,5 @@ public final class RaftServerBuilder {
 
     private HostPort bound(HostPort address) {
         return new HostPort(bindHost.orElse(address.host()), address.port());
-    }
-
-    private static void require(boolean condition, String message) {
-        if (!condition) {
-            throw new IllegalArgumentException(message);
-        }
     }
 }

@@ -12,5 +12,6 @@
  * with UNAVAILABLE, without the trailer.
  *
  * <p>Start reading at {@link dev.seaworthy.service.KvServer}, then {@link dev.seaworthy.service.call.UnaryCalls}.
+ * {@link dev.seaworthy.service.GroupServer} is the server for many groups, with a protocol of its own.
  */
 package dev.seaworthy.service;

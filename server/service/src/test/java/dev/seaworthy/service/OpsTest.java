@@ -238,6 +238,8 @@ class OpsTest {
         told.removeIf(name -> name.startsWith("jvm_") || name.startsWith("process_"));
         String page = Files.readString(Path.of(System.getProperty("seaworthy.home"), "docs/operators/metrics.md"));
         TreeSet<String> named = names("\\| `([a-z]\\w+)(?:\\{[\\w, ]+})?` \\| ", page);
+        // GroupServerTest checks those of a host of many groups.
+        named.removeIf(name -> name.startsWith("seaworthy_host_"));
         TreeSet<String> silent = new TreeSet<>(told);
         silent.removeAll(named);
         assertEquals(Set.of(), silent, "told, and not on the page");

@@ -11,12 +11,18 @@ import org.slf4j.LoggerFactory;
 final class DurableEvents implements DurableObserver {
     private static final Logger LOG = LoggerFactory.getLogger(DurableEvents.class);
 
-    private final long nodeId;
+    private final String subject;
+    private final String onHalt;
     private final DurableMeters meters;
     private final Complaints warnings = new Complaints(System::nanoTime, LOG::warn);
 
-    DurableEvents(long nodeId, DurableMeters meters) {
-        this.nodeId = nodeId;
+    /**
+     * @param subject names the replica in the log
+     * @param onHalt what a fatal failure means, and its remedy
+     */
+    DurableEvents(String subject, String onHalt, DurableMeters meters) {
+        this.subject = subject;
+        this.onHalt = onHalt;
         this.meters = meters;
     }
 
@@ -54,8 +60,8 @@ final class DurableEvents implements DurableObserver {
 
     private void log(String action, Manifest manifest) {
         LOG.info(
-                "node {} {} a checkpoint of {} bytes, up to entry {}",
-                nodeId,
+                "{} {} a checkpoint of {} bytes, up to entry {}",
+                subject,
                 action,
                 manifest.bytes(),
                 manifest.coveredIndex());
@@ -64,9 +70,9 @@ final class DurableEvents implements DurableObserver {
     @Override
     public void onFailure(String action, Throwable cause, boolean fatal) {
         meters.recordFailure();
-        String message = "node " + nodeId + ": the durable state machine failed while " + action;
+        String message = subject + ": the durable state machine failed while " + action;
         if (fatal) {
-            LOG.error("{}. The member halts: correct the code or the disk, and start it again", message, cause);
+            LOG.error("{}. {}", message, onHalt, cause);
         } else {
             // Clients can make queries fail at any rate.
             warnings.say(action + cause.getClass().getName(), message, line -> LOG.warn(line, cause));

@@ -55,8 +55,11 @@ public final class DurableRuntime implements AutoCloseable {
         this.nodeId = nodeId;
         this.replica = replica;
         files = new StateDirectory(data.resolve(StateDirectory.NAME));
-        DurablePorts ports =
-                new DurablePorts(factory, files, this::submit, new DurableEvents(nodeId, new DurableMeters(meters)));
+        DurableEvents events = new DurableEvents(
+                "node " + nodeId,
+                "The member halts: correct the code or the disk, and start it again",
+                new DurableMeters(meters));
+        DurablePorts ports = new DurablePorts(factory, files, this::submit, events);
         lock = DirectoryLock.acquire(data);
         try {
             application = DurableApplication.open(

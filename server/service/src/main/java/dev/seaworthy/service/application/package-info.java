@@ -1,5 +1,6 @@
 /**
  * Gives a user's state machine its threads, files and logs in production. Not part of the supported API. Start with
- * {@link dev.seaworthy.service.application.DurableRuntime}.
+ * {@link dev.seaworthy.service.application.DurableRuntime}, or with
+ * {@link dev.seaworthy.service.application.DurableGroups} for a host of many groups.
  */
 package dev.seaworthy.service.application;

@@ -1,5 +1,6 @@
 package dev.seaworthy.service.grpc;
 
+import dev.seaworthy.etcd.groups.GroupsGrpc;
 import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -11,8 +12,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Set;
+import java.util.function.Function;
 
-/** Answers calls to methods of etcd's services that are not implemented here with an explanation. */
+/** Answers calls to methods that are not implemented here with an explanation. */
 public final class UnimplementedMethods extends HandlerRegistry {
     private static final Set<String> SERVICES =
             Set.of("etcdserverpb.Auth", "etcdserverpb.Maintenance", "etcdserverpb.KV", "etcdserverpb.Cluster");
@@ -23,7 +25,15 @@ public final class UnimplementedMethods extends HandlerRegistry {
     private static final Status NO_STORE = Status.UNIMPLEMENTED.withDescription(
             "seaworthy: this RaftServer does not serve the key-value store: build it with keyValueStore");
 
-    private final Set<String> disabled;
+    private static final Status ONE_GROUP =
+            Status.UNIMPLEMENTED.withDescription("seaworthy: this member runs a single group, and is no GroupServer:"
+                    + " omit --group, or use StateMachineClient");
+    private static final Status MANY_GROUPS = Status.UNIMPLEMENTED.withDescription(
+            "seaworthy: this is a GroupServer, without a key-value store: use a command with --group (0 for the"
+                    + " hosts), or GroupClient");
+
+    /** The refusal for each service; null for one that gRPC itself reports as unknown. */
+    private final Function<String, Status> refusals;
 
     /** For a member that serves the store. */
     public UnimplementedMethods() {
@@ -32,14 +42,30 @@ public final class UnimplementedMethods extends HandlerRegistry {
 
     /** @param disabled the names of the store's services, if the member does not offer them */
     public UnimplementedMethods(Set<String> disabled) {
-        this.disabled = disabled;
+        this(service -> refusalOfMember(service, disabled));
+    }
+
+    private UnimplementedMethods(Function<String, Status> refusals) {
+        this.refusals = refusals;
+    }
+
+    /** For a host of many groups. */
+    public static UnimplementedMethods ofHost() {
+        return new UnimplementedMethods(service -> service.equals(GroupsGrpc.SERVICE_NAME) ? REFUSAL : MANY_GROUPS);
+    }
+
+    private static Status refusalOfMember(String service, Set<String> disabled) {
+        if (service.equals(GroupsGrpc.SERVICE_NAME)) {
+            return ONE_GROUP;
+        }
+        return disabled.contains(service) ? NO_STORE : SERVICES.contains(service) ? REFUSAL : null;
     }
 
     @Override
     public ServerMethodDefinition<?, ?> lookupMethod(String method, String authority) {
         String service = MethodDescriptor.extractFullServiceName(method);
-        if (service == null || !(SERVICES.contains(service) || disabled.contains(service))) {
-            // gRPC itself answers calls to unknown services.
+        Status refusal = service == null ? null : refusals.apply(service);
+        if (refusal == null) {
             return null;
         }
         // Matches any method, whatever it sends and however many messages.
@@ -50,7 +76,7 @@ public final class UnimplementedMethods extends HandlerRegistry {
                 .setResponseMarshaller(Bytes.AS_THEY_ARE)
                 .build();
         return ServerMethodDefinition.create(any, (call, headers) -> {
-            call.close(disabled.contains(service) ? NO_STORE : REFUSAL, new Metadata());
+            call.close(refusal, new Metadata());
             return new IgnoringListener();
         });
     }

@@ -2,30 +2,20 @@ package dev.seaworthy.service.ops;
 
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.node.NodeStatus;
-import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
-import io.prometheus.metrics.expositionformats.ExpositionFormats;
-import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Writes all metrics of a member. Thread-safe; takes as long as it takes to scan the data directory. */
 final class MetricsExporter {
-    private final ExpositionFormats formats = ExpositionFormats.init();
-    private final PrometheusRegistry process = new PrometheusRegistry();
+    private final MetricsWriter writer = new MetricsWriter();
     private final Meters meters;
     private final MonitoredMember subject;
 
     MetricsExporter(Meters meters, MonitoredMember subject) {
         this.meters = meters;
         this.subject = subject;
-        JvmMetrics.builder().register(process);
     }
 
     /**
@@ -35,16 +25,7 @@ final class MetricsExporter {
      * @param now the node's status, or null if the replica does not respond; its metrics are then omitted
      */
     OpsResponse page(String accept, NodeStatus now) {
-        List<MetricSnapshot> all = own(now);
-        process.scrape().forEach(all::add);
-        ExpositionFormatWriter writer = writerFor(accept);
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        try {
-            writer.write(body, new MetricSnapshots(all));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-        return new OpsResponse(OpsResponse.FINE, writer.getContentType(), body.toByteArray());
+        return writer.page(accept, own(now));
     }
 
     /** The metrics of the {@link #page} without those of the process and its JVM. */
@@ -56,19 +37,6 @@ final class MetricsExporter {
             all.addAll(NodeMetrics.of(now));
         }
         return all;
-    }
-
-    /**
-     * The best format that both sides know. Prometheus prefers protobuf if it collects native histograms, which need a
-     * library that this node does not have, and accepts text as well.
-     */
-    private ExpositionFormatWriter writerFor(String accept) {
-        ExpositionFormatWriter preferred = formats.findWriter(accept);
-        if (preferred.isAvailable()) {
-            return preferred;
-        }
-        ExpositionFormatWriter openMetrics = formats.getOpenMetricsTextFormatWriter();
-        return openMetrics.accepts(accept) ? openMetrics : formats.getPrometheusTextFormatWriter();
     }
 
     private List<MetricSnapshot> member(NodeStatus now) {

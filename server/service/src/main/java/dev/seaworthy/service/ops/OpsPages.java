@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
  * it counts as live during that time. Thread-safe.
  */
 public final class OpsPages implements PageProvider, AutoCloseable {
-    private static final int NOT_FOUND = 404;
+
     private static final String READY_CHECK = "/readyz/";
     private static final String CONTENTS =
             "there are /livez, /readyz (both with ?verbose), /health, /metrics and /version\n";
@@ -103,7 +103,7 @@ public final class OpsPages implements PageProvider, AutoCloseable {
                                 .contains("true"));
             case "/metrics" -> probes.status().thenApplyAsync(now -> exposition.page(accept, now), scrapes);
             case "/version" -> CompletableFuture.completedFuture(version);
-            default -> CompletableFuture.completedFuture(OpsResponse.text(NOT_FOUND, CONTENTS));
+            default -> CompletableFuture.completedFuture(OpsResponse.text(OpsResponse.NOT_FOUND, CONTENTS));
         };
     }
 

@@ -13,9 +13,10 @@ import java.util.List;
 public record OpsResponse(int status, String type, byte[] body) {
     static final int FINE = 200;
     static final int BAD = 400;
+    static final int NOT_FOUND = 404;
+    static final int UNAVAILABLE = 503;
 
     private static final String TEXT = "text/plain; charset=utf-8";
-    private static final int UNAVAILABLE = 503;
 
     static OpsResponse text(int status, String text) {
         return new OpsResponse(status, TEXT, text.getBytes(StandardCharsets.UTF_8));

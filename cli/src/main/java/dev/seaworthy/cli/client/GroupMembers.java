@@ -1,0 +1,170 @@
+package dev.seaworthy.cli.client;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.etcd.groups.AddHostRequest;
+import dev.seaworthy.etcd.groups.ChangeGroupResponse;
+import dev.seaworthy.etcd.groups.GroupMembersResponse;
+import dev.seaworthy.etcd.groups.GroupsGrpc;
+import dev.seaworthy.etcd.groups.HostRequest;
+import dev.seaworthy.etcd.groups.PlaceGroupRequest;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.KvClientException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * {@code seaworthy member --group}: the members of the catalog are the hosts of the cluster; those of any other group
+ * are changed by moving it. Each method returns the exit code.
+ */
+record GroupMembers(GroupOption group, ClientOptions options) {
+    private static final String ROW = "%6s %s%n";
+
+    int list() {
+        return run(this::members);
+    }
+
+    /**
+     * @param nodeId null if it was not given
+     * @param peer the same
+     */
+    int add(Long nodeId, HostPort peer, boolean learner) {
+        if (nodeId == null) {
+            throw new BadInputException("with --group, name the host to add: --host ID");
+        }
+        if (!isCatalog()) {
+            if (peer != null || learner) {
+                throw new BadInputException("--peer and --learner are for a new host: add it with --group 0 first");
+            }
+            return move(List.of(), List.of(nodeId));
+        }
+        if (peer == null) {
+            throw new BadInputException("name the address with which the new host asks to join: --peer HOST:PORT");
+        }
+        AddHostRequest request = AddHostRequest.newBuilder()
+                .setNode(nodeId)
+                .setPeerAddress(peer.toString())
+                .build();
+        return run(client -> {
+            GroupMembersResponse added = client.callMutating(GroupsGrpc.getAddHostMethod(), request);
+            return learner ? added : promoteAdded(client, nodeId);
+        });
+    }
+
+    private GroupMembersResponse promoteAdded(KvClient client, long nodeId) {
+        try {
+            return client.callMutating(GroupsGrpc.getPromoteHostMethod(), host(nodeId));
+        } catch (KvClientException e) {
+            options.err()
+                    .println("Node " + nodeId
+                            + " was added as a learner. Make it a voter with 'seaworthy member promote " + nodeId
+                            + " --group 0'.");
+            throw e;
+        }
+    }
+
+    int promote(long nodeId) {
+        if (!isCatalog()) {
+            throw new BadInputException("a new replica of a group becomes a voter by itself;"
+                    + " only the catalog, --group 0, has learners to promote");
+        }
+        return run(client -> client.callMutating(GroupsGrpc.getPromoteHostMethod(), host(nodeId)));
+    }
+
+    int remove(long nodeId) {
+        return isCatalog()
+                ? run(client -> client.callMutating(GroupsGrpc.getRemoveHostMethod(), host(nodeId)))
+                : move(List.of(nodeId), List.of());
+    }
+
+    int replace(long nodeId, long fresh) {
+        if (isCatalog()) {
+            throw new BadInputException("a host is replaced in two steps: use 'member remove' and 'member add'");
+        }
+        return move(List.of(nodeId), List.of(fresh));
+    }
+
+    private int move(List<Long> removed, List<Long> added) {
+        return run(client -> {
+            List<GroupMembersResponse.Member> current = members(client).getMembersList();
+            List<Long> hosts = current.stream()
+                    .filter(it -> it.getRole() == GroupMembersResponse.Role.VOTER)
+                    .map(GroupMembersResponse.Member::getNode)
+                    .collect(Collectors.toCollection(ArrayList::new));
+            String hint = " of group " + group.id() + "; see 'seaworthy member list --group " + group.id() + "'";
+            boolean removesLost = current.stream()
+                    .anyMatch(it -> it.getRole() == GroupMembersResponse.Role.LOST && removed.contains(it.getNode()));
+            if (!hosts.containsAll(removed) && !removesLost) {
+                throw new BadInputException("node " + removed.get(0) + " is not a member" + hint);
+            }
+            hosts.removeAll(removed);
+            if (!Collections.disjoint(hosts, added)) {
+                throw new BadInputException("node " + added.get(0) + " is already a member" + hint);
+            }
+            hosts.addAll(added);
+            if (hosts.isEmpty()) {
+                throw new BadInputException("group " + group.id() + " needs a member: add another one, or delete it");
+            }
+            ChangeGroupResponse unused = client.callMutating(
+                    GroupsGrpc.getMoveMethod(),
+                    PlaceGroupRequest.newBuilder()
+                            .setGroup(group.id())
+                            .addAllHosts(hosts)
+                            .build());
+            return members(client);
+        });
+    }
+
+    private boolean isCatalog() {
+        return group.id() == GroupOption.CATALOG;
+    }
+
+    private static HostRequest host(long nodeId) {
+        return HostRequest.newBuilder().setNode(nodeId).build();
+    }
+
+    private GroupMembersResponse members(KvClient client) {
+        return client.callIdempotent(GroupsGrpc.getMembersMethod(), group.request());
+    }
+
+    private int run(Function<KvClient, GroupMembersResponse> call) {
+        return options.run(client -> {
+            print(call.apply(client));
+            return ExitCode.CLEAN;
+        });
+    }
+
+    private void print(GroupMembersResponse members) {
+        PrintWriter out = options.out();
+        if (options.json()) {
+            ObjectNode json = Json.object().put("group", group.id()).put("moving", members.getMoving());
+            ArrayNode all = json.putArray("members");
+            members.getMembersList()
+                    .forEach(it -> all.addObject()
+                            .put("node", it.getNode())
+                            .put("disk", it.getDisk())
+                            .put("role", role(it)));
+            Json.print(out, json);
+            return;
+        }
+        out.printf(Locale.ROOT, ROW, "node", "role");
+        members.getMembersList().forEach(it -> out.printf(Locale.ROOT, ROW, it.getNode(), role(it)));
+        if (members.getMoving()) {
+            out.println("The group is moving: new members vote when they have caught up.");
+        }
+    }
+
+    private static String role(GroupMembersResponse.Member member) {
+        return member.getRole().name().toLowerCase(Locale.ROOT);
+    }
+}

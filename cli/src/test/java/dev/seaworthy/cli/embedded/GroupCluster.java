@@ -1,0 +1,163 @@
+package dev.seaworthy.cli.embedded;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.cli.node.Nodes;
+import dev.seaworthy.client.ConnectOptions;
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.engine.group.HostOptions;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.GroupServer;
+import dev.seaworthy.service.GroupServerBuilder;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/** {@link GroupServer}s in this process, on real disks and sockets, and a client for them. */
+final class GroupCluster implements AutoCloseable {
+    static final List<Long> ALL = List.of(1L, 2L, 3L);
+
+    /** Leaders stay where a test has put them. */
+    static final HostOptions OPTIONS = HostOptions.DEFAULT.withBalancesLeaders(false);
+
+    private static final int HOSTS_MAX = 4;
+
+    final GroupClient client;
+
+    private final Path home;
+    private final int size;
+    private final BiConsumer<Long, GroupServerBuilder> configure;
+    private final List<String> addresses = Nodes.freeAddresses(2 * HOSTS_MAX);
+    private final Map<Long, GroupServer> running = new ConcurrentSkipListMap<>();
+
+    /** @param configure called with the node id before every start */
+    GroupCluster(Path home, int size, BiConsumer<Long, GroupServerBuilder> configure) throws IOException {
+        this.home = home;
+        this.size = size;
+        this.configure = configure;
+        LongStream.rangeClosed(1, size)
+                .mapToObj(id -> start(builder(id)))
+                .toList()
+                .forEach(CompletableFuture::join);
+        client = new GroupClient(
+                ConnectOptions.of(addresses.subList(0, HOSTS_MAX).toArray(String[]::new))
+                        .withTimeout(Duration.ofSeconds(60)));
+    }
+
+    GroupServerBuilder builder(long nodeId) {
+        Map<Long, HostPort> hosts = new TreeMap<>();
+        LongStream.rangeClosed(1, Math.max(size, nodeId)).forEach(id -> hosts.put(id, HostPort.parse(peerAddress(id))));
+        GroupServerBuilder builder = GroupServer.builder()
+                .directory(directory(nodeId))
+                .nodeId(nodeId)
+                .hosts(hosts)
+                .clientAddress(clientAddress(nodeId))
+                .options(OPTIONS);
+        configure.accept(nodeId, builder);
+        return builder;
+    }
+
+    /** Starts a server on a thread of its own, because that may wait for the others. */
+    CompletableFuture<GroupServer> start(GroupServerBuilder builder) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        GroupServer server = builder.start();
+                        running.put(server.nodeId(), server);
+                        return server;
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                task -> new Thread(task).start());
+    }
+
+    void restart(long nodeId) {
+        stop(nodeId);
+        start(builder(nodeId)).join();
+    }
+
+    void stop(long nodeId) {
+        Optional.ofNullable(running.remove(nodeId)).ifPresent(GroupServer::close);
+    }
+
+    GroupServer server(long nodeId) {
+        return running.get(nodeId);
+    }
+
+    Path directory(long nodeId) {
+        return home.resolve("host-" + nodeId);
+    }
+
+    String clientAddress(long nodeId) {
+        return addresses.get((int) nodeId - 1);
+    }
+
+    String peerAddress(long nodeId) {
+        return addresses.get(HOSTS_MAX + (int) nodeId - 1);
+    }
+
+    /** The client addresses of the running hosts, for the command. */
+    String endpoints() {
+        return running.keySet().stream().map(this::clientAddress).collect(Collectors.joining(","));
+    }
+
+    long execute(long groupId, String command) {
+        return CounterLogic.number(
+                client.group(groupId).execute(CounterLogic.bytes(command)).join());
+    }
+
+    long read(long groupId) {
+        return CounterLogic.number(client.group(groupId).query(new byte[0]).join());
+    }
+
+    void move(long groupId, List<Long> hosts) throws InterruptedException {
+        client.moveGroup(groupId, hosts).join();
+        awaitPlaced(groupId);
+    }
+
+    void awaitPlaced(long groupId) throws InterruptedException {
+        CounterLogic.await(() -> !client.groups(groupId - 1, 1).join().get(0).moving());
+    }
+
+    /** How many calls have had this outcome, at all running hosts. */
+    long requests(String outcome) {
+        return (long) running.values().stream()
+                .flatMap(server -> server.metrics().collect().stream())
+                .filter(it -> it.getMetadata().getName().equals("seaworthy_host_requests"))
+                .flatMap(it -> ((CounterSnapshot) it).getDataPoints().stream())
+                .filter(it -> outcome.equals(it.getLabels().get("outcome")))
+                .mapToDouble(CounterSnapshot.CounterDataPointSnapshot::getValue)
+                .sum();
+    }
+
+    static void assertFails(StateMachineException.Kind kind, String text, CompletableFuture<?> request) {
+        StateMachineException failure = assertInstanceOf(
+                StateMachineException.class,
+                assertThrows(CompletionException.class, request::join).getCause());
+        assertEquals(kind, failure.kind(), failure.getMessage());
+        assertTrue(failure.getMessage().contains(text), failure.getMessage());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        List.copyOf(running.keySet()).forEach(this::stop);
+    }
+}

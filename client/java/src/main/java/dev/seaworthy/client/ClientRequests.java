@@ -1,0 +1,109 @@
+package dev.seaworthy.client;
+
+import com.google.protobuf.Message;
+import dev.seaworthy.retry.ClientEffect;
+import dev.seaworthy.retry.RequestOutcome;
+import dev.seaworthy.retry.RetryPolicy;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+
+/** Begins the requests of a public client, and completes their futures on its pool for callbacks. Thread-safe. */
+final class ClientRequests {
+    /** How much pending requests may occupy. */
+    static final int PENDING_BYTES_MAX = 64 << 20;
+
+    /** What a request counts as at least, which bounds their number, too. */
+    private static final int COUNTED_BYTES_MIN = 4 << 10;
+
+    /** Admits requests to a loop, within a bound on their memory. Thread-safe. */
+    interface Admission {
+        /** Returns the loop for a request that takes so many bytes; empty if too many requests are pending. */
+        Optional<ClientLoop> acquire(int bytes);
+
+        /** The request has ended. */
+        void release(int bytes);
+    }
+
+    private final Admission admission;
+    private final Executor callbacks;
+    private final Function<RequestOutcome.Failure, Exception> toException;
+
+    ClientRequests(Admission admission, Executor callbacks, Function<RequestOutcome.Failure, Exception> toException) {
+        this.admission = admission;
+        this.callbacks = callbacks;
+        this.toException = toException;
+    }
+
+    CompletableFuture<byte[]> execute(byte[] command, int version, Duration timeout) {
+        if (version < 1) {
+            throw new IllegalArgumentException("the version of a command is at least 1, not " + version);
+        }
+        byte[] copy = command.clone();
+        return submitToStateMachine(
+                copy.length, timeout, (core, now, deadline) -> core.execute(now, copy, version, deadline));
+    }
+
+    CompletableFuture<byte[]> query(byte[] query, boolean stale, Duration timeout) {
+        byte[] copy = query.clone();
+        return submitToStateMachine(
+                copy.length, timeout, (core, now, deadline) -> core.query(now, copy, stale, deadline));
+    }
+
+    private CompletableFuture<byte[]> submitToStateMachine(int bytes, Duration timeout, ClientLoop.Submission request) {
+        ConnectOptions.requirePositive(timeout);
+        if (bytes > StateMachineClient.REQUEST_BYTES_MAX) {
+            String reason = "a request has at most " + StateMachineClient.REQUEST_BYTES_MAX + " bytes, not " + bytes;
+            return CompletableFuture.failedFuture(toException.apply(new RequestOutcome.Refused(reason)));
+        }
+        return submit(bytes, timeout, request, done -> ((RequestOutcome.Done) done).result());
+    }
+
+    /** Calls a unary method, and decodes its response on the pool for callbacks. */
+    @SuppressWarnings("unchecked") // the value of the outcome is the method's response
+    <Q extends Message, R, T> CompletableFuture<T> call(
+            MethodDescriptor<Q, R> method, Q request, RetryPolicy policy, Duration timeout, Function<R, T> decode) {
+        Rpc<Q, R> rpc = Rpc.unary(method, request);
+        return submit(
+                request.getSerializedSize(),
+                timeout,
+                (core, now, deadline) -> core.call(now, rpc, policy, deadline),
+                returned -> decode.apply((R) ((RequestOutcome.Returned) returned).value()));
+    }
+
+    private <T> CompletableFuture<T> submit(
+            int bytes, Duration timeout, ClientLoop.Submission request, Function<RequestOutcome, T> decode) {
+        int counted = Math.min(Math.max(bytes, COUNTED_BYTES_MIN), PENDING_BYTES_MAX);
+        Optional<ClientLoop> loop = admission.acquire(counted);
+        if (loop.isEmpty()) {
+            String reason = "too many requests are pending in this client: wait for answers";
+            return CompletableFuture.failedFuture(toException.apply(new RequestOutcome.Unavailable(reason)));
+        }
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        loop.get().submit(request, timeout, news -> {
+            admission.release(counted);
+            RequestOutcome outcome = ((ClientEffect.Complete) news).outcome();
+            runCallback(() -> {
+                if (outcome instanceof RequestOutcome.Failure failure) {
+                    answer.completeExceptionally(toException.apply(failure));
+                } else {
+                    answer.complete(decode.apply(outcome));
+                }
+            });
+        });
+        return answer;
+    }
+
+    private void runCallback(Runnable callback) {
+        try {
+            callbacks.execute(callback);
+        } catch (RejectedExecutionException closed) {
+            // Only the refusal of a request after close() gets here, on the thread that made it.
+            callback.run();
+        }
+    }
+}

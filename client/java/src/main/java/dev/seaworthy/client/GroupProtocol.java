@@ -1,0 +1,91 @@
+package dev.seaworthy.client;
+
+import dev.seaworthy.etcd.groups.GroupCloseRequest;
+import dev.seaworthy.etcd.groups.GroupExecuteRequest;
+import dev.seaworthy.etcd.groups.GroupQueryRequest;
+import dev.seaworthy.etcd.groups.GroupQueryResponse;
+import dev.seaworthy.etcd.groups.GroupRequest;
+import dev.seaworthy.etcd.groups.GroupsGrpc;
+import dev.seaworthy.etcd.groups.HostStatusRequest;
+import dev.seaworthy.etcd.groups.HostStatusResponse;
+import dev.seaworthy.retry.MemberCall;
+import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.SessionId;
+import io.grpc.Status;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/** The service {@code Groups}, for one group. */
+record GroupProtocol(long groupId) implements MemberProtocol {
+    /** The codes with which a host says that every other one would refuse the call, too. */
+    private static final Set<Status.Code> FINAL = Set.of(Status.Code.NOT_FOUND, Status.Code.FAILED_PRECONDITION);
+
+    @Override
+    public CompletableFuture<Response> send(MemberChannel member, MemberCall call) {
+        BiFunction<Throwable, Boolean, Response> failed =
+                (failure, notExecuted) -> onFailure(member, call, failure, notExecuted);
+        if (call instanceof MemberCall.Execute execute) {
+            GroupExecuteRequest request = GroupExecuteRequest.newBuilder()
+                    .setGroup(groupId)
+                    .setRequest(SessionMessages.encode(execute))
+                    .setVersion(execute.version())
+                    .build();
+            return member.attempt(
+                    GroupsGrpc.getExecuteMethod(),
+                    request,
+                    response -> SessionMessages.decode(member, response),
+                    failed);
+        }
+        if (call instanceof MemberCall.Query query) {
+            GroupQueryRequest request = GroupQueryRequest.newBuilder()
+                    .setGroup(groupId)
+                    .setRequest(SessionMessages.encode(query))
+                    .build();
+            return member.attempt(GroupsGrpc.getQueryMethod(), request, response -> decode(member, response), failed);
+        }
+        return member.attempt(
+                GroupsGrpc.getOpenMethod(),
+                GroupRequest.newBuilder().setGroup(groupId).build(),
+                response -> SessionMessages.decode(member, response),
+                failed);
+    }
+
+    private static Response decode(MemberChannel member, GroupQueryResponse response) {
+        member.setNodeId(response.getNode());
+        return new Response(new MemberReply.Answered(response.getResult().toByteArray()), response.getLeader());
+    }
+
+    private static Response onFailure(MemberChannel member, MemberCall call, Throwable failure, boolean notExecuted) {
+        Status status = Status.fromThrowable(failure);
+        long nodeId = GroupTrailers.nodeId(failure, GroupTrailers.NODE);
+        if (nodeId != 0) {
+            member.setNodeId(nodeId);
+        }
+        MemberReply reply = FINAL.contains(status.getCode())
+                ? new MemberReply.Refused(member.address() + ": " + status.getDescription())
+                : StatusTable.classifiedReplyTo(call, member.address(), status, notExecuted);
+        return new Response(reply, GroupTrailers.nodeId(failure, GroupTrailers.LEADER));
+    }
+
+    @Override
+    public CompletableFuture<Void> closeSession(MemberChannel member, SessionId session) {
+        return member.sendBriefly(
+                GroupsGrpc.getCloseMethod(),
+                GroupCloseRequest.newBuilder()
+                        .setGroup(groupId)
+                        .setRequest(SessionMessages.close(session))
+                        .build());
+    }
+
+    @Override
+    public void identify(MemberChannel member) {
+        // Every answer identifies its host, and the status takes time for each of its groups.
+        if (member.nodeId() == 0) {
+            member.identify(
+                    GroupsGrpc.getHostStatusMethod(),
+                    HostStatusRequest.getDefaultInstance(),
+                    HostStatusResponse::getNode);
+        }
+    }
+}

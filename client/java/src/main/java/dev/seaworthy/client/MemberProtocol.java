@@ -1,0 +1,25 @@
+package dev.seaworthy.client;
+
+import dev.seaworthy.retry.MemberCall;
+import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.SessionId;
+import java.util.concurrent.CompletableFuture;
+
+/** The gRPC service that carries the commands and queries of a {@link ClientLoop}. No future fails. */
+interface MemberProtocol {
+    /**
+     * How an attempt has ended.
+     *
+     * @param leaderId the node that the member has named as the one to ask; 0 if none
+     */
+    record Response(MemberReply reply, long leaderId) {}
+
+    /** Sends a call that is not a call of the store. */
+    CompletableFuture<Response> send(MemberChannel member, MemberCall call);
+
+    /** Ends a session, with a short timeout. If that fails, the session expires by itself. */
+    CompletableFuture<Void> closeSession(MemberChannel member, SessionId session);
+
+    /** Finds out {@link MemberChannel#nodeId} in the background, if the member answers. */
+    void identify(MemberChannel member);
+}

@@ -1,0 +1,76 @@
+package com.example;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.seaworthy.client.ConnectOptions;
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.RemoteGroup;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.LongStream;
+
+/** The client of the service: routes each key to its shard. Shard N is group N. */
+public final class ShardedCounters {
+    /** Fixed for the life of the data. Choose more shards than hosts, and scale by moving shards. */
+    static final int SHARDS = 16;
+
+    private final GroupClient client;
+
+    public ShardedCounters(GroupClient client) {
+        this.client = client;
+    }
+
+    /** Creates the shards that do not exist yet, each on three hosts. */
+    public void createShards() {
+        List<Long> hosts = client.hosts().join().stream().map(GroupClient.HostInfo::nodeId).toList();
+        List<Long> existing = client.groups(0, SHARDS).join().stream().map(GroupClient.GroupInfo::groupId).toList();
+        for (long shard = 1; shard <= SHARDS; shard++) {
+            List<Long> replicas = LongStream.range(shard, shard + Math.min(3, hosts.size()))
+                    .mapToObj(i -> hosts.get((int) (i % hosts.size())))
+                    .toList();
+            if (!existing.contains(shard)) {
+                client.createGroup(shard, replicas).join();
+            }
+        }
+    }
+
+    /** Adds 1, exactly once if the future succeeds, and yields the new value. */
+    public CompletableFuture<Long> increment(String key) {
+        return shardOf(key).execute(key.getBytes(UTF_8)).thenApply(ShardedCounters::number);
+    }
+
+    /** Reads linearizably. */
+    public CompletableFuture<Long> get(String key) {
+        return shardOf(key).query(key.getBytes(UTF_8)).thenApply(ShardedCounters::number);
+    }
+
+    RemoteGroup shardOf(String key) {
+        return client.group(1 + Math.floorMod(key.hashCode(), SHARDS));
+    }
+
+    private static long number(byte[] answer) {
+        return Long.parseLong(new String(answer, UTF_8));
+    }
+
+    public static void main(String[] args) {
+        String verb = args.length < 2 ? "" : args[1];
+        if (!(args.length == 2 && verb.equals("init") || args.length == 3 && verb.matches("increment|get"))) {
+            System.err.println("usage: ShardedCounters HOST:PORT,... init | increment KEY | get KEY");
+            System.exit(2);
+        }
+        ConnectOptions options = ConnectOptions.of(args[0].split(",")).withTimeout(Duration.ofSeconds(60));
+        try (GroupClient client = new GroupClient(options)) {
+            ShardedCounters counters = new ShardedCounters(client);
+            switch (verb) {
+                case "init" -> counters.createShards();
+                case "increment" -> System.out.println(counters.increment(args[2]).join());
+                default -> System.out.println(counters.get(args[2]).join());
+            }
+        } catch (CompletionException e) {
+            System.err.println(e.getCause().getMessage());
+            System.exit(1);
+        }
+    }
+}

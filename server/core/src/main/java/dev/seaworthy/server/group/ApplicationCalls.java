@@ -1,0 +1,82 @@
+package dev.seaworthy.server.group;
+
+import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.application.HostedApplication;
+import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.engine.session.SessionCommand;
+import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.ApplicationRequest.Submitted;
+import java.util.function.Consumer;
+
+/** Serves the commands and queries of the groups' applications. See {@link GroupServerCore} for the thread rule. */
+public final class ApplicationCalls {
+    private final GroupHost host;
+    private final long clusterId;
+    private final RunningApplications running;
+    private final CatalogReads catalog;
+
+    ApplicationCalls(GroupHost host, long clusterId, RunningApplications running, CatalogReads catalog) {
+        this.host = host;
+        this.clusterId = clusterId;
+        this.running = running;
+        this.catalog = catalog;
+    }
+
+    /** Executes a command of a session, if this host leads the group. The reply names no leader. */
+    public void submit(long groupId, ApplicationRequest.Submit request, Consumer<GroupReply<Submitted>> done) {
+        catalog.whenFound(groupId, done, () -> {
+            HostedApplication application = running.of(groupId);
+            if (!(request.command() instanceof SessionCommand.Open) && request.clusterId() != clusterId) {
+                // Another cluster at these addresses may have a session with the same number.
+                done.accept(new GroupReply.Done<>(new Submitted(null, 0)));
+            } else if (application != null
+                    && request.version() > application.view().version()) {
+                done.accept(versionRefusal(groupId, request.version(), application));
+            } else {
+                propose(groupId, request, done);
+            }
+        });
+    }
+
+    private void propose(long groupId, ApplicationRequest.Submit request, Consumer<GroupReply<Submitted>> done) {
+        byte[] command = new ApplicationCommand.Submit(
+                        request.version(), request.command().encode())
+                .encode();
+        host.requests()
+                .propose(
+                        groupId,
+                        command,
+                        outcome -> done.accept(GroupReply.of(
+                                groupId, outcome, result -> new Submitted(SessionReply.decode(result), 0))));
+    }
+
+    /** A group begins at version 1, and its leader raises that when all replicas support more. */
+    private GroupReply<Submitted> versionRefusal(long groupId, int version, HostedApplication application) {
+        String message =
+                "group " + groupId + " runs version " + application.view().version() + " of the state machine, not "
+                        + version + ": upgrade all its hosts first";
+        return version > application.supportedVersion()
+                ? new GroupReply.Failed<>(GroupReply.Failure.REFUSED, message)
+                : new GroupReply.Failed<>(
+                        GroupReply.Failure.UNAVAILABLE,
+                        message,
+                        host.status(groupId).replica().leaderId());
+    }
+
+    /** Queries this host's replica. */
+    public void query(long groupId, ApplicationRequest.Query request, Consumer<GroupReply<byte[]>> done) {
+        ReadOutcome.Listener listener = outcome -> done.accept(
+                outcome instanceof ReadOutcome.Failed failed
+                        ? GroupReply.refusal(groupId, failed.reason(), failed.leaderId())
+                        : new GroupReply.Done<>(((ReadOutcome.Answered) outcome).result()));
+        catalog.whenFound(groupId, done, () -> {
+            if (request.serializable()) {
+                host.requests().readAt(groupId, request.query(), 0, listener);
+            } else {
+                host.requests().read(groupId, request.query(), listener);
+            }
+        });
+    }
+}

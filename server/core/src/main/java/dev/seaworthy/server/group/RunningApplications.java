@@ -1,0 +1,29 @@
+package dev.seaworthy.server.group;
+
+import dev.seaworthy.engine.application.ApplicationGroup;
+import dev.seaworthy.engine.application.HostedApplication;
+import dev.seaworthy.engine.group.GroupApplication;
+import java.util.TreeMap;
+
+/** The applications of a host's running replicas, by group. Used on the host's thread. */
+public final class RunningApplications {
+    private final TreeMap<Long, HostedApplication> byGroup = new TreeMap<>();
+
+    /**
+     * Registers an application until the host closes the result.
+     *
+     * @param onClose called then; must not block
+     */
+    public GroupApplication add(long groupId, HostedApplication application, Runnable onClose) {
+        byGroup.put(groupId, application);
+        return new ApplicationGroup(application, () -> {
+            byGroup.remove(groupId, application);
+            onClose.run();
+        });
+    }
+
+    /** Null if the host runs no replica of the group. */
+    HostedApplication of(long groupId) {
+        return byGroup.get(groupId);
+    }
+}

@@ -1,0 +1,274 @@
+package dev.seaworthy.service;
+
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.group.GroupApplication;
+import dev.seaworthy.engine.group.GroupStatus;
+import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.etcd.groups.GroupsGrpc;
+import dev.seaworthy.node.NodeHalt;
+import dev.seaworthy.node.RaftHost;
+import dev.seaworthy.node.RaftHostBuilder;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.group.GroupServerCore;
+import dev.seaworthy.server.group.RunningApplications;
+import dev.seaworthy.service.application.DurableGroups;
+import dev.seaworthy.service.group.GroupsService;
+import dev.seaworthy.service.group.HostCalls;
+import dev.seaworthy.service.group.HostEventForwarder;
+import dev.seaworthy.service.grpc.MalformedRequestHandler;
+import dev.seaworthy.service.grpc.UnimplementedMethods;
+import dev.seaworthy.service.http.HttpGateway;
+import dev.seaworthy.service.net.ClientCertificates;
+import dev.seaworthy.service.net.ClientTls;
+import dev.seaworthy.service.net.GrpcEndpoints;
+import dev.seaworthy.service.net.TlsRestrictions;
+import dev.seaworthy.service.ops.HostMetrics;
+import dev.seaworthy.service.ops.HostPages;
+import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.storage.StoreIdentity;
+import io.grpc.Server;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One host of a cluster that runs your state machines in many Raft groups: a {@link RaftHost}, with one port at which a
+ * {@link GroupClient} reaches all of them, exactly once. Start it with {@link #builder}.
+ *
+ * <p>A replica whose state machine throws halts alone. If the disk fails, the whole host halts and closes itself.
+ *
+ * <p>Thread-safe.
+ */
+public final class GroupServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupServer.class);
+
+    /**
+     * As many as a client lets be pending. With fewer, the calls of one slow group could make those of all others wait
+     * in the client.
+     */
+    private static final int CALLS_PER_CONNECTION_MAX = 16_384;
+
+    private static final long DRAIN_MILLIS = 1_000;
+
+    private final ServerThreads threads;
+    private final Meters meters = new Meters();
+    private final RunningApplications running = new RunningApplications();
+    private final ClientListeners listeners = new ClientListeners();
+    private final HostEventForwarder events;
+    private final RaftHost host;
+    private final HostPages pages;
+    private final HostPort clientAddress;
+
+    /** Closes everything opened so far, the newest first. Guarded by this object's lock once the server runs. */
+    private final Deque<Runnable> ends = new ArrayDeque<>();
+
+    /** Returns a builder, which configures and starts a server. */
+    public static GroupServerBuilder builder() {
+        return new GroupServerBuilder();
+    }
+
+    GroupServer(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
+        threads = new ServerThreads(wanted.nodeId);
+        ends.push(threads::shutdown);
+        try {
+            Optional<ClientTls> tls = loadTls(wanted);
+            HostMetrics metrics = new HostMetrics(
+                    meters, () -> tls.map(it -> it.expiry().getEpochSecond()).orElse(0L));
+            events = new HostEventForwarder(wanted.nodeId, wanted.listener, metrics);
+            ends.push(events::close);
+            host = startHost(wanted, identity);
+            ends.push(host::stopNow);
+            pages = new HostPages(host, metrics);
+            ends.push(pages::close);
+            if (wanted.metricsAddress.isPresent()) {
+                pages.listen(wanted.metricsAddress.get(), tls.map(ClientTls::http), meters.refusedConnections());
+            }
+            ends.push(listeners::shutdownNow);
+            listen(wanted, tls, newCalls(wanted, identity.clusterId(), metrics));
+        } catch (IOException | RuntimeException | Error e) {
+            shutDown();
+            throw e;
+        }
+        clientAddress = listeners.addresses().get(0);
+        LOG.info("host {} serves clients at {}", nodeId(), clientAddress);
+        CompletableFuture<Void> unused =
+                events.halt().thenRun(() -> new Thread(this::close, "seaworthy-halt-" + nodeId()).start());
+    }
+
+    private Optional<ClientTls> loadTls(GroupServerBuilder wanted) throws IOException {
+        return wanted.tls.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ClientTls.load(
+                        wanted.tls.get(),
+                        wanted.nodeId,
+                        ClientCertificates.REQUIRED_WITHOUT_USER,
+                        TlsRestrictions.NONE,
+                        threads.files()));
+    }
+
+    private RaftHost startHost(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
+        HostPort own = wanted.hosts.get(wanted.nodeId);
+        RaftHostBuilder builder = RaftHost.builder()
+                .directory(wanted.directory)
+                .identity(identity.clusterId(), identity.member())
+                .applications(thread -> applications(wanted, thread))
+                .options(wanted.options)
+                .listen(wanted.bound(own))
+                .advertised(own.port() == 0 ? null : own)
+                .addresses(wanted.hosts)
+                .listener(events)
+                // Callbacks run on a thread that writes responses: this saves thread switches and batches the writes.
+                .callbacks(threads.clients().next());
+        if (wanted.plaintextAnywhere) {
+            builder.plaintextOnAnyNetwork();
+        }
+        wanted.tls.ifPresent(builder::tls);
+        return builder.start();
+    }
+
+    private GroupApplication.Factory applications(GroupServerBuilder wanted, Executor thread) {
+        if (wanted.durable != null) {
+            return new DurableGroups(
+                    new DurableGroups.Host(wanted.nodeId, wanted.directory, thread, running, meters), wanted.durable);
+        }
+        LongFunction<? extends StateMachine> factory = wanted.inMemory;
+        return (replica, tasks) -> {
+            StateMachine machine = Objects.requireNonNull(
+                    factory.apply(replica.groupId()), "the factory of state machines has returned null");
+            return running.add(
+                    replica.groupId(), new ApplicationStateMachine(machine, ApplicationLimits.DEFAULT), () -> {});
+        };
+    }
+
+    private HostCalls newCalls(GroupServerBuilder wanted, long clusterId, HostMetrics metrics) {
+        // Used only on the host's thread.
+        Map<Long, HostPort> addresses = new TreeMap<>(wanted.hosts);
+        BiConsumer<Long, String> addressBook = (nodeId, address) -> {
+            addresses.put(nodeId, HostPort.parse(address));
+            host.addresses(Map.copyOf(addresses));
+        };
+        return new HostCalls(
+                host,
+                clusterId,
+                it -> new GroupServerCore(it, clusterId, running, addressBook),
+                wanted.options.memoryPartBytes(),
+                metrics);
+    }
+
+    private void listen(GroupServerBuilder wanted, Optional<ClientTls> tls, HostCalls calls) throws IOException {
+        HostPort address = wanted.bound(wanted.clientAddress);
+        HttpGateway http = new HttpGateway(pages, List.of(), List.of());
+        Server server = GrpcEndpoints.listen(
+                        address, tls, wanted.plaintextAnywhere, threads.clients(), meters.refusedConnections(), http)
+                .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
+                .fallbackHandlerRegistry(UnimplementedMethods.ofHost())
+                .intercept(meters.calls(List.of(GroupsGrpc.getServiceDescriptor())))
+                .addService(new MalformedRequestHandler().refusedBy(new GroupsService(calls)))
+                .build();
+        listeners.start(server, address);
+    }
+
+    /** This host's node id. */
+    public long nodeId() {
+        return host.self().nodeId();
+    }
+
+    /** Where this host listens for the other hosts. */
+    public HostPort peerAddress() {
+        return host.listening();
+    }
+
+    /** Where this host listens for clients, with the actual port. */
+    public HostPort clientAddress() {
+        return clientAddress;
+    }
+
+    /** The {@link GroupServerBuilder#metricsAddress}, with the actual port; empty if there is none. */
+    public Optional<HostPort> metricsAddress() {
+        return pages.listenAddress();
+    }
+
+    /** This host's metrics, without those of the JVM, for your Prometheus registry; one host per registry. */
+    public MultiCollector metrics() {
+        return pages.collector();
+    }
+
+    /** The leader of a group as far as this host's replica knows; 0 if it knows none, or there is no such replica. */
+    public long leaderId(long groupId) {
+        return host.group(groupId).leaderId();
+    }
+
+    /**
+     * The state of this host. The future fails with {@link IllegalStateException} if the host has stopped or is
+     * overloaded. Its callbacks run on the JVM's common pool.
+     */
+    public CompletableFuture<HostStatus> status() {
+        return offNetworkThread(host.status());
+    }
+
+    /** What this host knows about a group. Otherwise like {@link #status()}. */
+    public CompletableFuture<GroupStatus> status(long groupId) {
+        return offNetworkThread(host.group(groupId).status());
+    }
+
+    private static <T> CompletableFuture<T> offNetworkThread(CompletableFuture<T> future) {
+        return future.whenCompleteAsync((value, failure) -> {});
+    }
+
+    /**
+     * Blocks until the host has halted, because its disk has failed, and has closed itself. An orderly {@link #close}
+     * is not a halt.
+     *
+     * @throws InterruptedException if the calling thread is interrupted while it waits
+     */
+    public NodeHalt awaitHalt() throws InterruptedException {
+        try {
+            NodeHalt halt = events.halt().get();
+            close();
+            return halt;
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /**
+     * Lets pending requests finish, transfers the leaderships, closes the databases and releases the directory. May be
+     * repeated, and called by the listener, but not by a state machine.
+     */
+    @Override
+    public synchronized void close() {
+        // The port stays open meanwhile, so that clients get exact outcomes.
+        host.close();
+        listeners.shutdown();
+        try {
+            if (!listeners.awaitTermination(DRAIN_MILLIS)) {
+                LOG.info("host {} stops with unread responses", nodeId());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        shutDown();
+    }
+
+    private void shutDown() {
+        while (!ends.isEmpty()) {
+            ends.pop().run();
+        }
+    }
+}

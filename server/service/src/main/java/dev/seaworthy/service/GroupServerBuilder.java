@@ -1,0 +1,260 @@
+package dev.seaworthy.service;
+
+import static dev.seaworthy.service.BuilderChecks.require;
+import static dev.seaworthy.service.BuilderChecks.requireLoopback;
+
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.engine.formation.MemberList;
+import dev.seaworthy.engine.group.HostOptions;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.node.HostListener;
+import dev.seaworthy.node.RaftHost;
+import dev.seaworthy.node.formation.ClusterExistsException;
+import dev.seaworthy.node.formation.ClusterFormation;
+import dev.seaworthy.node.formation.ClusterJoin;
+import dev.seaworthy.node.formation.FormationOptions;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.storage.FormationDirectory;
+import dev.seaworthy.storage.HostDirectory;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.StoreIdentity;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+
+/**
+ * Configures and starts a {@link GroupServer}. The directory, the node id, the hosts, the client address and one kind
+ * of state machines are required. Addresses are {@code host:port}. A method throws {@link IllegalArgumentException} if
+ * its value is malformed or out of range. Not thread-safe.
+ */
+public final class GroupServerBuilder {
+    private static final String ONE_KIND = "call either stateMachines or durableStateMachines, not both";
+
+    Path directory;
+    long nodeId;
+    SortedMap<Long, HostPort> hosts = new TreeMap<>();
+    HostPort clientAddress;
+    Optional<HostPort> metricsAddress = Optional.empty();
+    Optional<TlsFiles> tls = Optional.empty();
+    boolean plaintextAnywhere;
+    HostOptions options = HostOptions.DEFAULT;
+    HostListener listener = HostListener.NONE;
+    LongFunction<? extends StateMachine> inMemory;
+    LongFunction<? extends DurableStateMachine.Factory> durable;
+
+    private Optional<String> bindHost = Optional.empty();
+    private boolean joinOnly;
+
+    GroupServerBuilder() {}
+
+    /** The host's data directory. If it is empty or missing, {@link #start} creates the data. */
+    public GroupServerBuilder directory(Path path) {
+        directory = Objects.requireNonNull(path, "path");
+        return this;
+    }
+
+    /** This host's id among the {@link #hosts(String) hosts}; at least 1. */
+    public GroupServerBuilder nodeId(long id) {
+        require(id > 0, "node ids begin at 1, not at " + id);
+        nodeId = id;
+        return this;
+    }
+
+    /**
+     * The addresses at which the hosts reach each other, by node id, including this one's:
+     * {@code 1=host:port,2=host:port}. All hosts of a new cluster need the same list. Later, the catalog says which
+     * hosts belong to the cluster, and this list only where they are. Of any two hosts, one must list the other.
+     */
+    public GroupServerBuilder hosts(String addresses) {
+        return hosts(ServiceOptions.addresses(addresses));
+    }
+
+    /** The same as a map. */
+    public GroupServerBuilder hosts(Map<Long, HostPort> addresses) {
+        hosts = BuilderChecks.checkedMembers(addresses);
+        return this;
+    }
+
+    /**
+     * Never forms a new cluster. With an empty directory, the server asks the other hosts to admit it, which they do
+     * after {@link GroupClient#addHost}. Has no effect if the directory has data.
+     */
+    public GroupServerBuilder join() {
+        joinOnly = true;
+        return this;
+    }
+
+    /**
+     * State machines whose state is in memory; an {@link InMemoryStateMachine} gets timers and versions.
+     *
+     * <p>The factory and all state machines are called on the host's one thread, so no call may take more than a few
+     * milliseconds. Only a snapshot that a leader has sent is restored on another thread, while no other method of that
+     * state machine is called.
+     *
+     * @param factory returns a new, empty object for the group with the given id, whenever the host opens a replica. If
+     *     it throws, only that replica halts
+     */
+    public GroupServerBuilder stateMachines(LongFunction<? extends StateMachine> factory) {
+        require(durable == null, ONE_KIND);
+        inMemory = Objects.requireNonNull(factory, "factory");
+        return this;
+    }
+
+    /**
+     * State machines with one database per replica, inside the data directory. The server opens, closes and deletes
+     * them, on a fixed number of threads.
+     *
+     * @param factories returns what opens the database of the group with the given id. Called by several threads at
+     *     once. If either throws, only that replica halts
+     */
+    public GroupServerBuilder durableStateMachines(LongFunction<? extends DurableStateMachine.Factory> factories) {
+        require(inMemory == null, ONE_KIND);
+        durable = Objects.requireNonNull(factories, "factories");
+        return this;
+    }
+
+    /**
+     * Serves {@link GroupClient}s and the {@code seaworthy} command at this address, for all groups. Port 0 means any
+     * free one.
+     */
+    public GroupServerBuilder clientAddress(String address) {
+        clientAddress = HostPort.parse(address);
+        return this;
+    }
+
+    /** See {@link RaftServerBuilder#bindHost}. */
+    public GroupServerBuilder bindHost(String host) {
+        bindHost = Optional.of(new HostPort(host, 0).host());
+        return this;
+    }
+
+    /**
+     * Enables mutual TLS on all ports. Every client with a valid certificate may use and manage all groups. Without
+     * TLS, only the loopback interface is allowed.
+     */
+    public GroupServerBuilder tls(TlsFiles files) {
+        require(files.hasCertificate(), "a host needs a certificate and a key, not only the authorities");
+        tls = Optional.of(files);
+        return this;
+    }
+
+    /** See {@link RaftServerBuilder#plaintextOnAnyNetwork}. */
+    public GroupServerBuilder plaintextOnAnyNetwork() {
+        plaintextAnywhere = true;
+        return this;
+    }
+
+    /**
+     * Serves metrics and health probes over HTTP at this address, as the client port does. See also
+     * {@link GroupServer#metrics}.
+     */
+    public GroupServerBuilder metricsAddress(String address) {
+        metricsAddress = Optional.of(HostPort.parse(address));
+        return this;
+    }
+
+    /** Timeouts, limits and budgets; {@link HostOptions#DEFAULT} by default. */
+    public GroupServerBuilder options(HostOptions wanted) {
+        options = Objects.requireNonNull(wanted, "wanted");
+        return this;
+    }
+
+    /**
+     * Receives the host's events, possibly before {@link #start} returns. It is called in order on a thread of its own,
+     * so it may block briefly and use a client. Exceptions are logged.
+     */
+    public GroupServerBuilder listener(HostListener events) {
+        listener = Objects.requireNonNull(events, "events");
+        return this;
+    }
+
+    /**
+     * Starts the host, without waiting for leaders. Its replicas are opened in the background.
+     *
+     * <p>If the directory is empty, this first blocks, without a timeout, until <b>all</b> hosts have started and
+     * formed the cluster, or, after {@link #join}, until this one has been added. Hosts in one process therefore have
+     * to be started concurrently.
+     *
+     * @throws IllegalArgumentException if an option is missing, or does not fit the others or the data
+     * @throws IllegalStateException if the directory is empty, but the cluster runs already: the host has lost its data
+     * @throws InterruptedIOException if the thread is interrupted while it waits; the next start continues
+     * @throws IOException if the server cannot listen, or cannot use the certificates
+     * @throws StoreException if the directory is in use or damaged, or holds something else
+     */
+    public GroupServer start() throws IOException {
+        validate();
+        if (FormationDirectory.isUnformed(directory)) {
+            createData();
+        }
+        StoreIdentity identity = HostDirectory.identityOf(directory);
+        long owner = identity.member().nodeId();
+        require(
+                owner == nodeId,
+                directory + " belongs to node " + owner + ", not to node " + nodeId
+                        + ": correct nodeId and hosts, or name another directory");
+        return new GroupServer(this, identity);
+    }
+
+    private void validate() {
+        require(directory != null, "a server needs its data directory: call directory(path)");
+        require(nodeId != 0, "a server needs its id: call nodeId(id)");
+        require(
+                hosts.containsKey(nodeId),
+                "node " + nodeId + " is not among the hosts " + hosts.keySet() + ": call hosts(\"" + nodeId
+                        + "=host:port,...\")");
+        require(
+                inMemory != null || durable != null,
+                "a server needs state machines: call stateMachines or durableStateMachines");
+        require(clientAddress != null, "a server needs a port for clients: call clientAddress(address)");
+        require(
+                clientAddress.port() == 0 || !clientAddress.equals(hosts.get(nodeId)),
+                "hosts use " + clientAddress + " already: give clientAddress another port");
+        if (tls.isEmpty() && !plaintextAnywhere) {
+            requireLoopback(bound(hosts.get(nodeId)));
+            requireLoopback(bound(clientAddress));
+            metricsAddress.ifPresent(BuilderChecks::requireLoopback);
+        }
+    }
+
+    private void createData() throws IOException {
+        require(
+                !joinOnly || hosts.size() > 1,
+                directory + " holds no data, and there is no host to join: list one in hosts, or omit join()");
+        HostPort own = hosts.get(nodeId);
+        FormationOptions formation = new FormationOptions(
+                directory, MemberList.of(nodeId, hosts, "groups"), bound(own), hosts, tls, plaintextAnywhere);
+        ClusterFormation.Formatter formatter =
+                (data, identity, initial) -> RaftHost.format(data, identity.clusterId(), identity.member(), initial);
+        try {
+            if (joinOnly) {
+                ClusterJoin.run(formation, own, formatter).ifPresent(refusal -> {
+                    throw new IllegalStateException("the cluster has refused this host as " + refusal
+                            + ": check that hosts lists GroupServers, and the certificate");
+                });
+            } else {
+                ClusterFormation.run(formation, formatter);
+            }
+        } catch (ClusterExistsException e) {
+            throw new IllegalStateException(
+                    e.getMessage() + ". Start a new host with join(), and call addHost. If the"
+                            + " disk is lost, call removeHost first, and move its groups afterwards",
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("node " + nodeId + " was interrupted while it waited for the other hosts");
+        }
+    }
+
+    HostPort bound(HostPort address) {
+        return new HostPort(bindHost.orElse(address.host()), address.port());
+    }
+}

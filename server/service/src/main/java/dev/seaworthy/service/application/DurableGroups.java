@@ -1,0 +1,204 @@
+package dev.seaworthy.service.application;
+
+import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.CommandPrefix;
+import dev.seaworthy.engine.durable.DurableApplication;
+import dev.seaworthy.engine.durable.DurableLimits;
+import dev.seaworthy.engine.durable.DurablePorts;
+import dev.seaworthy.engine.durable.StateWorkers;
+import dev.seaworthy.engine.group.GroupApplication;
+import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.server.group.RunningApplications;
+import dev.seaworthy.service.ops.DurableMeters;
+import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.concurrent.DaemonThreads;
+import dev.seaworthy.storage.state.StateDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The {@link DurableStateMachine}s of a host, each in {@code state/GROUP-REPLICA/} of the data directory. They share
+ * one pool of threads for each {@link StateWorkers.Lane}, and one that opens, closes and deletes them. No group can
+ * occupy all threads of a pool.
+ *
+ * <p>Called on the host's thread, except {@link #close}.
+ */
+public final class DurableGroups implements GroupApplication.Factory {
+    private static final Logger LOG = LoggerFactory.getLogger(DurableGroups.class);
+
+    /** For writes, for queries and for files. These wait for the disk, so even a small machine gains from several. */
+    private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
+
+    /** For checkpoints, and for transfers. */
+    private static final int BACKGROUND_THREADS = 2;
+
+    private static final DurableLimits LIMITS = DurableLimits.DEFAULT.withRunningQueriesMax(THREADS / 2);
+    private static final long CLOSE_SECONDS = 30;
+    private static final Pattern FOLDER = Pattern.compile("[0-9]+-[0-9]+");
+
+    private static final String ON_HALT =
+            "The replica halts: correct the code or the disk, and restart the host, or move the group off it";
+
+    /**
+     * What the databases of a host need of it.
+     *
+     * @param thread runs tasks on the host's thread
+     */
+    public record Host(long nodeId, Path data, Executor thread, RunningApplications running, Meters meters) {}
+
+    private final Host host;
+    private final Path root;
+    private final LongFunction<? extends DurableStateMachine.Factory> factories;
+    private final DurableMeters meters;
+    private final Map<StateWorkers.Lane, ExecutorService> lanes = new EnumMap<>(StateWorkers.Lane.class);
+    private final ExecutorService filePool;
+    private final Map<ReplicaId, GroupDatabase> databases = new HashMap<>();
+
+    /** The deletions from the oldest one that may be under way. */
+    private final ArrayDeque<CompletableFuture<Void>> deletions = new ArrayDeque<>();
+
+    /** Opening waits for this, because a replica whose log was lost is created again under its old id. */
+    private CompletableFuture<Void> leftoversDeleted = CompletableFuture.completedFuture(null);
+
+    /** @param factories gives the factory of the group with an id; called on the pool for files */
+    public DurableGroups(Host host, LongFunction<? extends DurableStateMachine.Factory> factories) {
+        this.host = host;
+        this.factories = factories;
+        root = host.data().resolve(StateDirectory.NAME);
+        meters = new DurableMeters(host.meters());
+        for (StateWorkers.Lane lane : StateWorkers.Lane.values()) {
+            boolean foreground = lane == StateWorkers.Lane.WRITE || lane == StateWorkers.Lane.QUERY;
+            lanes.put(lane, pool(lane.name().toLowerCase(Locale.ROOT), foreground ? THREADS : BACKGROUND_THREADS));
+        }
+        filePool = pool("files", THREADS);
+    }
+
+    private ExecutorService pool(String name, int threads) {
+        return Executors.newFixedThreadPool(
+                threads, DaemonThreads.factory("seaworthy-state-" + name + "-" + host.nodeId()));
+    }
+
+    private static String folder(ReplicaId replica) {
+        return replica.groupId() + "-" + replica.member().diskId();
+    }
+
+    @Override
+    public void retainOnly(List<ReplicaId> replicas) {
+        Set<String> kept = replicas.stream().map(DurableGroups::folder).collect(Collectors.toSet());
+        leftoversDeleted = CompletableFuture.runAsync(() -> deleteAllBut(kept), filePool);
+    }
+
+    private void deleteAllBut(Set<String> kept) {
+        if (Files.notExists(root)) {
+            return;
+        }
+        try (Stream<Path> folders = Files.list(root)) {
+            folders.filter(it -> FOLDER.matcher(it.getFileName().toString()).matches())
+                    .filter(it -> !kept.contains(it.getFileName().toString()))
+                    .toList()
+                    .forEach(GroupDatabase::deleteFiles);
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn("{} cannot be searched for the files of removed replicas: {}", root, e.toString());
+        }
+    }
+
+    @Override
+    public void prepare(ReplicaId replica, Runnable ready) {
+        GroupDatabase database = newDatabase(replica);
+        databases.put(replica, database);
+        database.open(
+                leftoversDeleted,
+                files -> openNow(replica, database, files),
+                () -> host.thread().execute(ready));
+    }
+
+    private GroupDatabase newDatabase(ReplicaId replica) {
+        return new GroupDatabase(root.resolve(folder(replica)), filePool);
+    }
+
+    private DurableApplication openNow(ReplicaId replica, GroupDatabase database, StateDirectory files) {
+        try {
+            Directories.create(root);
+        } catch (IOException e) {
+            throw new UncheckedIOException(root + " cannot be created", e);
+        }
+        StateWorkers workers = (lane, work, done) -> database.submit(lanes.get(lane), () -> {
+            work.run();
+            host.thread().execute(() -> database.onHostThread(done));
+        });
+        DurableEvents events =
+                new DurableEvents("group " + replica.groupId() + " on host " + host.nodeId(), ON_HALT, meters);
+        DurablePorts ports = new DurablePorts(factories.apply(replica.groupId()), files, workers, events);
+        return DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, LIMITS);
+    }
+
+    @Override
+    public GroupApplication open(ReplicaId replica, Consumer<Runnable> tasks) {
+        GroupDatabase database = databases.get(replica);
+        database.attach(tasks);
+        return host.running().add(replica.groupId(), database.application(), () -> {
+            CompletableFuture<Void> unused = database.close();
+        });
+    }
+
+    @Override
+    public void delete(ReplicaId replica) {
+        // A replica whose log cannot be used was never prepared.
+        GroupDatabase database = Objects.requireNonNullElseGet(databases.remove(replica), () -> newDatabase(replica));
+        while (!deletions.isEmpty() && deletions.peek().isDone()) {
+            CompletableFuture<Void> unused = deletions.remove();
+        }
+        deletions.add(database.delete());
+    }
+
+    /**
+     * Waits for the running jobs, and closes all databases.
+     *
+     * @throws StoreException if that makes no progress for {@value #CLOSE_SECONDS} seconds
+     */
+    @Override
+    public void close() {
+        List<CompletableFuture<Void>> steps = new ArrayList<>(deletions);
+        steps.add(leftoversDeleted);
+        databases.values().forEach(database -> steps.add(database.close()));
+        try {
+            steps.forEach(step ->
+                    step.copy().orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS).join());
+        } catch (CompletionException e) {
+            throw new StoreException(
+                    "a call of a durable state machine has not returned within " + CLOSE_SECONDS
+                            + " s: the data directory stays locked until this process ends",
+                    e);
+        }
+        // No interrupts: they would close the file channels of a database in the middle of a write.
+        lanes.values().forEach(ExecutorService::shutdown);
+        filePool.shutdown();
+    }
+}

@@ -1,0 +1,148 @@
+package dev.seaworthy.service.application;
+
+import dev.seaworthy.engine.durable.DurableApplication;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.state.StateDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The database of one replica on a host, from its opening to its deletion. Each of these steps runs on the pool for
+ * files, after the one before it and after all jobs. Thread-safe.
+ */
+final class GroupDatabase {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupDatabase.class);
+
+    private final Path directory;
+    private final StateDirectory files;
+    private final Executor filePool;
+    private final CompletableFuture<DurableApplication> opened = new CompletableFuture<>();
+
+    /** Completed when the database is to be closed, and has no jobs. */
+    private final CompletableFuture<Void> idle = new CompletableFuture<>();
+
+    private final CompletableFuture<Void> closed;
+
+    /** Used only on the host's thread. */
+    private Consumer<Runnable> replicaTasks;
+
+    // Guarded by this object's lock.
+    private int jobs;
+    private boolean closing;
+
+    GroupDatabase(Path directory, Executor filePool) {
+        this.directory = directory;
+        this.filePool = filePool;
+        files = new StateDirectory(directory);
+        closed = idle.thenRunAsync(this::closeNow, filePool);
+    }
+
+    /**
+     * Opens the database, unless it is closed first.
+     *
+     * @param after when to begin
+     * @param done called when that has succeeded or failed
+     */
+    void open(CompletableFuture<?> after, Function<StateDirectory, DurableApplication> opener, Runnable done) {
+        submit(
+                task -> {
+                    CompletableFuture<Void> unused = after.thenRunAsync(task, filePool);
+                },
+                () -> {
+                    try {
+                        opened.complete(opener.apply(files));
+                    } catch (RuntimeException | Error e) {
+                        opened.completeExceptionally(e);
+                    }
+                    done.run();
+                });
+    }
+
+    /** Sets what runs a task, and the replica after it. Called on the host's thread, before any job but the opening. */
+    void attach(Consumer<Runnable> tasks) {
+        replicaTasks = tasks;
+    }
+
+    /** Passes the completion of a job to the replica. Called on the host's thread. */
+    void onHostThread(Runnable completion) {
+        replicaTasks.accept(completion);
+    }
+
+    /** The application, once the opening has ended. Throws what that has thrown. */
+    DurableApplication application() {
+        try {
+            return opened.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** Runs a job on a pool, unless the database is closed before its turn. */
+    synchronized void submit(Executor pool, Runnable job) {
+        if (closing) {
+            return;
+        }
+        jobs++;
+        pool.execute(() -> {
+            try {
+                if (!isClosing()) {
+                    job.run();
+                }
+            } finally {
+                onJobEnded();
+            }
+        });
+    }
+
+    private synchronized boolean isClosing() {
+        return closing;
+    }
+
+    private synchronized void onJobEnded() {
+        if (--jobs == 0 && closing) {
+            idle.complete(null);
+        }
+    }
+
+    /** Closes the database when its running jobs have ended. May be repeated. The future never fails. */
+    synchronized CompletableFuture<Void> close() {
+        closing = true;
+        if (jobs == 0) {
+            idle.complete(null);
+        }
+        return closed;
+    }
+
+    private void closeNow() {
+        try {
+            if (opened.isDone() && !opened.isCompletedExceptionally()) {
+                opened.join().close();
+                files.deleteCheckpoints();
+            }
+        } catch (Exception | Error e) {
+            LOG.error("closing the durable state machine in {} has failed", directory, e);
+        }
+    }
+
+    /** Closes the database and deletes its files. The future never fails. */
+    CompletableFuture<Void> delete() {
+        return close().thenRunAsync(() -> deleteFiles(directory), filePool);
+    }
+
+    /** The next start deletes what is left after a failure or a crash. */
+    static void deleteFiles(Path directory) {
+        try {
+            Directories.delete(directory);
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn("{} belongs to a removed replica, but cannot be deleted: {}", directory, e.toString());
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.seaworthy.service.group;
+
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.group.GroupStatus;
+import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.etcd.groups.GroupMembersResponse;
+import dev.seaworthy.etcd.groups.HostStatusResponse;
+import dev.seaworthy.etcd.groups.ListGroupsResponse;
+import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
+import dev.seaworthy.server.group.CatalogCalls;
+import java.util.Comparator;
+import java.util.List;
+
+/** Converts the state of hosts and groups to responses. */
+final class GroupMessages {
+    private GroupMessages() {}
+
+    static ListGroupsResponse page(CatalogCalls.Placements placements) {
+        ListGroupsResponse.Builder page = ListGroupsResponse.newBuilder();
+        placements
+                .groups()
+                .forEach(it -> page.addGroupsBuilder()
+                        .setGroup(it.groupId())
+                        .addAllHosts(it.hosts())
+                        .addAllLostHosts(it.lostHosts(placements.hosts()))
+                        .setMoving(it.moving()));
+        return page.build();
+    }
+
+    static GroupMembersResponse hosts(Configuration hosts) {
+        GroupMembersResponse.Builder response = GroupMembersResponse.newBuilder();
+        hosts.members().stream()
+                .sorted()
+                .forEach(it -> add(
+                        response,
+                        it,
+                        hosts.isVoter(it) ? GroupMembersResponse.Role.VOTER : GroupMembersResponse.Role.LEARNER));
+        return response.build();
+    }
+
+    static GroupMembersResponse replicas(CatalogCalls.Placements one) {
+        GroupPlacement placement = one.groups().get(0);
+        GroupMembersResponse.Builder response =
+                GroupMembersResponse.newBuilder().setMoving(placement.moving());
+        placement.replicas().stream()
+                .sorted(Comparator.comparing(GroupPlacement.Assignment::host))
+                .forEach(it -> add(response, it.host(), roleOf(it, one.hosts())));
+        return response.build();
+    }
+
+    private static GroupMembersResponse.Role roleOf(GroupPlacement.Assignment replica, Configuration hosts) {
+        if (!replica.wanted()) {
+            return GroupMembersResponse.Role.LEAVING;
+        }
+        return hosts.contains(replica.host()) ? GroupMembersResponse.Role.VOTER : GroupMembersResponse.Role.LOST;
+    }
+
+    private static void add(GroupMembersResponse.Builder response, Member host, GroupMembersResponse.Role role) {
+        response.addMembersBuilder()
+                .setNode(host.nodeId())
+                .setDisk(host.diskId())
+                .setRole(role);
+    }
+
+    /** @param group of a group that exists */
+    static ReplicaStatusResponse status(long nodeId, GroupStatus group) {
+        ReplicaStatusResponse.Builder response = ReplicaStatusResponse.newBuilder()
+                .setNode(nodeId)
+                .setState(ReplicaStatusResponse.State.valueOf(group.state().name()))
+                .setDetail(group.detail());
+        Status replica = group.replica();
+        if (replica != null) {
+            response.setLeader(replica.leaderId())
+                    .setTerm(replica.term())
+                    .setCommitIndex(replica.commitIndex())
+                    .setAppliedIndex(group.appliedIndex())
+                    .addAllVoters(nodeIds(replica.configuration().voters()));
+        }
+        return response.build();
+    }
+
+    static HostStatusResponse status(HostStatus host) {
+        return HostStatusResponse.newBuilder()
+                .setNode(host.self().nodeId())
+                .setCatalogLeader(host.catalogLeaderId())
+                .addAllHosts(nodeIds(host.hosts().members()))
+                .addAllReachable(host.reachable())
+                .setGroups(host.groups())
+                .setLeaders(host.leaders())
+                .setLeaderless(host.leaderless())
+                .setQuiet(host.quiet())
+                .setHalted(host.halted())
+                .setDegraded(host.degraded())
+                .build();
+    }
+
+    private static List<Long> nodeIds(List<Member> members) {
+        return members.stream().map(Member::nodeId).sorted().toList();
+    }
+}

@@ -1,0 +1,281 @@
+package dev.seaworthy.service.group;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.group.GroupStatus;
+import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.session.SessionCommand;
+import dev.seaworthy.etcd.groups.AddHostRequest;
+import dev.seaworthy.etcd.groups.ChangeGroupResponse;
+import dev.seaworthy.etcd.groups.GroupCloseRequest;
+import dev.seaworthy.etcd.groups.GroupExecuteRequest;
+import dev.seaworthy.etcd.groups.GroupMembersResponse;
+import dev.seaworthy.etcd.groups.GroupQueryRequest;
+import dev.seaworthy.etcd.groups.GroupQueryResponse;
+import dev.seaworthy.etcd.groups.GroupRequest;
+import dev.seaworthy.etcd.groups.GroupSnapshotResponse;
+import dev.seaworthy.etcd.groups.GroupTransferRequest;
+import dev.seaworthy.etcd.groups.GroupTransferResponse;
+import dev.seaworthy.etcd.groups.GroupsGrpc;
+import dev.seaworthy.etcd.groups.HostRequest;
+import dev.seaworthy.etcd.groups.HostStatusRequest;
+import dev.seaworthy.etcd.groups.HostStatusResponse;
+import dev.seaworthy.etcd.groups.ListGroupsRequest;
+import dev.seaworthy.etcd.groups.ListGroupsResponse;
+import dev.seaworthy.etcd.groups.PlaceGroupRequest;
+import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
+import dev.seaworthy.etcd.machine.CloseRequest;
+import dev.seaworthy.etcd.machine.CloseResponse;
+import dev.seaworthy.etcd.machine.ExecuteRequest;
+import dev.seaworthy.etcd.machine.ExecuteResponse;
+import dev.seaworthy.etcd.machine.OpenResponse;
+import dev.seaworthy.etcd.machine.QueryRequest;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.ApplicationRequest.Submit;
+import dev.seaworthy.server.api.ApplicationRequest.Submitted;
+import dev.seaworthy.server.group.CatalogCalls;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.server.group.GroupServerCore;
+import dev.seaworthy.service.group.HostCalls.Call;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Converts the requests of the service {@code Groups} to calls for the core. Thread-safe. */
+public final class GroupsService extends GroupsGrpc.GroupsImplBase {
+    private static final long CATALOG = GroupCatalog.GROUP_ID;
+
+    private final HostCalls calls;
+
+    /** Creates the service of a host. */
+    public GroupsService(HostCalls calls) {
+        this.calls = calls;
+    }
+
+    @Override
+    public void open(GroupRequest request, StreamObserver<OpenResponse> client) {
+        calls.serve(
+                request,
+                client,
+                submit(request.getGroup(), Submit.open()),
+                opened -> OpenResponse.newBuilder()
+                        .setHeader(calls.header())
+                        .setSession(opened.reply().clientId())
+                        .setLeader(calls.nodeId())
+                        .build());
+    }
+
+    @Override
+    public void execute(GroupExecuteRequest request, StreamObserver<ExecuteResponse> client) {
+        ExecuteRequest inner = request.getRequest();
+        parse(
+                        client,
+                        () -> Submit.execute(
+                                        inner.getClusterId(),
+                                        inner.getSession(),
+                                        inner.getSequence(),
+                                        inner.getFirstUnanswered(),
+                                        bounded(inner.getCommand()))
+                                .withVersion(request.getVersion()))
+                .ifPresent(
+                        command -> calls.serve(request, client, submit(request.getGroup(), command), this::executed));
+    }
+
+    private ExecuteResponse executed(Submitted executed) {
+        return ExecuteResponse.newBuilder()
+                .setHeader(calls.header())
+                .setOutcome(ExecuteResponse.Outcome.valueOf(executed.status().name()))
+                .setResult(UnsafeByteOperations.unsafeWrap(executed.result()))
+                .setLeader(calls.nodeId())
+                .build();
+    }
+
+    @Override
+    public void close(GroupCloseRequest request, StreamObserver<CloseResponse> client) {
+        CloseRequest inner = request.getRequest();
+        parse(client, () -> new Submit(new SessionCommand.Close(inner.getSession()), inner.getClusterId()))
+                .ifPresent(command -> calls.serve(
+                        request,
+                        client,
+                        submit(request.getGroup(), command),
+                        closed -> CloseResponse.newBuilder()
+                                .setHeader(calls.header())
+                                .build()));
+    }
+
+    private static Call<Submitted> submit(long groupId, Submit command) {
+        return new Call<>(groupId, true, (core, done) -> core.applications().submit(groupId, command, done));
+    }
+
+    @Override
+    public void query(GroupQueryRequest request, StreamObserver<GroupQueryResponse> client) {
+        long groupId = request.getGroup();
+        QueryRequest inner = request.getRequest();
+        parse(client, () -> new ApplicationRequest.Query(bounded(inner.getQuery()), inner.getSerializable()))
+                .ifPresent(query -> calls.serve(
+                        request,
+                        client,
+                        new Call<byte[]>(
+                                groupId,
+                                false,
+                                (core, done) -> core.applications().query(groupId, query, done)),
+                        result -> GroupQueryResponse.newBuilder()
+                                .setNode(calls.nodeId())
+                                .setLeader(calls.leaderId(groupId))
+                                .setResult(UnsafeByteOperations.unsafeWrap(result))
+                                .build()));
+    }
+
+    @Override
+    public void create(PlaceGroupRequest request, StreamObserver<ChangeGroupResponse> client) {
+        changeCatalog(
+                request,
+                client,
+                (core, done) -> core.catalog().create(request.getGroup(), request.getHostsList(), done));
+    }
+
+    @Override
+    public void move(PlaceGroupRequest request, StreamObserver<ChangeGroupResponse> client) {
+        changeCatalog(
+                request, client, (core, done) -> core.catalog().move(request.getGroup(), request.getHostsList(), done));
+    }
+
+    @Override
+    public void delete(GroupRequest request, StreamObserver<ChangeGroupResponse> client) {
+        changeCatalog(request, client, (core, done) -> core.catalog().delete(request.getGroup(), done));
+    }
+
+    private void changeCatalog(
+            Message request,
+            StreamObserver<ChangeGroupResponse> client,
+            BiConsumer<GroupServerCore, Consumer<GroupReply<Void>>> change) {
+        calls.serve(
+                request,
+                client,
+                new Call<>(CATALOG, true, change),
+                nothing -> ChangeGroupResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void list(ListGroupsRequest request, StreamObserver<ListGroupsResponse> client) {
+        Call<CatalogCalls.Placements> call = new Call<>(
+                CATALOG, false, (core, done) -> core.catalog().list(request.getAfter(), request.getLimit(), done));
+        calls.serve(request, client, call, GroupMessages::page);
+    }
+
+    @Override
+    public void members(GroupRequest request, StreamObserver<GroupMembersResponse> client) {
+        long groupId = request.getGroup();
+        if (groupId == CATALOG) {
+            Call<Configuration> call =
+                    new Call<>(CATALOG, false, (core, done) -> core.hosts().list(done));
+            calls.serve(request, client, call, GroupMessages::hosts);
+        } else {
+            Call<CatalogCalls.Placements> call =
+                    new Call<>(CATALOG, false, (core, done) -> core.catalog().placement(groupId, done));
+            calls.serve(request, client, call, GroupMessages::replicas);
+        }
+    }
+
+    @Override
+    public void addHost(AddHostRequest request, StreamObserver<GroupMembersResponse> client) {
+        parse(client, () -> HostPort.parse(request.getPeerAddress()).toString())
+                .ifPresent(address -> changeHosts(
+                        request, client, (core, done) -> core.hosts().add(request.getNode(), address, done)));
+    }
+
+    @Override
+    public void promoteHost(HostRequest request, StreamObserver<GroupMembersResponse> client) {
+        changeHosts(request, client, (core, done) -> core.hosts().promote(request.getNode(), done));
+    }
+
+    @Override
+    public void removeHost(HostRequest request, StreamObserver<GroupMembersResponse> client) {
+        changeHosts(request, client, (core, done) -> core.hosts().remove(request.getNode(), done));
+    }
+
+    private void changeHosts(
+            Message request,
+            StreamObserver<GroupMembersResponse> client,
+            BiConsumer<GroupServerCore, Consumer<GroupReply<Configuration>>> change) {
+        calls.serve(request, client, new Call<>(CATALOG, true, change), GroupMessages::hosts);
+    }
+
+    @Override
+    public void transfer(GroupTransferRequest request, StreamObserver<GroupTransferResponse> client) {
+        long groupId = request.getGroup();
+        Call<Long> call =
+                new Call<>(groupId, true, (core, done) -> core.replicas().transfer(groupId, request.getTarget(), done));
+        calls.serve(
+                request,
+                client,
+                call,
+                to -> GroupTransferResponse.newBuilder()
+                        .setFrom(calls.nodeId())
+                        .setTo(to)
+                        .build());
+    }
+
+    @Override
+    public void takeSnapshot(GroupRequest request, StreamObserver<GroupSnapshotResponse> client) {
+        long groupId = request.getGroup();
+        Call<Long> call =
+                new Call<>(groupId, false, (core, done) -> core.replicas().takeSnapshot(groupId, done));
+        calls.serve(
+                request,
+                client,
+                call,
+                index -> GroupSnapshotResponse.newBuilder()
+                        .setNode(calls.nodeId())
+                        .setIndex(index)
+                        .build());
+    }
+
+    @Override
+    public void leaderStatus(GroupRequest request, StreamObserver<ReplicaStatusResponse> client) {
+        long groupId = request.getGroup();
+        Call<GroupStatus> call =
+                new Call<>(groupId, false, (core, done) -> core.replicas().leaderStatus(groupId, done));
+        calls.serve(request, client, call, status -> GroupMessages.status(calls.nodeId(), status));
+    }
+
+    @Override
+    public void replicaStatus(GroupRequest request, StreamObserver<ReplicaStatusResponse> client) {
+        long groupId = request.getGroup();
+        Call<GroupStatus> call =
+                new Call<>(groupId, false, (core, done) -> core.replicas().status(groupId, done));
+        calls.serve(request, client, call, status -> GroupMessages.status(calls.nodeId(), status));
+    }
+
+    @Override
+    public void hostStatus(HostStatusRequest request, StreamObserver<HostStatusResponse> client) {
+        Call<HostStatus> call =
+                new Call<>(CATALOG, false, (core, done) -> core.replicas().hostStatus(done));
+        calls.serve(request, client, call, GroupMessages::status);
+    }
+
+    /** Returns the parsed request, or refuses the call. */
+    private <Q> Optional<Q> parse(StreamObserver<?> client, Supplier<Q> parser) {
+        try {
+            return Optional.of(parser.get());
+        } catch (IllegalArgumentException e) {
+            calls.reject(client, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static byte[] bounded(ByteString bytes) {
+        if (bytes.size() > StateMachineClient.REQUEST_BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "a request has at most " + StateMachineClient.REQUEST_BYTES_MAX + " bytes, not " + bytes.size());
+        }
+        return bytes.toByteArray();
+    }
+}

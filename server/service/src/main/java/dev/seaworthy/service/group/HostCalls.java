@@ -1,0 +1,183 @@
+package dev.seaworthy.service.group;
+
+import com.google.protobuf.Message;
+import dev.seaworthy.client.ExecutionTracker;
+import dev.seaworthy.client.GroupTrailers;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.etcd.ResponseHeader;
+import dev.seaworthy.node.GroupMemory;
+import dev.seaworthy.node.RaftHost;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.JoinReply;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.server.group.GroupServerCore;
+import dev.seaworthy.server.group.HostMembership;
+import dev.seaworthy.service.ops.HostMetrics;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Carries calls from the client port to the host's thread, and their replies back. Thread-safe.
+ *
+ * <p>The host charges a request to its group's share of the memory until it has ended. Its response is charged to a
+ * second budget of the same kind until it has left the process, so a client that does not read cannot fill the heap.
+ */
+public final class HostCalls {
+    /** Smaller responses are not charged. The numbers of connections and calls bound them. */
+    private static final int FREE_RESPONSE_BYTES = 1 << 10;
+
+    /**
+     * A call for the core.
+     *
+     * @param groupId the group whose share it uses
+     * @param writes whether it may change the state
+     * @param start begins it on the host's thread
+     */
+    record Call<T>(long groupId, boolean writes, BiConsumer<GroupServerCore, Consumer<GroupReply<T>>> start) {}
+
+    private final RaftHost host;
+    private final long clusterId;
+    private final GroupMemory responses;
+    private final HostMetrics metrics;
+
+    /** Used only on the host's thread. */
+    private GroupServerCore core;
+
+    /**
+     * Creates the core on the host's thread, and lets it answer the hosts that ask to join.
+     *
+     * @param newCore called once, on that thread
+     */
+    public HostCalls(
+            RaftHost host,
+            long clusterId,
+            Function<GroupHost, GroupServerCore> newCore,
+            long responseBytesMax,
+            HostMetrics metrics) {
+        this.host = host;
+        this.clusterId = clusterId;
+        this.metrics = metrics;
+        responses = new GroupMemory(responseBytesMax);
+        host.onHostThread(it -> core = newCore.apply(it));
+        host.serveJoins(this::onJoin);
+    }
+
+    private void onJoin(HostPort address, long diskId, List<Long> certifiedNodeIds, Consumer<JoinReply> reply) {
+        HostMembership.Applicant applicant = new HostMembership.Applicant(address.toString(), diskId, certifiedNodeIds);
+        CompletableFuture<Void> unused = host.<JoinReply>submit(
+                        GroupCatalog.GROUP_ID,
+                        0,
+                        failure -> new JoinReply.Failed("the host is stopping or overloaded"),
+                        (it, done) -> {
+                            OptionalLong nodeId = core.hosts().onJoinRequest(applicant);
+                            done.accept(
+                                    nodeId.isPresent()
+                                            ? new JoinReply.Admitted(clusterId, nodeId.getAsLong())
+                                            : new JoinReply.Failed("this host has not been added"));
+                        })
+                .thenAccept(reply);
+    }
+
+    long nodeId() {
+        return host.self().nodeId();
+    }
+
+    long leaderId(long groupId) {
+        return host.group(groupId).leaderId();
+    }
+
+    ResponseHeader header() {
+        return ResponseHeader.newBuilder()
+                .setClusterId(clusterId)
+                .setMemberId(nodeId())
+                .build();
+    }
+
+    /**
+     * Serves a call.
+     *
+     * @param encode runs on the host's thread, and must not copy payloads
+     */
+    <T, R extends Message> void serve(Message request, StreamObserver<R> client, Call<T> call, Function<T, R> encode) {
+        // Completed when the response has been written, or the client has gone.
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        ServerCallStreamObserver<R> stream = (ServerCallStreamObserver<R>) client;
+        stream.setOnCloseHandler(() -> ended.complete(null));
+        stream.setOnCancelHandler(() -> ended.complete(null));
+        CompletableFuture<Void> unused = host.<GroupReply<R>>submit(
+                        call.groupId(),
+                        request.getSerializedSize(),
+                        outcome -> GroupReply.failure(call.groupId(), outcome),
+                        (it, done) -> call.start()
+                                .accept(
+                                        core,
+                                        reply -> done.accept(
+                                                reply instanceof GroupReply.Done<T> value
+                                                        ? charge(call, encode.apply(value.value()), ended)
+                                                        : ((GroupReply.Failed<T>) reply).retyped())))
+                .thenAccept(reply -> respond(client, reply));
+    }
+
+    private <R extends Message> GroupReply<R> charge(Call<?> call, R response, CompletableFuture<Void> ended) {
+        int bytes = response.getSerializedSize();
+        if (bytes > FREE_RESPONSE_BYTES) {
+            if (!responses.tryTake(call.groupId(), bytes)) {
+                // The session keeps the result of a command for the client's next attempt.
+                return new GroupReply.Failed<>(
+                        call.writes() ? GroupReply.Failure.UNKNOWN : GroupReply.Failure.OVERLOADED,
+                        "group " + call.groupId() + ": too many responses are waiting for their clients");
+            }
+            CompletableFuture<Void> unused = ended.thenRun(() -> responses.release(call.groupId(), bytes));
+        }
+        return new GroupReply.Done<>(response);
+    }
+
+    private <R> void respond(StreamObserver<R> client, GroupReply<R> reply) {
+        metrics.recordReply(reply);
+        if (reply instanceof GroupReply.Done<R> done) {
+            client.onNext(done.value());
+            client.onCompleted();
+        } else {
+            client.onError(toException((GroupReply.Failed<R>) reply));
+        }
+    }
+
+    /** Refuses a malformed request. */
+    void reject(StreamObserver<?> client, String message) {
+        metrics.recordReply(new GroupReply.Failed<>(GroupReply.Failure.REFUSED, message));
+        client.onError(Status.INVALID_ARGUMENT.withDescription(message).asRuntimeException(trailers(true, 0)));
+    }
+
+    private StatusRuntimeException toException(GroupReply.Failed<?> failed) {
+        Status status = switch (failed.failure()) {
+            case NOT_LEADER, OVERLOADED, UNAVAILABLE -> Status.UNAVAILABLE;
+            case NO_GROUP -> Status.NOT_FOUND;
+            case REFUSED -> Status.FAILED_PRECONDITION;
+            case UNKNOWN -> Status.UNKNOWN;
+        };
+        return status.withDescription(failed.message())
+                .asRuntimeException(trailers(failed.failure() != GroupReply.Failure.UNKNOWN, failed.nextNodeId()));
+    }
+
+    private Metadata trailers(boolean notExecuted, long nextNodeId) {
+        Metadata trailers = new Metadata();
+        trailers.put(GroupTrailers.NODE, Long.toString(nodeId()));
+        if (notExecuted) {
+            trailers.put(ExecutionTracker.NOT_EXECUTED, "true");
+        }
+        if (nextNodeId != 0 && nextNodeId != nodeId()) {
+            trailers.put(GroupTrailers.LEADER, Long.toString(nextNodeId));
+        }
+        return trailers;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.seaworthy.service.ops;
+
+import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.server.group.GroupReply;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+
+/** The metrics of a host of many groups. Their number does not depend on that of the groups. Thread-safe. */
+public final class HostMetrics {
+    /** What {@link Meters} records beyond these concerns a single replica or the store. */
+    private static final Pattern OF_HOSTS =
+            Pattern.compile("seaworthy_(host_.*|refused_connections|durable_(?!synced_index).*)|grpc_server_.*");
+
+    private final Meters meters;
+    private final LongSupplier certificateExpiry;
+    private final Counter requests;
+    private final Counter leaderChanges;
+
+    /** @param certificateExpiry supplies when the certificate expires, in seconds since 1970; 0 if there is none */
+    public HostMetrics(Meters meters, LongSupplier certificateExpiry) {
+        this.meters = meters;
+        this.certificateExpiry = certificateExpiry;
+        requests = meters.counter("seaworthy_host_requests_total", "Calls of clients, by outcome.", "outcome");
+        leaderChanges = meters.counter(
+                "seaworthy_host_leader_changes_total", "New leaders that this host's replicas have learned of.");
+        requests.initLabelValues("done");
+        for (GroupReply.Failure failure : GroupReply.Failure.values()) {
+            requests.initLabelValues(label(failure));
+        }
+    }
+
+    private static String label(GroupReply.Failure failure) {
+        return failure.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Records the outcome of a call. */
+    public void recordReply(GroupReply<?> reply) {
+        requests.labelValues(reply instanceof GroupReply.Failed<?> failed ? label(failed.failure()) : "done")
+                .inc();
+    }
+
+    /** Records that a replica has learned of a new leader. */
+    public void recordLeaderChange() {
+        leaderChanges.inc();
+    }
+
+    /** @param now null if the host does not answer; the metrics of its groups are then omitted */
+    List<MetricSnapshot> snapshot(HostStatus now) {
+        MetricBuilder metrics = new MetricBuilder()
+                .gauge(
+                        "seaworthy_host_answers",
+                        "Whether the host runs, and answers requests for its status.",
+                        now != null)
+                .gauge(
+                        "seaworthy_certificate_expiry_timestamp_seconds",
+                        "When this host's certificate expires, in Unix time; 0 without TLS.",
+                        certificateExpiry.getAsLong());
+        if (now != null) {
+            metrics.gauge("seaworthy_host_groups", "Replicas on this host, without the catalog's.", now.groups())
+                    .gauge("seaworthy_host_groups_led", "Replicas that lead their group.", now.leaders())
+                    .gauge("seaworthy_host_groups_leaderless", "Replicas that know no leader.", now.leaderless())
+                    .gauge("seaworthy_host_groups_quiet", "Replicas that are idle and send nothing.", now.quiet())
+                    .gauge("seaworthy_host_groups_halted", "Replicas that have failed.", now.halted())
+                    .gauge(
+                            "seaworthy_host_groups_degraded",
+                            "Groups of the cluster with a replica on a host that was removed.",
+                            now.degraded())
+                    .gauge(
+                            "seaworthy_host_catalog_has_leader",
+                            "Whether this host knows the catalog's leader.",
+                            now.catalogLeaderId() != 0)
+                    .gauge(
+                            "seaworthy_host_cluster_size",
+                            "Hosts of the cluster.",
+                            now.hosts().members().size())
+                    .gauge(
+                            "seaworthy_host_reachable_peers",
+                            "Other hosts that this one hears from.",
+                            now.reachable().size())
+                    .counter("seaworthy_host_refused_frames", "Malformed frames of other hosts.", now.refusedFrames());
+        }
+        List<MetricSnapshot> all = metrics.all();
+        meters.registry().scrape().stream()
+                .filter(it -> OF_HOSTS.matcher(it.getMetadata().getName()).matches())
+                .forEach(all::add);
+        return all;
+    }
+}

@@ -1,0 +1,56 @@
+package dev.seaworthy.service;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.client.ConnectOptions;
+import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.node.transport.TlsFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("e2e")
+class GroupServerTlsTest {
+    @Test
+    void onlyAClientWithACertificateIsServed(@TempDir Path home) throws Exception {
+        TlsFiles tls = new Certificates(home.resolve("ca"))
+                .certificate("host", "dns:localhost,ip:127.0.0.1,uri:seaworthy:node:1", "-1H");
+        try (GroupServer server = builder(home).tls(tls).start()) {
+            ConnectOptions options = ConnectOptions.of(server.clientAddress().toString());
+            try (GroupClient client = new GroupClient(options.withTimeout(Duration.ofMinutes(1))
+                            .withTls(tls.certificate(), tls.key(), tls.authorities()));
+                    GroupClient anonymous = new GroupClient(options.withTls(tls.authorities()))) {
+                client.createGroup(1, List.of(1L)).join();
+                client.group(1).execute(new byte[1]).join();
+                assertThrows(
+                        CompletionException.class,
+                        anonymous.group(1).execute(new byte[1], Duration.ofMillis(500))::join);
+            }
+        }
+    }
+
+    @Test
+    void plaintextBeyondLoopbackIsRefusedBeforeAnythingIsOpened(@TempDir Path home) {
+        String refusal = assertThrows(
+                        IllegalArgumentException.class, builder(home).bindHost("0.0.0.0")::start)
+                .getMessage();
+        assertTrue(refusal.contains("plaintextOnAnyNetwork"), refusal);
+        assertFalse(Files.exists(home.resolve("data")));
+    }
+
+    private static GroupServerBuilder builder(Path home) {
+        return GroupServer.builder()
+                .directory(home.resolve("data"))
+                .nodeId(1)
+                .hosts("1=127.0.0.1:0")
+                .clientAddress("127.0.0.1:0")
+                .stateMachines(group -> new NoOpStateMachine(() -> {}));
+    }
+}
