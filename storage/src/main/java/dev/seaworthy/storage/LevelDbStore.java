@@ -269,7 +269,7 @@ public final class LevelDbStore implements OrderedStore {
         NativeLibrary.ensureUnpacked(directory.toAbsolutePath().resolveSibling("native"));
         try {
             // Options.verifyChecksums never reaches the native side; only that of ReadOptions does.
-            return JniDBFactory.factory.open(
+            return LevelDbFirstUse.open(
                     directory.toFile(),
                     new Options()
                             .createIfMissing(create)
@@ -329,7 +329,7 @@ public final class LevelDbStore implements OrderedStore {
             if (sync && unsynced) {
                 syncOlderWrites();
             }
-            db.write(changes, new WriteOptions().sync(sync));
+            LevelDbFirstUse.write(db, changes, new WriteOptions().sync(sync));
             unsynced = !sync;
         } catch (IOException | RuntimeException e) {
             throw writeFailure(batch, e);
