@@ -1,6 +1,7 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreException;

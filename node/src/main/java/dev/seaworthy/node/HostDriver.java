@@ -3,6 +3,8 @@ package dev.seaworthy.node;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.HostBudget;
+import dev.seaworthy.node.runtime.ApplyTimeSlice;
+import dev.seaworthy.node.runtime.MainLoop;
 import java.util.function.LongSupplier;
 
 /** Runs the groups of a {@link RaftHost}, and times their turns. */
@@ -41,7 +43,7 @@ final class HostDriver implements MainLoop.Driver<GroupHost>, HostBudget {
     private void checkFailure() {
         String failure = host.failure();
         if (failure != null) {
-            events.recordHalt(new NodeHalt(HaltCode.STORAGE_FAILED, failure));
+            recordHalt(HaltCode.STORAGE_FAILED, failure);
         }
     }
 
@@ -61,8 +63,8 @@ final class HostDriver implements MainLoop.Driver<GroupHost>, HostBudget {
     }
 
     @Override
-    public void recordHalt(NodeHalt halt) {
-        events.recordHalt(halt);
+    public void recordHalt(HaltCode code, String evidence) {
+        events.recordHalt(new NodeHalt(code, evidence));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.group.HostObserver;
 import dev.seaworthy.engine.group.HostStorage;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.node.runtime.CallbackExecutor;
 import dev.seaworthy.node.transport.PeerNetwork;
 import java.util.ArrayList;
 import java.util.List;

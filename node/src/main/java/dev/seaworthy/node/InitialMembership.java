@@ -1,6 +1,7 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.node.transport.Founding;
 
 /** The members that the cluster began with, as this node's disk holds them. */

@@ -20,17 +20,24 @@ import org.slf4j.LoggerFactory;
 final class LoggedStateMachine implements StateMachine, IncrementalWork {
     private static final Logger LOG = LoggerFactory.getLogger(LoggedStateMachine.class);
 
-    private final long nodeId;
+    private final String name;
     private final StateMachine inner;
     private final IncrementalWork work;
     private final long slowThresholdNanos;
-    private final Complaints warnings = new Complaints(System::nanoTime, LOG::warn);
+    private final Complaints warnings;
 
-    LoggedStateMachine(RaftNodeBuilder wanted) {
-        nodeId = wanted.member.nodeId();
-        inner = wanted.stateMachine;
-        work = IncrementalWork.of(inner);
-        slowThresholdNanos = wanted.limits().heartbeatNanos();
+    /** @param name begins every message, such as "node 3" */
+    LoggedStateMachine(String name, StateMachine inner, long slowThresholdNanos, Complaints warnings) {
+        this.name = name;
+        this.inner = inner;
+        this.work = IncrementalWork.of(inner);
+        this.slowThresholdNanos = slowThresholdNanos;
+        this.warnings = warnings;
+    }
+
+    /** Creates the rate limit for the warnings of one node or host. */
+    static Complaints newWarnings() {
+        return new Complaints(System::nanoTime, LOG::warn);
     }
 
     @Override
@@ -71,11 +78,11 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork {
 
     private void applyFailed(long index, byte[] command, Exception e) {
         LOG.error(
-                "node {}: the state machine threw an exception while it applied entry {}, a command of {} bytes."
+                "{}: the state machine threw an exception while it applied entry {}, a command of {} bytes."
                         + " Every replica that reaches this entry halts. The entry stays in the log and is applied"
                         + " again at the next start: correct the state machine on all nodes first, so that it"
                         + " answers such a command with a reply",
-                nodeId,
+                name,
                 index,
                 command.length,
                 e);
@@ -89,8 +96,8 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork {
         } catch (OutOfMemoryError e) {
             throw e;
         } catch (Exception | Error e) {
-            String warning = "node " + nodeId + ": the state machine threw an exception during a query of "
-                    + query.length + " bytes, which has failed";
+            String warning = name + ": the state machine threw an exception during a query of " + query.length
+                    + " bytes, which has failed";
             warnings.say("failed query", warning, line -> LOG.warn(line, e));
             // An error would halt this node, and then each one that the client asks next.
             throw new IllegalStateException("a query has failed", e);
@@ -124,10 +131,10 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork {
 
     private void snapshotFailed(String when, RuntimeException e) {
         LOG.error(
-                "node {}: the state machine threw an exception while {} for a snapshot. The replica halts, and the"
+                "{}: the state machine threw an exception while {} for a snapshot. The replica halts, and the"
                         + " others will at about the same entry. Nothing is lost: correct the state machine, and start"
                         + " the nodes again",
-                nodeId,
+                name,
                 when,
                 e);
     }
@@ -147,9 +154,9 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork {
             inner.restore(in);
         } catch (IOException | RuntimeException e) {
             LOG.error(
-                    "node {}: the state machine could not be restored from a snapshot. The snapshot stays on the disk:"
+                    "{}: the state machine could not be restored from a snapshot. The snapshot stays on the disk:"
                             + " correct the state machine, and start the node again",
-                    nodeId,
+                    name,
                     e);
             throw e;
         }
@@ -176,7 +183,7 @@ final class LoggedStateMachine implements StateMachine, IncrementalWork {
         if (nanos > slowThresholdNanos) {
             long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
             String call = index == 0 ? what : what + " " + index;
-            String warning = "node " + nodeId + ": the state machine took " + millis + " ms " + call
+            String warning = name + ": the state machine took " + millis + " ms " + call
                     + ". Meanwhile the node handled no messages; a leader that is silent for so long is replaced";
             warnings.say("slow call", warning);
         }

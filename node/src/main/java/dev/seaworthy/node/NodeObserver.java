@@ -12,6 +12,7 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.trace.Counters;
+import dev.seaworthy.node.runtime.CallbackExecutor;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;

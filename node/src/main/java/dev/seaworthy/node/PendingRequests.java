@@ -1,5 +1,7 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.node.runtime.CallbackExecutor;
+import dev.seaworthy.node.runtime.Inbox;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.TransferOutcome;
 import dev.seaworthy.node.PendingRequests.FailureOutcomes;
+import dev.seaworthy.node.runtime.ApplyTimeSlice;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -85,16 +86,8 @@ public final class RaftGroup {
 
     private CompletableFuture<ReadOutcome> read(byte[] query, BiConsumer<GroupHost, ReadOutcome.Listener> ask) {
         Objects.requireNonNull(query, "query");
-        CompletableFuture<ReadOutcome> answer = requests.submit(
-                id,
-                query.length,
-                READ_FAILURES,
-                (it, done) -> ask.accept(it, outcome -> {
-                    turns.onAnswered(outcome);
-                    done.accept(outcome);
-                }));
-        CompletableFuture<ReadOutcome> unused = answer.whenComplete((outcome, failure) -> turns.onDelivered(outcome));
-        return answer.copy();
+        return turns.takenOnCompletion(
+                requests.submit(id, query.length, READ_FAILURES, (it, done) -> ask.accept(it, turns.counting(done))));
     }
 
     /** See {@link RaftNode#transferLeadership}. A host that balances leaders may later move this one again. */

@@ -9,7 +9,6 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
-import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupHost;
@@ -17,6 +16,8 @@ import dev.seaworthy.engine.group.HostPorts;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.node.PendingRequests.FailureOutcomes;
+import dev.seaworthy.node.runtime.Inbox;
+import dev.seaworthy.node.runtime.NodeRuntime;
 import dev.seaworthy.node.transport.Founding;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Identity;
@@ -34,10 +35,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -66,15 +63,11 @@ public final class RaftHost implements AutoCloseable {
     private final Inbox<GroupHost> inbox = new Inbox<>(INBOX_BYTES_MAX, Runnable::run);
     private final HostDisk disk;
     private final PeerNetwork transport;
-    private final ExecutorService ownCallbacks;
-    private final CallbackExecutor callbacks;
+    private final NodeRuntime<GroupHost> runtime;
     private final HostEvents events;
     private final HostRequests requests;
     private final GroupApplication.Factory applications;
     private final HostDriver driver;
-    private final MainLoop<GroupHost> loop;
-    private final long closeNanos;
-    private final AtomicBoolean closing = new AtomicBoolean();
 
     /** Returns a builder, which configures and starts a host. */
     public static RaftHostBuilder builder() {
@@ -101,27 +94,30 @@ public final class RaftHost implements AutoCloseable {
 
     RaftHost(RaftHostBuilder wanted) throws IOException {
         self = wanted.member;
-        closeNanos = wanted.closeTimeout.toNanos();
+        runtime = new NodeRuntime<>(
+                new NodeRuntime.Options(LOG, "host", self.nodeId(), wanted.callbacks, wanted.closeTimeout), inbox);
+        // More than the host's own budget, so that it is the host that refuses a request.
+        requests = new HostRequests(inbox, runtime.callbacks(), 2 * wanted.options.memoryPartBytes());
         disk = new HostDisk(wanted, inbox);
+        PeerNetwork opened = null;
         try {
-            transport = listen(wanted);
+            opened = listen(wanted);
+            transport = opened;
+            events = new HostEvents(self, wanted.listener, runtime.callbacks(), transport);
+            applications = new LoggedApplications(
+                    self.nodeId(),
+                    wanted.applications.apply(this::execute),
+                    wanted.options.limits().heartbeatNanos());
+            HostPorts ports = new HostPorts(disk.storage(), transport, applications, events);
+            driver = new HostDriver(new GroupHost(self, new SecureRandom().nextLong(), wanted.options, ports), events);
+            runtime.start(transport, driver, new Shutdown());
         } catch (IOException | RuntimeException | Error e) {
+            if (opened != null) {
+                opened.close();
+            }
             disk.close(true);
             throw e;
         }
-        ownCallbacks = wanted.callbacks == null ? CallbackExecutor.newThread(self.nodeId()) : null;
-        callbacks = new CallbackExecutor(wanted.callbacks == null ? ownCallbacks : wanted.callbacks);
-        events = new HostEvents(self, wanted.listener, callbacks, transport);
-        // More than the host's own budget, so that it is the host that refuses a request.
-        requests = new HostRequests(inbox, callbacks, 2 * wanted.options.memoryPartBytes());
-        applications = wanted.applications.apply(this::execute);
-        HostPorts ports = new HostPorts(disk.storage(), transport, applications, events);
-        driver = new HostDriver(new GroupHost(self, new SecureRandom().nextLong(), wanted.options, ports), events);
-        loop = new MainLoop<>(
-                new MainLoop.Parts<>("seaworthy-end-" + self.nodeId(), transport.thread(), driver, inbox, callbacks),
-                transport::resume,
-                this::onLoopEnded);
-        loop.start();
     }
 
     private PeerNetwork listen(RaftHostBuilder wanted) throws IOException {
@@ -234,26 +230,21 @@ public final class RaftHost implements AutoCloseable {
                         ends,
                         (it, done) -> done.accept(Optional.ofNullable(
                                 it.status(GroupCatalog.GROUP_ID).replica())))
-                .thenCompose(known -> known.map(catalog -> changeHosts(catalog, change))
-                        .orElseGet(() -> refused(closing.get() ? Reason.STOPPED : Reason.OVERLOADED, 0)));
+                .thenCompose(known -> {
+                    if (known.isPresent()) {
+                        return new RelativeChange(change).submit(known.get(), this::submitChange);
+                    }
+                    Reason reason = runtime.isClosing() ? Reason.STOPPED : Reason.OVERLOADED;
+                    return CompletableFuture.completedFuture(new ProposalOutcome.Refused(reason, 0));
+                });
     }
 
-    private CompletableFuture<ProposalOutcome> changeHosts(Status catalog, UnaryOperator<Configuration> change) {
-        boolean leads = catalog.role() == RoleName.LEADER;
-        if (!leads || catalog.configuration().isJoint()) {
-            return refused(leads ? Reason.CHANGE_PENDING : Reason.NOT_LEADER, catalog.leaderId());
-        }
-        MembershipChange wanted =
-                new MembershipChange(catalog.configurationIndex(), change.apply(catalog.configuration()));
+    private CompletableFuture<ProposalOutcome> submitChange(MembershipChange wanted) {
         return requests.submit(
                 GroupCatalog.GROUP_ID,
                 0,
                 RaftGroup.PROPOSAL_FAILURES,
                 (it, done) -> it.requests().changeHosts(wanted, done::accept));
-    }
-
-    private static CompletableFuture<ProposalOutcome> refused(Reason reason, long leaderId) {
-        return CompletableFuture.completedFuture(new ProposalOutcome.Refused(reason, leaderId));
     }
 
     /**
@@ -283,7 +274,7 @@ public final class RaftHost implements AutoCloseable {
                         GroupCatalog.GROUP_ID, 0, ends, (it, done) -> done.accept(Optional.of(question.apply(it))))
                 .thenApply(answer -> answer.orElseThrow(() -> new IllegalStateException("host " + self.nodeId()
                         + halt().map(why -> " has halted: " + why.evidence())
-                                .orElse(closing.get() ? " has stopped" : " is overloaded"))));
+                                .orElse(runtime.isClosing() ? " has stopped" : " is overloaded"))));
     }
 
     /** Why the host has halted by itself, if it has. */
@@ -325,60 +316,36 @@ public final class RaftHost implements AutoCloseable {
     /** Stops the host in an orderly way, as {@link RaftNode#close} does. It transfers all its leaderships first. */
     @Override
     public void close() {
-        stop(closeNanos);
+        runtime.close();
     }
 
     /** Stops the host immediately, as a crash would. Returns when it has stopped. */
     public void stopNow() {
-        stop(0);
+        runtime.stopNow();
     }
 
-    private void stop(long patienceNanos) {
-        if (loop.isCurrentThread()) {
-            throw new IllegalStateException("the host's own thread cannot wait for its end");
+    private final class Shutdown implements NodeRuntime.Shutdown<GroupHost> {
+        @Override
+        public void awaitRequests(long nanos) throws InterruptedException {
+            requests.closeAndAwait(nanos);
         }
-        boolean interrupted = Thread.interrupted();
-        boolean first = closing.compareAndSet(false, true);
-        try {
-            if (first && patienceNanos > 0) {
-                drain(patienceNanos);
-            }
-        } catch (InterruptedException e) {
-            interrupted = true;
-        } finally {
-            if (first || patienceNanos == 0) {
-                loop.stop();
-            }
-        }
-        loop.join();
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
 
-    private void drain(long patienceNanos) throws InterruptedException {
-        requests.closeAndAwait(patienceNanos / 2);
-        CountDownLatch drained = new CountDownLatch(1);
-        if (inbox.add(it -> it.drain(drained::countDown)) && !drained.await(patienceNanos / 2, TimeUnit.NANOSECONDS)) {
-            LOG.warn("host {} stops while it leads groups: the leadership transfers timed out", self.nodeId());
+        @Override
+        public void transferLeadership(GroupHost target, Runnable done) {
+            target.drain(done);
         }
-    }
 
-    /** The loop's last action, on a thread of its own. */
-    private void onLoopEnded() {
-        closing.set(true);
-        inbox.close();
-        requests.endAll();
-        ShutdownSequence.run(self.nodeId(), "stop its groups", driver.target()::stop);
-        callbacks.finish();
-        ShutdownSequence.run(self.nodeId(), "close the network", transport::close);
-        ShutdownSequence.run(self.nodeId(), "close the disk", () -> {
+        @Override
+        public void endRequests() {
+            inbox.close();
+            requests.endAll();
+            runtime.runShutdownStep("stop its groups", driver.target()::stop);
+        }
+
+        @Override
+        public void closeStorage() {
             applications.close();
             disk.close(events.halt() == null);
-        });
-        if (ownCallbacks != null) {
-            ownCallbacks.shutdown();
         }
-        ShutdownSequence.run(self.nodeId(), "say so", () -> LOG.info("host {} has stopped", self.nodeId()));
     }
 }

@@ -7,7 +7,6 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
-import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
@@ -15,6 +14,9 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.host.TransferOutcome;
+import dev.seaworthy.node.runtime.ApplyTimeSlice;
+import dev.seaworthy.node.runtime.Inbox;
+import dev.seaworthy.node.runtime.NodeRuntime;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PeerNetwork;
 import dev.seaworthy.storage.LogMigration;
@@ -28,10 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -68,12 +66,11 @@ public final class RaftNode implements AutoCloseable {
     private final NodeDisk disk;
     private final PeerNetwork transport;
     private final Replica replica;
-    private final MainLoop<Replica> loop;
+    private final NodeRuntime<Replica> runtime;
+    private final ReplicaDriver driver;
     private final Inbox<Replica> inbox;
     private final ServiceChannel channel;
     private final NodeObserver observer;
-    private final CallbackExecutor callbacks;
-    private final ExecutorService ownCallbacks;
     private final PendingRequests<Replica, ProposalOutcome> proposals;
     private final PendingRequests<Replica, ReadOutcome> reads;
     private final PendingRequests<Replica, ReadOutcome> readsAt;
@@ -85,8 +82,6 @@ public final class RaftNode implements AutoCloseable {
     private final ApplyTimeSlice turns = new ApplyTimeSlice();
     private final StateMachine stateMachine;
     private final UsedStateMachines.Use use;
-    private final long closeNanos;
-    private final AtomicBoolean closing = new AtomicBoolean();
     private volatile boolean ended;
     /** The final status, set when the node has stopped; null until then. */
     private volatile NodeStatus lastStatus;
@@ -151,7 +146,7 @@ public final class RaftNode implements AutoCloseable {
             transport =
                     NodeLinks.openNetwork(wanted, frame -> inbox.addFrame(frame, channel.service()::receive), founding);
             RaftNode node = new RaftNode(wanted, disk, new NodeLinks(wanted, transport, founding), inbox, use, channel);
-            node.loop.start();
+            node.runtime.start(transport, node.driver, node.new Shutdown());
             transport.serveJoins(channel.joins());
             return node;
         } catch (IOException | RuntimeException | Error e) {
@@ -176,10 +171,9 @@ public final class RaftNode implements AutoCloseable {
         transport = links.transport();
         this.inbox = inbox;
         self = wanted.member;
-        closeNanos = wanted.closeTimeout.toNanos();
-        ownCallbacks = wanted.callbacks == null ? CallbackExecutor.newThread(self.nodeId()) : null;
-        callbacks = new CallbackExecutor(wanted.callbacks == null ? ownCallbacks : wanted.callbacks);
-        observer = new NodeObserver(self.nodeId(), wanted.observer, wanted.listener, callbacks, links);
+        runtime = new NodeRuntime<>(
+                new NodeRuntime.Options(LOG, "node", self.nodeId(), wanted.callbacks, wanted.closeTimeout), inbox);
+        observer = new NodeObserver(self.nodeId(), wanted.observer, wanted.listener, runtime.callbacks(), links);
         proposals = requests(wanted, this::refused, () -> new ProposalOutcome.Unknown(endReason()));
         changes = requests(wanted, this::refused, () -> new ProposalOutcome.Unknown(endReason()));
         reads = requests(wanted, this::readFailed, () -> readFailed(endReason()));
@@ -189,6 +183,11 @@ public final class RaftNode implements AutoCloseable {
         captures = requests(wanted, reason -> null, () -> null);
         snapshots = requests(wanted, reason -> OptionalLong.empty(), OptionalLong::empty);
         stateMachine = wanted.stateMachine;
+        StateMachine logged = new LoggedStateMachine(
+                "node " + self.nodeId(),
+                stateMachine,
+                wanted.limits().heartbeatNanos(),
+                LoggedStateMachine.newWarnings());
         CoreOptions core = new CoreOptions(
                 self,
                 wanted.limits(),
@@ -199,24 +198,19 @@ public final class RaftNode implements AutoCloseable {
                 wanted.internalLimits);
         replica = new Replica(
                 new ReplicaOptions(core, wanted.snapshotEntries, wanted.logCacheBytesMax, wanted.snapshotLogBytesMax),
-                new Ports(disk.log(), disk.snapshots(), transport, new LoggedStateMachine(wanted), observer),
+                new Ports(disk.log(), disk.snapshots(), transport, logged, observer),
                 disk.takeRestored(),
                 channel.service().extensions());
-        channel.attach(inbox, callbacks);
+        channel.attach(inbox, runtime.callbacks());
         links.onConfiguration(replica.core().configuration());
-        ReplicaDriver driver =
-                new ReplicaDriver(replica, channel.service(), transport, observer, turns, wanted.leaseClock == null);
-        loop = new MainLoop<>(
-                new MainLoop.Parts<>("seaworthy-end-" + self.nodeId(), transport.thread(), driver, inbox, callbacks),
-                transport::resume,
-                this::onLoopEnded);
+        driver = new ReplicaDriver(replica, channel.service(), transport, observer, turns, wanted.leaseClock == null);
     }
 
     private <O> PendingRequests<Replica, O> requests(
             RaftNodeBuilder wanted, Function<Reason, O> refused, Supplier<O> lost) {
         PendingRequests.FailureOutcomes<O> ends = new PendingRequests.FailureOutcomes<>(
                 () -> refused.apply(Reason.OVERLOADED), () -> refused.apply(Reason.STOPPED), lost);
-        return new PendingRequests<>(inbox, callbacks, ends, wanted.requestsMax, wanted.requestBytesMax);
+        return new PendingRequests<>(inbox, runtime.callbacks(), ends, wanted.requestsMax, wanted.requestBytesMax);
     }
 
     private ProposalOutcome refused(Reason reason) {
@@ -315,15 +309,7 @@ public final class RaftNode implements AutoCloseable {
 
     private CompletableFuture<ReadOutcome> read(
             PendingRequests<Replica, ReadOutcome> kind, byte[] query, BiConsumer<Replica, ReadOutcome.Listener> ask) {
-        CompletableFuture<ReadOutcome> answer = kind.submit(
-                query.length,
-                (it, callback) -> ask.accept(it, outcome -> {
-                    turns.onAnswered(outcome);
-                    callback.accept(outcome);
-                }));
-        CompletableFuture<ReadOutcome> unused = answer.whenComplete((outcome, failure) -> turns.onDelivered(outcome));
-        // If the caller could end this one, by a timeout for example, its answer would never count as taken.
-        return answer.copy();
+        return turns.takenOnCompletion(kind.submit(query.length, (it, done) -> ask.accept(it, turns.counting(done))));
     }
 
     /**
@@ -337,26 +323,11 @@ public final class RaftNode implements AutoCloseable {
     public CompletableFuture<ProposalOutcome> changeMembership(UnaryOperator<Configuration> change) {
         Objects.requireNonNull(change, "change");
         return status().thenCompose(now -> {
-            Reason objection = objectionToChange(now);
-            if (objection != null) {
-                return CompletableFuture.completedFuture(refused(objection));
+            if (now != null && now.running()) {
+                return new RelativeChange(change).submit(now.replica(), this::changeMembership);
             }
-            Status known = now.replica();
-            return changeMembership(
-                    new MembershipChange(known.configurationIndex(), change.apply(known.configuration())));
+            return CompletableFuture.completedFuture(refused(runtime.isClosing() ? Reason.STOPPED : Reason.OVERLOADED));
         });
-    }
-
-    /** Why a node with this status, null if it did not answer, cannot change the membership; null if it can. */
-    private Reason objectionToChange(NodeStatus now) {
-        if (now == null) {
-            return closing.get() ? Reason.STOPPED : Reason.OVERLOADED;
-        }
-        if (!now.running()) {
-            return Reason.STOPPED;
-        }
-        Reason atLeader = now.replica().configuration().isJoint() ? Reason.CHANGE_PENDING : null;
-        return now.replica().role() == RoleName.LEADER ? atLeader : Reason.NOT_LEADER;
     }
 
     /**
@@ -421,71 +392,50 @@ public final class RaftNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        stop(closeNanos);
+        runtime.close();
     }
 
     /** Stops the node immediately, as a crash would. Returns when it has stopped. */
     public void stopNow() {
-        stop(0);
+        runtime.stopNow();
     }
 
-    private void stop(long patienceNanos) {
-        if (loop.isCurrentThread()) {
-            throw new IllegalStateException("the replica's own thread cannot wait for its end");
+    private final class Shutdown implements NodeRuntime.Shutdown<Replica> {
+        @Override
+        public void awaitRequests(long nanos) throws InterruptedException {
+            proposals.close();
+            proposals.awaitNone(nanos);
         }
-        // An interrupt from before does not concern the orderly part.
-        boolean interrupted = Thread.interrupted();
-        if (patienceNanos == 0) {
-            loop.stop();
-        } else if (closing.compareAndSet(false, true)) {
+
+        @Override
+        public void transferLeadership(Replica target, Runnable done) {
+            if (target.core().role() != RoleName.LEADER) {
+                done.run();
+                return;
+            }
+            target.transferLeadership(0, outcome -> {
+                LOG.info("node {} transfers leadership before it stops: {}", self.nodeId(), outcome);
+                done.run();
+            });
+        }
+
+        @Override
+        public void endRequests() {
+            ended = true;
+            runtime.runShutdownStep("ask the replica", () -> lastStatus = statusNow(false));
+            inbox.close();
+            channel.close();
+            List.of(proposals, reads, readsAt, changes, transfers, statuses, captures, snapshots)
+                    .forEach(PendingRequests::endAll);
+        }
+
+        @Override
+        public void closeStorage() {
             try {
-                proposals.close();
-                proposals.awaitNone(patienceNanos / 2);
-                handOver(patienceNanos / 2);
-            } catch (InterruptedException e) {
-                interrupted = true;
+                disk.close();
             } finally {
-                loop.stop();
+                use.release(observer.halt() == null);
             }
         }
-        loop.join();
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void handOver(long patienceNanos) throws InterruptedException {
-        CountDownLatch over = new CountDownLatch(1);
-        boolean taken = inbox.add(it -> {
-            if (it.core().role() == RoleName.LEADER) {
-                it.transferLeadership(0, outcome -> {
-                    LOG.info("node {} transfers leadership before it stops: {}", self.nodeId(), outcome);
-                    over.countDown();
-                });
-            } else {
-                over.countDown();
-            }
-        });
-        if (taken && !over.await(patienceNanos, TimeUnit.NANOSECONDS)) {
-            LOG.warn("node {} stops as leader: the leadership transfer timed out", self.nodeId());
-        }
-    }
-
-    /** The loop's last action, on a thread of its own. */
-    private void onLoopEnded() {
-        ended = true;
-        ShutdownSequence.run(self.nodeId(), "ask the replica", () -> lastStatus = statusNow(false));
-        inbox.close();
-        channel.close();
-        List.of(proposals, reads, readsAt, changes, transfers, statuses, captures, snapshots)
-                .forEach(PendingRequests::endAll);
-        callbacks.finish();
-        ShutdownSequence.run(self.nodeId(), "close the network", transport::close);
-        ShutdownSequence.run(self.nodeId(), "close the disk", disk::close);
-        use.release(observer.halt() == null);
-        if (ownCallbacks != null) {
-            ownCallbacks.shutdown();
-        }
-        ShutdownSequence.run(self.nodeId(), "say so", () -> LOG.info("node {} has stopped", self.nodeId()));
     }
 }

@@ -1,10 +1,13 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaService;
 import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.node.runtime.ApplyTimeSlice;
+import dev.seaworthy.node.runtime.MainLoop;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -52,7 +55,7 @@ record ReplicaDriver(
     }
 
     @Override
-    public void recordHalt(NodeHalt halt) {
-        observer.recordHalt(halt);
+    public void recordHalt(HaltCode code, String evidence) {
+        observer.recordHalt(new NodeHalt(code, evidence));
     }
 }

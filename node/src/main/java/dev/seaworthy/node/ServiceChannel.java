@@ -2,6 +2,8 @@ package dev.seaworthy.node;
 
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaService;
+import dev.seaworthy.node.runtime.CallbackExecutor;
+import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.node.transport.JoinHandler;
 import java.util.ArrayDeque;
 import java.util.Objects;

@@ -8,6 +8,8 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaService;
 import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.engine.host.WorkBudget;
+import dev.seaworthy.node.runtime.CallbackExecutor;
+import dev.seaworthy.node.runtime.Inbox;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

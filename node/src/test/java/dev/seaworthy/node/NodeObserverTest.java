@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.node.runtime.CallbackExecutor;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;

@@ -168,13 +168,13 @@ class RaftHostTest {
             cluster.createGroups(4, one);
             RaftHost host = cluster.host(1);
             assertEquals(
-                    new ReadOutcome.Failed(Reason.HALTED, 0),
+                    new ReadOutcome.Failed(Reason.QUERY_FAILED, 0),
                     host.group(1).readLocal(new byte[0]).get());
             for (long id = 2; id <= 3; id++) {
                 cluster.propose(id, CounterMachine.bytes(1));
                 assertEquals(OptionalLong.empty(), host.group(id).takeSnapshot().get());
             }
-            assertEquals(3, host.status().get().halted());
+            assertEquals(2, host.status().get().halted());
             cluster.countTo(4, 3);
         }
     }

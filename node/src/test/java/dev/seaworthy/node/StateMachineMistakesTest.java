@@ -11,6 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
@@ -242,5 +243,15 @@ class StateMachineMistakesTest {
         String said = assertThrows(IllegalArgumentException.class, start::run).getMessage();
         assertTrue(said.contains(why), said);
         assertTrue(said.contains("a new state machine"), said);
+    }
+
+    @Test
+    void exceptionInAGroupOfAHostIsLoggedWithItsStackTrace() throws Exception {
+        try (HostCluster hosts = new HostCluster(home, 1, HostOptions.DEFAULT)) {
+            hosts.createGroups(2, List.of(1L));
+            hosts.propose(2, CounterMachine.POISON);
+            ILoggingEvent line = said("host 1, group 2: the state machine threw an exception while it applied");
+            assertTrue(line.getThrowableProxy().getMessage().contains("cannot digest"), line.toString());
+        }
     }
 }

@@ -1,4 +1,4 @@
-package dev.seaworthy.node;
+package dev.seaworthy.node.runtime;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  *
  * @param <T> what the loop passes to the inputs
  */
-final class Inbox<T> {
+public final class Inbox<T> {
     private final long frameBytesMax;
     private final Executor announcer;
     private final Object lock = new Object();
@@ -27,10 +27,12 @@ final class Inbox<T> {
     private boolean closed;
 
     /**
+     * Creates an empty inbox.
+     *
      * @param frameBytesMax how many bytes of frames may wait before the network should stop reading
      * @param announcer runs the notifications of the loop about requests
      */
-    Inbox(long frameBytesMax, Executor announcer) {
+    public Inbox(long frameBytesMax, Executor announcer) {
         this.frameBytesMax = frameBytesMax;
         this.announcer = announcer;
     }
@@ -39,7 +41,7 @@ final class Inbox<T> {
      * Sets the listener, which is called whenever an input arrives in an empty inbox, and at once if inputs are
      * waiting.
      */
-    void onArrival(Runnable listener) {
+    public void onArrival(Runnable listener) {
         synchronized (lock) {
             arrived = listener;
             notified = false;
@@ -51,8 +53,8 @@ final class Inbox<T> {
         listener.run();
     }
 
-    /** @return false if the loop has ended and the input was not accepted */
-    boolean add(Consumer<T> input) {
+    /** Adds an input. Returns false instead if the loop has ended. */
+    public boolean add(Consumer<T> input) {
         Runnable notification;
         synchronized (lock) {
             if (closed) {
@@ -70,7 +72,7 @@ final class Inbox<T> {
      *
      * @return false if the loop has ended and the request was not accepted
      */
-    boolean addRequest(Consumer<T> request) {
+    public boolean addRequest(Consumer<T> request) {
         synchronized (lock) {
             if (closed) {
                 return false;
@@ -97,8 +99,8 @@ final class Inbox<T> {
         notifyListener(notification);
     }
 
-    /** @return false if enough frames are waiting; the caller is notified when they have been taken */
-    boolean addFrame(ByteBuffer frame, Consumer<ByteBuffer> receiver) {
+    /** Adds a frame. Returns false if enough are waiting; the caller is notified when they have been taken. */
+    public boolean addFrame(ByteBuffer frame, Consumer<ByteBuffer> receiver) {
         Runnable notification;
         boolean hasCapacity;
         synchronized (lock) {
@@ -140,7 +142,7 @@ final class Inbox<T> {
      * @param thawed called if {@link #addFrame} has reported too many frames since the last call
      * @return the inputs, in order of arrival
      */
-    List<Consumer<T>> drain(List<Consumer<T>> empty, Runnable thawed) {
+    public List<Consumer<T>> drain(List<Consumer<T>> empty, Runnable thawed) {
         boolean thaws;
         List<Consumer<T>> all;
         synchronized (lock) {
@@ -158,7 +160,7 @@ final class Inbox<T> {
     }
 
     /** Called when the loop has ended: discards the remaining inputs and accepts no more. */
-    void close() {
+    public void close() {
         synchronized (lock) {
             closed = true;
             inputs = new ArrayList<>();

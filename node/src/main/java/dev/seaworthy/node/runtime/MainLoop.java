@@ -1,4 +1,4 @@
-package dev.seaworthy.node;
+package dev.seaworthy.node.runtime;
 
 import dev.seaworthy.engine.core.HaltCode;
 import io.netty.util.concurrent.EventExecutor;
@@ -27,26 +27,29 @@ import org.slf4j.LoggerFactory;
  * <p>The thread is the transport's event loop. Otherwise, every frame would be handed from one thread to another on its
  * way to and from the replica, which takes longer than processing it.
  */
-final class MainLoop<T> {
+public final class MainLoop<T> {
     /** What a loop runs: one replica, or a host of many. Times are nanoseconds on the loop's clock. */
-    interface Driver<T> {
+    public interface Driver<T> {
         /** What the inputs are passed to. */
         T target();
 
         /** Returns by how much the clock is to jump ahead. */
         long start(LongSupplier clock);
 
+        /** Runs the target, which has been given the inputs. */
         void run(long now);
 
+        /** The latest time for the next run; {@link Long#MAX_VALUE} for never. */
         long nextDeadlineNanos();
 
         /** The budget of its runs. */
         ApplyTimeSlice turns();
 
+        /** Whether the loop is to end. */
         boolean hasHalted();
 
         /** Records that the loop has thrown. Called on the thread of the last action. */
-        void recordHalt(NodeHalt halt);
+        void recordHalt(HaltCode code, String evidence);
     }
 
     /**
@@ -55,7 +58,8 @@ final class MainLoop<T> {
      * @param name the name of the thread that runs the last action
      * @param thread runs the driver
      */
-    record Parts<T>(String name, EventExecutor thread, Driver<T> driver, Inbox<T> inbox, CallbackExecutor callbacks) {}
+    public record Parts<T>(
+            String name, EventExecutor thread, Driver<T> driver, Inbox<T> inbox, CallbackExecutor callbacks) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(MainLoop.class);
 
@@ -99,11 +103,13 @@ final class MainLoop<T> {
     private boolean over;
 
     /**
+     * Creates a loop that has not started.
+     *
      * @param thawed called when the inbox has capacity for frames again
      * @param atEnd called as the last action, however the loop ends, on a separate thread, because it also ends the
      *     network's thread. Called again if it throws an {@link OutOfMemoryError}
      */
-    MainLoop(Parts<T> parts, Runnable thawed, Runnable atEnd) {
+    public MainLoop(Parts<T> parts, Runnable thawed, Runnable atEnd) {
         this.driver = parts.driver();
         this.inbox = parts.inbox();
         this.callbacks = parts.callbacks();
@@ -112,7 +118,8 @@ final class MainLoop<T> {
         ending = new Thread(() -> end(atEnd), parts.name());
     }
 
-    void start() {
+    /** Starts the driver, and runs it from then on. */
+    public void start() {
         ending.start();
         try {
             thread.execute(() -> runGuarded(this::startDriver));
@@ -157,7 +164,7 @@ final class MainLoop<T> {
             return;
         }
         try {
-            driver.recordHalt(new NodeHalt(HaltCode.INVARIANT_BROKEN, "the loop threw " + stackTrace(thrown)));
+            driver.recordHalt(HaltCode.INVARIANT_BROKEN, "the loop threw " + stackTrace(thrown));
         } catch (RuntimeException e) {
             // The log is out of order, perhaps the reason for this end. The halt has been recorded.
         }
@@ -178,13 +185,13 @@ final class MainLoop<T> {
     }
 
     /** Ends the loop between two rounds; does not wait. */
-    void stop() {
+    public void stop() {
         stopping = true;
         wake();
     }
 
     /** Waits until the loop and its last action have ended, even if the calling thread is interrupted. */
-    void join() {
+    public void join() {
         await(ended);
     }
 

@@ -1,17 +1,19 @@
-package dev.seaworthy.node;
+package dev.seaworthy.node.runtime;
 
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.WorkBudget;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Keeps the replica's work on the state machine short, and stops answering queries while earlier answers, which can be
  * large, wait for their callbacks. The counting is thread-safe; the rest belongs to the replica's thread.
  */
-final class ApplyTimeSlice implements WorkBudget {
+public final class ApplyTimeSlice implements WorkBudget {
     /** Long enough that taking turns costs little, and short beside the interval between heartbeats. */
-    static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    public static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long UNTAKEN_BYTES_LEAST = 16L << 20;
 
@@ -21,22 +23,30 @@ final class ApplyTimeSlice implements WorkBudget {
     private final long turnNanos;
     private long begunNanos;
 
-    ApplyTimeSlice() {
+    /** Creates a budget of {@link #TURN_NANOS} per turn. */
+    public ApplyTimeSlice() {
         this(TURN_NANOS);
     }
 
-    ApplyTimeSlice(long turnNanos) {
+    /** Creates a budget of so many nanoseconds per turn. */
+    public ApplyTimeSlice(long turnNanos) {
         this.turnNanos = turnNanos;
     }
 
-    /** The replica has answered a query. */
-    void onAnswered(ReadOutcome outcome) {
-        untakenBytes.addAndGet(bytes(outcome));
+    /** Returns a listener that counts an answer as not taken, and passes it on. */
+    public ReadOutcome.Listener counting(Consumer<ReadOutcome> done) {
+        return outcome -> {
+            untakenBytes.addAndGet(bytes(outcome));
+            done.accept(outcome);
+        };
     }
 
-    /** The callbacks for an outcome have run. */
-    void onDelivered(ReadOutcome outcome) {
-        untakenBytes.addAndGet(-bytes(outcome));
+    /** Counts an answer as taken when its future completes, and returns the future for the user. */
+    public CompletableFuture<ReadOutcome> takenOnCompletion(CompletableFuture<ReadOutcome> answer) {
+        CompletableFuture<ReadOutcome> unused =
+                answer.whenComplete((outcome, failure) -> untakenBytes.addAndGet(-bytes(outcome)));
+        // If the caller could end this one, by a timeout for example, its answer would never count as taken.
+        return answer.copy();
     }
 
     private static long bytes(ReadOutcome outcome) {

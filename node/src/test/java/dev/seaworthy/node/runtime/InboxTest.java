@@ -1,4 +1,4 @@
-package dev.seaworthy.node;
+package dev.seaworthy.node.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,11 +1,10 @@
-package dev.seaworthy.node;
+package dev.seaworthy.node.runtime;
 
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Runs users' callbacks outside the loop's thread, one at a time, in the order of the events. A callback that blocks
  * delays the callbacks after it, never the replica. All callbacks run, even if the executor is shut down.
  */
-final class CallbackExecutor {
+public final class CallbackExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(CallbackExecutor.class);
 
     /** How many callbacks run before other work of a shared thread gets its turn. */
@@ -41,22 +40,18 @@ final class CallbackExecutor {
     private Holder holder = Holder.NOBODY;
     private boolean finishing;
 
-    CallbackExecutor(Executor executor) {
+    /** Runs callbacks on this executor, which may have many threads. */
+    public CallbackExecutor(Executor executor) {
         this.executor = executor;
     }
 
-    /** Creates the executor of a node whose user has not given one. */
-    static ExecutorService newThread(long nodeId) {
-        return Executors.newSingleThreadExecutor(DaemonThreads.factory("seaworthy-callbacks-" + nodeId));
-    }
-
     /** Queues a callback, which runs once {@link #flush} has been called. */
-    void add(Runnable callback) {
+    public void add(Runnable callback) {
         waiting.add(callback);
     }
 
     /** Hands the waiting callbacks to the executor, unless it has them already. */
-    void flush() {
+    public void flush() {
         boolean late;
         synchronized (this) {
             boolean held = holder == Holder.THREAD || holder == Holder.EXECUTOR && !hasExecutorEnded();
@@ -102,7 +97,7 @@ final class CallbackExecutor {
      * Called when the replica has ended, and again if that fails: returns when all callbacks have run or are being run.
      * The calling thread runs them if the executor does not begin with them, because it has been shut down or is busy.
      */
-    void finish() {
+    public void finish() {
         try {
             flush();
             awaitExecutor();
