@@ -73,6 +73,7 @@ final class Journal {
         return state.incarnation() << LOSS_SHIFT;
     }
 
+    /** A term in which no replica has voted for another: every term that a replica has written itself is lower. */
     long termBound() {
         return state.term();
     }
@@ -82,7 +83,7 @@ final class Journal {
     }
 
     void coverTerm(long term) {
-        if (term > state.term()) {
+        if (term >= state.term()) {
             state = new HardState(term + TERM_STEP, state.votedFor(), state.incarnation(), state.recovering());
         }
     }

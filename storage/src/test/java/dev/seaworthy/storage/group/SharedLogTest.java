@@ -113,6 +113,24 @@ class SharedLogTest {
         assertEquals(state, reopen().get(1).restored().hardState());
     }
 
+    /** The terms include the bound itself, wherever the journal has put that. */
+    @Test
+    void lostCommitsNeverChangeTheVoteOfATerm() throws IOException {
+        long term = 2;
+        for (int distance = 1; distance <= 12; distance++) {
+            saveLogFiles();
+            long incarnation = reopen().get(1).restored().hardState().incarnation();
+            for (int ioSeq = 1; ioSeq <= distance; ioSeq++) {
+                HardState vote = new HardState(++term, OTHER, incarnation, false);
+                log.write(replica(1), new StorageBatch(ioSeq, vote, 0, null, List.of()));
+                log.commit();
+            }
+            HardState state = reopenSavedLogFiles().get(1).restored().hardState();
+            assertTrue(state.term() > term, "it has voted for another in term " + term + ", and starts as " + state);
+            term = state.term();
+        }
+    }
+
     @Test
     void replicaWhoseCreationWasLostRecoversButANewOneDoesNot() throws IOException {
         saveLogFiles();
@@ -179,6 +197,7 @@ class SharedLogTest {
         directory.close();
         Directories.delete(data().resolve("log"));
         Directories.copy(home.resolve("saved"), data().resolve("log"), file -> true);
+        Directories.delete(home.resolve("saved"));
         return open();
     }
 
