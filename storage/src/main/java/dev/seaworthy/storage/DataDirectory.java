@@ -241,7 +241,8 @@ public final class DataDirectory implements AutoCloseable {
             // Read under the lock, because a migration may just have ended.
             LogLocation folder = location.get();
             DurableLogStore log = openLog(folder, markSync, loadedBytesMax);
-            DataDirectory opened = new DataDirectory(folder.leftBytes(), identity, lock, log, openSnapshots(path, log));
+            DataDirectory opened =
+                    new DataDirectory(folder.leftBytesOrUnlimited(), identity, lock, log, openSnapshots(path, log));
             opened.findFounders();
             return opened;
         } catch (IOException e) {
@@ -423,11 +424,7 @@ public final class DataDirectory implements AutoCloseable {
      * even after closing.
      */
     public long leftBytes() {
-        try {
-            return space.getAsLong();
-        } catch (StoreException e) {
-            return Long.MAX_VALUE;
-        }
+        return space.getAsLong();
     }
 
     /** Closes the log and the snapshots, then releases the lock. */

@@ -49,9 +49,9 @@ public record HostDirectory(
             slots = FileSlotStore.open(path);
             blobs = FileBlobStore.open(path.resolve(DataDirectory.SNAPSHOTS));
             LogFolder folder = new LogFolder(path, LogStoreKind.LEVELDB);
-            LongSupplier space = folder.leftBytes();
+            LongSupplier space = folder.leftBytesOrUnlimited();
             LogFolder.OpenedStore log = folder.open(slots);
-            return new HostDirectory(lock, log.store(), slots, blobs, log.verdict(), () -> measure(space));
+            return new HostDirectory(lock, log.store(), slots, blobs, log.verdict(), space);
         } catch (RuntimeException | Error e) {
             if (slots != null) {
                 slots.close();
@@ -70,15 +70,6 @@ public record HostDirectory(
             FormationDirectory.deleteState(path);
         } catch (IOException e) {
             throw new StoreException("the data directory " + path + " cannot be written", e);
-        }
-    }
-
-    /** If the free space cannot be determined, the write itself reports the problem. */
-    private static long measure(LongSupplier space) {
-        try {
-            return space.getAsLong();
-        } catch (StoreException e) {
-            return Long.MAX_VALUE;
         }
     }
 

@@ -28,4 +28,16 @@ sealed interface LogLocation permits LogFolder, CustomLogFolder {
 
     /** Reports, on any thread, how many bytes can be written before the store refuses a batch. */
     LongSupplier leftBytes();
+
+    /** The same, but {@link Long#MAX_VALUE} if that cannot be determined: the write itself then reports the problem. */
+    default LongSupplier leftBytesOrUnlimited() {
+        LongSupplier left = leftBytes();
+        return () -> {
+            try {
+                return left.getAsLong();
+            } catch (StoreException e) {
+                return Long.MAX_VALUE;
+            }
+        };
+    }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.storage.group;
 
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.group.FairShare;
+import dev.seaworthy.storage.thread.DiskWatch;
 import dev.seaworthy.storage.thread.SpaceGauge;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayDeque;
@@ -24,6 +25,7 @@ final class LogScheduler {
     private final SpaceGauge space;
     private final StorageLimits limits;
     private final FairShare memory;
+    private final DiskWatch watch;
     private final ArrayDeque<ReplicaLogQueue> waiting = new ArrayDeque<>();
     private final ArrayDeque<Change> changes = new ArrayDeque<>();
 
@@ -33,6 +35,7 @@ final class LogScheduler {
     private boolean running;
     private long startedNanos;
     private long measuredNanos;
+    private long usableBytes;
     private boolean full;
 
     /** When the oldest job with an unsynced mark was started; {@link Long#MAX_VALUE} if there is none. */
@@ -46,7 +49,14 @@ final class LogScheduler {
         this.space = space;
         this.limits = limits;
         memory = new FairShare(limits.queueBytesMax());
-        full = space.usableBytes() < limits.fullBytes();
+        watch = new DiskWatch(limits);
+        usableBytes = space.usableBytes();
+        updateFull(false);
+    }
+
+    /** Only the space concerns all replicas alike. Each has its own share of the queue. */
+    private void updateFull(boolean refused) {
+        full = watch.look(new DiskWatch.Sight(0, 0, 0, usableBytes, refused)) == DiskCondition.FULL;
     }
 
     /** A replica's queue is no longer empty. */
@@ -146,9 +156,9 @@ final class LogScheduler {
             unmarkedNanos = Long.MAX_VALUE;
         }
         if (job.measuresSpace) {
-            full = job.usableBytes < (full ? limits.spaceAgainBytes() : limits.fullBytes());
+            usableBytes = job.usableBytes;
         }
-        full |= job.refused;
+        updateFull(job.refused);
         if (!job.refused) {
             LogJob ended = job;
             job = null;
