@@ -10,9 +10,8 @@ import java.nio.ByteBuffer;
  * @param required those that the sender required of its peers when it sent the frame
  */
 record FrameEnvelope(ByteBuffer frame, int capabilities, int required) {
-    /** The rule of production's transports: each side must have the capabilities that the other's state requires. */
     boolean isCompatibleWith(NodeProcess receiver) {
-        return Capabilities.have(capabilities, receiver.requiredCapabilities())
-                && Capabilities.have(receiver.capabilities(), required);
+        return Capabilities.areCompatible(
+                receiver.capabilities(), receiver.requiredCapabilities(), capabilities, required);
     }
 }

@@ -55,4 +55,9 @@ public final class Capabilities {
     public static boolean have(int capabilities, int wanted) {
         return (capabilities & wanted) == wanted;
     }
+
+    /** Whether two replicas may exchange frames: each has the capabilities that the other's state requires. */
+    public static boolean areCompatible(int capabilities, int required, int peerCapabilities, int peerRequired) {
+        return have(peerCapabilities, required) && have(capabilities, peerRequired);
+    }
 }

@@ -117,8 +117,8 @@ public final class CustomNetwork implements PeerNetwork {
             return head.to().nodeId() == self.member().nodeId() ? HelloReply.OTHER_DISK : HelloReply.OTHER_NODE;
         } else if (head.from().nodeId() == self.member().nodeId()) {
             return HelloReply.SELF;
-        } else if (!Capabilities.have(head.capabilities(), required.getAsInt())
-                || !Capabilities.have(self.capabilities(), envelope.required())) {
+        } else if (!Capabilities.areCompatible(
+                self.capabilities(), required.getAsInt(), head.capabilities(), envelope.required())) {
             return HelloReply.OLDER_RELEASE;
         }
         return InitialMembersDigest.differ(envelope.founders(), founding.digest())
