@@ -4,6 +4,7 @@ import dev.seaworthy.engine.host.IncrementalWork;
 import dev.seaworthy.engine.host.SnapshotLoader;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -11,13 +12,21 @@ import java.io.InputStream;
  * Restores a leader's snapshot on a thread of the store, so that a large one does not hold up the other groups. The
  * replica does not call the state machine in the meantime.
  */
-record BackgroundRestore(StateMachine machine) implements StateMachine, IncrementalWork {
-    @Override
-    public SnapshotLoader snapshotLoader() {
-        return in -> {
+record BackgroundRestore(StateMachine machine, SnapshotLoader snapshotLoader) implements StateMachine, IncrementalWork {
+    /** For a state machine that only its replica uses. */
+    static StateMachine of(StateMachine machine) {
+        return new BackgroundRestore(machine, in -> {
             machine.restore(in);
             return () -> {};
-        };
+        });
+    }
+
+    /** For one that the host's thread reads at any time: the other thread only reads the file. */
+    static StateMachine ofShared(StateMachine machine) {
+        return new BackgroundRestore(machine, in -> {
+            byte[] content = in.readAllBytes();
+            return () -> machine.restore(new ByteArrayInputStream(content));
+        });
     }
 
     @Override

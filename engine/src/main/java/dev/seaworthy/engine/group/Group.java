@@ -60,6 +60,7 @@ final class Group implements Transport {
     private GroupLiveness liveness;
     private GroupApplication application;
     private HostStorage.ReplicaStores stores;
+    private Ports ports;
     private DiskCondition disk = DiskCondition.OK;
     private long leaderId;
     private long leaderTerm;
@@ -220,7 +221,10 @@ final class Group implements Transport {
             if (stored != null) {
                 open();
             }
-            return replica == null ? Long.MAX_VALUE : runReplica(budget);
+            if (replica == null) {
+                return stored == null ? Long.MAX_VALUE : host.now + host.options.limits().heartbeatNanos();
+            }
+            return runReplica(budget);
         } catch (OutOfMemoryError e) {
             // It says nothing about the group that happened to run.
             throw e;
@@ -246,19 +250,31 @@ final class Group implements Transport {
         return quiet ? control.deadlineWhileIdleNanos() : replica.nextDeadlineNanos();
     }
 
+    /** Leaves the replica waiting if there is no file descriptor for its snapshot. */
     private void open() {
-        HostStorage.Stored found = stored;
-        stored = null;
-        ReplicaObserver observer = host.ports.observer().onOpening(found);
-        detail = found.evidence().isEmpty() ? "" : found.verdict() + ": " + found.evidence();
-        if (found.restored() == null) {
-            halt(HaltCode.STORAGE_FAILED, detail);
+        if (ports == null) {
+            ReplicaObserver observer = host.ports.observer().onOpening(stored);
+            detail = stored.evidence().isEmpty() ? "" : stored.verdict() + ": " + stored.evidence();
+            if (stored.restored() == null) {
+                halt(HaltCode.STORAGE_FAILED, detail);
+                return;
+            }
+            stores = host.ports.storage().attach(id, this::post);
+            application = factory.open(id, task -> post(it -> control.execute(task)));
+            ports = new Ports(stores.log(), stores.snapshots(), this, application.stateMachine(), observer);
+        }
+        Replica opened;
+        try {
+            opened = new Replica(options(), ports, stored.restored(), application.extensions());
+        } catch (IllegalArgumentException e) {
+            // A host cannot run without its catalog, so that fails its start instead.
+            if (!stores.lackedDescriptor() || groupId() == GroupCatalog.GROUP_ID) {
+                throw e;
+            }
+            host.probe(HostProbe.OPENING_POSTPONED);
             return;
         }
-        stores = host.ports.storage().attach(id, this::post);
-        application = factory.open(id, task -> post(it -> control.execute(task)));
-        Ports ports = new Ports(stores.log(), stores.snapshots(), this, application.stateMachine(), observer);
-        Replica opened = new Replica(options(), ports, found.restored(), application.extensions());
+        stored = null;
         control = new ReplicaControl(opened);
         liveness = new GroupLiveness(host, groupId(), opened.core(), control);
         replica = opened;
@@ -309,11 +325,12 @@ final class Group implements Transport {
     /** Stops the replica for good, and ends its requests. */
     void stop() {
         stopped = true;
-        stored = null;
         end(HaltCode.CONTRACT_BROKEN, "its host has stopped it");
     }
 
     private void end(HaltCode code, String evidence) {
+        stored = null;
+        ports = null;
         if (replica != null) {
             // First, so that the listeners of its requests cannot add more.
             replica = null;

@@ -41,7 +41,7 @@ public interface GroupApplication {
 
     /** The application of a state machine in memory, which restores a leader's snapshot on another thread. */
     static GroupApplication of(StateMachine machine) {
-        StateMachine hosted = new BackgroundRestore(machine);
+        StateMachine hosted = BackgroundRestore.of(machine);
         return () -> hosted;
     }
 

@@ -67,10 +67,10 @@ public final class GroupHost {
         host.ports
                 .applications()
                 .retainOnly(found.stream().skip(1).map(HostStorage.Stored::id).toList());
+        GroupApplication.Factory ofCatalog = (id, tasks) -> () -> BackgroundRestore.ofShared(catalog);
         for (HostStorage.Stored stored : found) {
             boolean isCatalog = stored.id().groupId() == GroupCatalog.GROUP_ID;
-            Group group =
-                    new Group(host, stored.id(), isCatalog ? (id, tasks) -> () -> catalog : host.ports.applications());
+            Group group = new Group(host, stored.id(), isCatalog ? ofCatalog : host.ports.applications());
             host.groups.add(group);
             group.onStored(stored);
         }

@@ -31,6 +31,9 @@ public interface HostStorage {
 
         /** The condition of the disk for this replica, which depends on its share of the pending writes. */
         DiskCondition condition();
+
+        /** Whether reading the snapshot that was opened last has failed for lack of a file descriptor. */
+        boolean lackedDescriptor();
     }
 
     /** A number that is larger after every start of the host, whatever its disk has lost; at least 1. */

@@ -34,6 +34,7 @@ public final class SimBlobs {
     private int failsAfter = -1;
     private boolean full;
     private boolean lacksDescriptors;
+    private int readsBeforeShortage = -1;
 
     private record Step(long operation, String name, Blob blob) {}
 
@@ -101,6 +102,11 @@ public final class SimBlobs {
     /** Sets whether appends fail for lack of space. */
     public void setFull(boolean isFull) {
         full = isFull;
+    }
+
+    /** Makes one read fail for lack of a file descriptor, after so many that succeed; negative for never. */
+    public void lackDescriptorAfter(int reads) {
+        readsBeforeShortage = reads;
     }
 
     /** Whether the process has no file descriptors. */
@@ -246,6 +252,9 @@ public final class SimBlobs {
         @Override
         public byte[] read(String name, long offset, int bytes) {
             Blob blob = blob(name);
+            if (readsBeforeShortage >= 0 && readsBeforeShortage-- == 0) {
+                throw new StoreException("blob " + name + " cannot be opened: Too many open files");
+            }
             if (failsRead) {
                 failsRead = false;
                 throw new InjectedErrorException("the disk cannot read blob " + name + ": input/output error");

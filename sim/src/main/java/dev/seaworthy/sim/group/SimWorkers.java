@@ -12,6 +12,8 @@ import java.util.List;
  */
 final class SimWorkers implements HostWorkers {
     private static final int WRITES_OF_JOB_MAX = 8;
+    private static final int READS_OF_JOB_MAX = 5;
+    private static final int SHORTAGE_PERCENT = 15;
 
     private final GroupWorld world;
     private final HostProcess process;
@@ -31,13 +33,24 @@ final class SimWorkers implements HostWorkers {
         pending.add(work);
         later(() -> {
             pending.remove(work);
+            if (lane == Lane.LOAD || lane == Lane.TRANSFER) {
+                mayLackDescriptor();
+            }
             work.run();
+            machine.disk.blobs.lackDescriptorAfter(-1);
             machine.disk.completeSyncs();
             if (lane == Lane.LOG) {
                 process.onLogJobEnded();
             }
             later(() -> process.execute(host -> done.run()));
         });
+    }
+
+    /** Sometimes lets one of the next reads of a snapshot find no file descriptor, until the caller ends that. */
+    void mayLackDescriptor() {
+        if (world.now() < world.scenario.healNanos() && draws.percent(SHORTAGE_PERCENT)) {
+            machine.disk.blobs.lackDescriptorAfter(draws.below(READS_OF_JOB_MAX));
+        }
     }
 
     /** Runs an action after half the duration of a job, unless the process ends first. */

@@ -31,6 +31,11 @@ public final class GroupStorage implements HostStorage {
         public DiskCondition condition() {
             return scheduler.condition(log);
         }
+
+        @Override
+        public boolean lackedDescriptor() {
+            return snapshots.lackedDescriptor();
+        }
     }
 
     private final BlobStore blobs;

@@ -12,6 +12,7 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.group.HostWorkers.Lane;
 import dev.seaworthy.storage.thread.SnapshotReceiver;
 import dev.seaworthy.storage.thread.SnapshotSaver;
+import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
@@ -24,6 +25,11 @@ import java.util.function.Supplier;
  * host's thread, except {@link #open}.
  */
 final class ReplicaSnapshots implements SnapshotStore {
+    /** The snapshot of a state on disk is smaller than this. The replica restores it on the host's thread. */
+    private static final int KEPT_BYTES_MAX = 16;
+
+    private record Kept(SnapshotMeta snapshot, byte[] content) {}
+
     private final SnapshotJobs jobs;
     private final PrefixedBlobs blobs;
     private final SnapshotArchive archive;
@@ -36,6 +42,13 @@ final class ReplicaSnapshots implements SnapshotStore {
     private boolean saving;
     private boolean removed;
     private volatile boolean saveCancelled;
+    private volatile boolean lackedDescriptor;
+
+    /** The last received snapshot that was small enough to stay in memory; null if there is none. */
+    private volatile Kept kept;
+
+    /** The same for the snapshot that is being received, and has not been verified. */
+    private Kept arriving;
 
     ReplicaSnapshots(SnapshotJobs jobs, PrefixedBlobs blobs, Consumer<Consumer<Replica>> inbox) {
         this.jobs = jobs;
@@ -113,12 +126,26 @@ final class ReplicaSnapshots implements SnapshotStore {
 
     @Override
     public InputStream open(SnapshotMeta snapshot) {
+        lackedDescriptor = false;
+        Kept small = kept;
+        if (small != null && small.snapshot().equals(snapshot)) {
+            return new ByteArrayInputStream(small.content());
+        }
         try {
             // An archive of its own, because transfers use the other one on another thread.
-            return new SnapshotArchive(blobs).open(snapshot);
+            return new SnapshotArchive(blobs.reportingReadFailures(this::onReadFailure)).open(snapshot);
         } catch (StoreException e) {
             throw new IllegalStateException("snapshot " + snapshot + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    /** The exception itself passes through the state machine, which may replace it. */
+    private void onReadFailure(StoreException failure) {
+        lackedDescriptor = ShortageException.isCauseOf(failure);
+    }
+
+    boolean lackedDescriptor() {
+        return lackedDescriptor;
     }
 
     @Override
@@ -136,6 +163,8 @@ final class ReplicaSnapshots implements SnapshotStore {
 
     @Override
     public void receive(SnapshotMeta snapshot, long offset, byte[] content) {
+        boolean isSmall = content.length == snapshot.bytes() && content.length <= KEPT_BYTES_MAX;
+        arriving = isSmall ? new Kept(snapshot, content) : null;
         transfer(() -> {
             receiver.receive(snapshot, offset, content);
             return () -> {};
@@ -144,18 +173,26 @@ final class ReplicaSnapshots implements SnapshotStore {
 
     @Override
     public void finish(SnapshotMeta snapshot) {
+        Kept small = arriving;
         transfer(() -> {
             boolean sound = receiver.finish(snapshot);
+            kept = sound && small != null ? small : kept;
             return report(replica -> replica.snapshotReceived(snapshot, sound));
         });
     }
 
+    /** The task runs again from its start if it has lacked a file descriptor, so that no thread waits for one. */
     @Override
     public boolean load(SnapshotMeta snapshot, Runnable task) {
+        if (removed) {
+            return true;
+        }
         jobs.submit(Lane.LOAD, () -> {
             try {
                 task.run();
-                return report(Replica::snapshotLoaded);
+                return lackedDescriptor
+                        ? () -> jobs.later(() -> load(snapshot, task))
+                        : report(Replica::snapshotLoaded);
             } catch (OutOfMemoryError e) {
                 throw e;
             } catch (Exception | Error e) {
