@@ -121,6 +121,7 @@ final class Peers {
     void check() {
         boolean wasPaused = host.now - checkedNanos > 2 * limits.heartbeatNanos();
         checkedNanos = host.now;
+        boolean suspected = false;
         for (PeerProcess peer : peers.values()) {
             if (!peer.up || host.now < suspicionNanos(peer)) {
                 continue;
@@ -133,7 +134,12 @@ final class Peers {
             } else {
                 peer.suspicions++;
                 markDown(peer);
+                suspected = true;
             }
+        }
+        if (suspected) {
+            // The silent disk may have a successor, which sends nothing before it has been sent the catalog.
+            onHosts(hosts);
         }
         long forgetNanos = host.now - FORGET_TIMEOUTS * limits.electionTimeoutMaxNanos();
         if (peers.values().removeIf(peer -> peer.contactNanos < forgetNanos && !hosts.contains(peer.host))) {

@@ -69,6 +69,17 @@ class GroupRunTest {
         assertTrue(host.disk.open(run.world().spec, (lane, work, done) -> {}).catalogVersion() >= 2);
     }
 
+    /** The other hosts regard the old disk as up when the new one is added, which sends nothing by itself. */
+    @Test
+    void hostWhoseDiskIsReplacedWithinAnElectionTimeoutIsSentTheCatalog() {
+        for (int host = 1; host <= 3; host++) {
+            GroupScenario plan = scenario(step(4_240, Kind.LOST_DISK, host, 1));
+            GroupScenario lost = new GroupScenario(1, 3, 3, host, false, plan.spec(), plan.steps(), plan.healNanos(), 0);
+
+            assertEquals(Optional.empty(), new GroupRun(lost, new StoreSubject()).run().violation());
+        }
+    }
+
     /** A transfer to a restarted host; a rate limit that outlasts the heal; a transfer whose request is lost. */
     @Test
     void seedsThatOnceFailedAreClean() {
