@@ -8,10 +8,12 @@ import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.InternalLimits;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.host.Ports;
+import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaControl;
 import dev.seaworthy.engine.host.ReplicaObserver;
@@ -61,6 +63,7 @@ final class Group implements Transport {
     private GroupApplication application;
     private HostStorage.ReplicaStores stores;
     private Ports ports;
+    private TurnObserver turns = TurnObserver.NONE;
     private DiskCondition disk = DiskCondition.OK;
     private long leaderId;
     private long leaderTerm;
@@ -133,6 +136,12 @@ final class Group implements Transport {
         return control;
     }
 
+    /** See {@link Replica#changeMembership}. */
+    void changeMembership(MembershipChange change, ProposalOutcome.Listener listener) {
+        turns.onChangeRequested(change);
+        input().changeMembership(change, listener);
+    }
+
     /** The condition is passed on only when it matters, so that a change does not wake thousands of groups. */
     private void reportDisk() {
         DiskCondition condition = stores.condition();
@@ -144,6 +153,9 @@ final class Group implements Transport {
 
     private void post(Consumer<Replica> input) {
         if (replica != null) {
+            if (input instanceof StorageResult result) {
+                turns.onStorageResult(result);
+            }
             input.accept(input());
         }
     }
@@ -200,6 +212,7 @@ final class Group implements Transport {
 
     @Override
     public void send(Member to, ByteBuffer[] frame) {
+        turns.onFrameSent(frame);
         host.peers.send(to.nodeId(), new Bundle.Frame(groupId(), liveness.claim(), frame));
     }
 
@@ -222,7 +235,9 @@ final class Group implements Transport {
                 open();
             }
             if (replica == null) {
-                return stored == null ? Long.MAX_VALUE : host.now + host.options.limits().heartbeatNanos();
+                return stored == null
+                        ? Long.MAX_VALUE
+                        : host.now + host.options.limits().heartbeatNanos();
             }
             return runReplica(budget);
         } catch (OutOfMemoryError e) {
@@ -235,6 +250,7 @@ final class Group implements Transport {
     }
 
     private long runReplica(WorkBudget budget) {
+        turns.onTurn();
         reportDisk();
         liveness.beforeRun();
         replica.run(host.now, budget);
@@ -242,6 +258,7 @@ final class Group implements Transport {
             halt(control.haltCause().code(), control.haltCause().evidence());
             return Long.MAX_VALUE;
         }
+        turns.onTurnEnded();
         liveness.afterRun();
         noteLeader(core().leaderId(), core().term());
         boolean quiet = liveness.isQuiet();
@@ -259,26 +276,31 @@ final class Group implements Transport {
                 halt(HaltCode.STORAGE_FAILED, detail);
                 return;
             }
+            turns = host.ports.observer().observeTurns(id);
             stores = host.ports.storage().attach(id, this::post);
             application = factory.open(id, task -> post(it -> control.execute(task)));
-            ports = new Ports(stores.log(), stores.snapshots(), this, application.stateMachine(), observer);
+            ports = new Ports(
+                    turns.observe(stores.log()), stores.snapshots(), this, application.stateMachine(), observer);
         }
+        turns.onTurn();
+        ReplicaOptions options = options();
         Replica opened;
         try {
-            opened = new Replica(options(), ports, stored.restored(), application.extensions());
+            opened = new Replica(options, ports, stored.restored(), application.extensions());
         } catch (IllegalArgumentException e) {
             // A host cannot run without its catalog, so that fails its start instead.
             if (!stores.lackedDescriptor() || groupId() == GroupCatalog.GROUP_ID) {
                 throw e;
             }
             host.probe(HostProbe.OPENING_POSTPONED);
+            turns.onTurnEnded();
             return;
         }
         stored = null;
         control = new ReplicaControl(opened);
-        liveness = new GroupLiveness(host, groupId(), opened.core(), control);
+        liveness = new GroupLiveness(host, groupId(), opened.core(), control, turns);
         replica = opened;
-        host.ports.observer().onOpened(id, replica);
+        host.ports.observer().onOpened(id, replica, options);
         control.start(host.now);
     }
 
@@ -341,6 +363,8 @@ final class Group implements Transport {
             control = null;
             liveness = null;
         }
+        turns.onEnded();
+        turns = TurnObserver.NONE;
         if (application != null) {
             GroupApplication ended = application;
             application = null;

@@ -1,9 +1,11 @@
 package dev.seaworthy.engine.group;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.host.ReplicaControl;
+import java.util.function.ToLongFunction;
 
 /**
  * Decides when the heartbeats of the hosts replace those of one replica. The package description has the protocol.
@@ -16,6 +18,7 @@ final class GroupLiveness {
     private final long groupId;
     private final RaftCore core;
     private final ReplicaControl control;
+    private final TurnObserver turns;
 
     /** The term that this replica has claimed to lead, and has not resigned; 0 if there is none. */
     private long claimedTerm;
@@ -32,11 +35,12 @@ final class GroupLiveness {
 
     private long leaderTerm;
 
-    GroupLiveness(HostContext host, long groupId, RaftCore core, ReplicaControl control) {
+    GroupLiveness(HostContext host, long groupId, RaftCore core, ReplicaControl control, TurnObserver turns) {
         this.host = host;
         this.groupId = groupId;
         this.core = core;
         this.control = control;
+        this.turns = turns;
     }
 
     /** Returns the term that a frame sent now claims to lead; 0 for none. */
@@ -64,7 +68,7 @@ final class GroupLiveness {
         if (reliesOnLeaderProcess()) {
             // The replica's own timeout may have passed long ago. A fresh random part keeps elections apart.
             long expiredNanos = host.now - host.options.limits().electionTimeoutMinNanos();
-            core.onHostContact(host.now, leader -> expiredNanos);
+            reportContact(leader -> expiredNanos);
         }
         leaderProcess = null;
         return true;
@@ -87,18 +91,23 @@ final class GroupLiveness {
         return process == leaderProcess;
     }
 
+    private void reportContact(ToLongFunction<Member> contactNanos) {
+        turns.onHostContact(contactNanos);
+        core.onHostContact(host.now, contactNanos);
+    }
+
     private boolean reliesOnLeaderProcess() {
         return leaderProcess != null && core.term() == leaderTerm && core.leaderId() == leaderProcess.nodeId();
     }
 
     void beforeRun() {
         if (quietLeader) {
-            core.onHostContact(host.now, host.peers::contactNanos);
+            reportContact(host.peers::contactNanos);
             uncertainUntilNanos = host.now;
             quietLeader = !wakeWanted;
             wakeWanted = false;
         } else if (reliesOnLeaderProcess()) {
-            core.onHostContact(host.now, leader -> leaderProcess.contactNanos);
+            reportContact(leader -> leaderProcess.contactNanos);
         } else if (rollCall == 0 && host.now >= core.nextDeadlineNanos() && isIdleLeader()) {
             rollCall = core.onRollCall(host.now);
         }

@@ -76,7 +76,7 @@ final class GroupMover {
                 confirm(move, group, placement);
             } else {
                 MembershipChange change = new MembershipChange(core.configurationIndex(), next);
-                group.input().changeMembership(change, outcome -> move.waiting = false);
+                group.changeMembership(change, outcome -> move.waiting = false);
             }
         }
     }

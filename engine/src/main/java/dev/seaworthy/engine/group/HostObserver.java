@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.host.ReplicaOptions;
 
 /** Observes a host, for logs, listeners and oracles. Called on the host's thread. Not part of the supported API. */
 public interface HostObserver {
@@ -12,8 +13,13 @@ public interface HostObserver {
         return ReplicaObserver.NONE;
     }
 
+    /** Follows {@link #onOpening} if the replica's data is usable. Returns the observer of its turns. */
+    default TurnObserver observeTurns(ReplicaId id) {
+        return TurnObserver.NONE;
+    }
+
     /** A replica has been opened, and is about to start. It may be inspected, but not called. */
-    default void onOpened(ReplicaId id, Replica replica) {}
+    default void onOpened(ReplicaId id, Replica replica, ReplicaOptions options) {}
 
     /** The leader that a replica knows has changed; 0 if it knows none. */
     default void onLeaderChanged(ReplicaId id, long leaderId, long term) {}

@@ -7,7 +7,6 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
-import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.client.Script;
@@ -225,13 +224,12 @@ final class GroupClient {
             }
         }
 
-        /** A database answers on another thread, from a state that the replica may have left by now. */
         private void checkRead(long appliedIndex, long minIndex) {
-            if (group.durable == null && operation.request() == ClientRequest.Kind.READ) {
-                group.oracles.readServed(node, id, operation.number(), appliedIndex);
-            } else if (group.durable == null) {
-                StateDigest digest = process.replicas.get(group.id).state.digest();
-                group.oracles.localReadServed(node, minIndex, appliedIndex, digest.high(), digest.low());
+            ReplicaMonitor replica = process.replicas.get(group.id);
+            if (operation.request() == ClientRequest.Kind.READ) {
+                replica.onReadServed(id, operation.number(), appliedIndex);
+            } else {
+                replica.onLocalReadServed(minIndex, appliedIndex);
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Capabilities;
@@ -8,6 +9,7 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.durable.JournaledStore;
@@ -33,16 +35,25 @@ import java.util.function.Supplier;
  */
 final class GroupGhost implements DurableView, ViolationSink {
     private static final String MOVE = "Move";
+    private static final int SMALL_TABLE_PERCENT = 30;
 
     final long id;
     final Oracles oracles;
     final boolean hasSessions;
+
+    /** The limits of its application, if that is in memory and has sessions. */
+    final ApplicationLimits limits;
 
     /** Null for the catalog. */
     final GroupHistory history;
 
     /** Null unless its state is on disk. */
     final DurableGroup durable;
+
+    final GroupCalmMonitor calm;
+
+    /** How many turns its replicas have had. */
+    long turns;
 
     /** For how long each command blocks the thread of a host. */
     long commandNanos;
@@ -84,8 +95,24 @@ final class GroupGhost implements DurableView, ViolationSink {
         ApplicationCode code = isCatalog() ? null : codeOf(world, id);
         DrawSequence draws = world.draws(RandomStream.DATABASE, id, 0);
         hasSessions = code != null || draws.percent(30);
+        limits = code == null && draws.percent(SMALL_TABLE_PERCENT)
+                ? smallSessionTable(draws)
+                : ApplicationLimits.DEFAULT;
         history = isCatalog() ? null : new GroupHistory(world, this);
         durable = code instanceof ApplicationCode.Durable onDisk ? new DurableGroup(this, onDisk, draws) : null;
+        calm = new GroupCalmMonitor(world, this);
+        calm.start();
+    }
+
+    private static ApplicationLimits smallSessionTable(DrawSequence draws) {
+        ApplicationLimits usual = ApplicationLimits.DEFAULT;
+        SessionLimits sessions = new SessionLimits(
+                (int) draws.logUniform(1, 16),
+                usual.sessions().outstandingMax(),
+                draws.logUniform(100, 10_000),
+                usual.sessions().sessionTtlNanos());
+        return new ApplicationLimits(
+                sessions, usual.eventsMax(), usual.eventBytesMax(), usual.timersPerEntryMax(), usual.idleNanosMax());
     }
 
     private static ApplicationCode codeOf(GroupWorld world, long id) {

@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.application.ApplicationGroup;
-import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.entry.Encodable;
@@ -42,7 +41,7 @@ final class HostApplications implements GroupApplication.Factory {
         }
         StateMachine own = world.subject.stateMachine();
         if (group.hasSessions) {
-            ApplicationStateMachine application = new ApplicationStateMachine(own, ApplicationLimits.DEFAULT);
+            ApplicationStateMachine application = new ApplicationStateMachine(own, group.limits);
             replica.state = application;
             return new FaultyApplication(new ApplicationGroup(application, () -> {}), replica);
         }

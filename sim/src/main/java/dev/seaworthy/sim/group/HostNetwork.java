@@ -67,7 +67,7 @@ final class HostNetwork {
         }
     }
 
-    private static ByteBuffer joined(ByteBuffer[] parts) {
+    static ByteBuffer joined(ByteBuffer[] parts) {
         ByteBuffer whole = ByteBuffer.allocate(
                 Arrays.stream(parts).mapToInt(ByteBuffer::remaining).sum());
         for (ByteBuffer part : parts) {

@@ -8,8 +8,10 @@ import dev.seaworthy.engine.group.HostPorts;
 import dev.seaworthy.engine.group.HostProbe;
 import dev.seaworthy.engine.group.HostStorage;
 import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.group.TurnObserver;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -217,8 +219,13 @@ final class HostProcess implements HostObserver {
     }
 
     @Override
-    public void onOpened(ReplicaId id, Replica replica) {
-        replicas.get(id.groupId()).onOpened(replica);
+    public TurnObserver observeTurns(ReplicaId id) {
+        return replicas.get(id.groupId()).turns;
+    }
+
+    @Override
+    public void onOpened(ReplicaId id, Replica replica, ReplicaOptions options) {
+        replicas.get(id.groupId()).onOpened(replica, options);
         machine.lifeCycle.onOpened(id);
     }
 

@@ -1,22 +1,28 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.catalog.CatalogBatch;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.ConfigurationChange;
 import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
+import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.session.Digested;
+import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.event.RunEvent;
@@ -34,6 +40,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     final ReplicaId id;
     final HostProcess process;
     final GroupGhost group;
+    final TurnMonitor turns;
 
     Digested state = () -> NO_DIGEST;
 
@@ -57,6 +64,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     private boolean leading;
     private boolean transferring;
     private long appliedIndex;
+    private long electedNanos;
 
     /** Whether it has changed its hard state or removed entries, and its disk may not show that yet. */
     private boolean awaitsDisk;
@@ -70,6 +78,7 @@ final class ReplicaMonitor implements ReplicaObserver {
         oracles = group.oracles;
         stored = process.machine.disk.replica(id);
         emitter = world.isTraced() ? new EventEmitter(node) : null;
+        turns = new TurnMonitor(this);
         if (group.isCatalog()) {
             state = () -> new StateDigest(0, placements().hashCode());
         }
@@ -97,8 +106,14 @@ final class ReplicaMonitor implements ReplicaObserver {
         group.onOpening(node, stored, restored);
     }
 
-    void onOpened(Replica opened) {
+    /** Null until the replica has been opened. */
+    RaftCore core() {
+        return replica == null ? null : replica.core();
+    }
+
+    void onOpened(Replica opened, ReplicaOptions options) {
         replica = opened;
+        turns.onOpened(opened, options);
     }
 
     void onHalted() {
@@ -142,6 +157,7 @@ final class ReplicaMonitor implements ReplicaObserver {
         }
         beforeEffect(effect);
         oracles.onEffect(node, effect);
+        turns.onEffect(effect);
         if (effect instanceof Effect.AdvanceCommit && group.durable != null) {
             group.durable.onCommitted();
         }
@@ -193,7 +209,11 @@ final class ReplicaMonitor implements ReplicaObserver {
         if (leading || change.role() == RoleName.LEADER || change.role() == RoleName.CANDIDATE) {
             group.onChange();
         }
+        if (change.reason() == Reason.DISK_STALLED) {
+            group.calm.onSteppedDownForItsDisk(node, electedNanos);
+        }
         leading = change.role() == RoleName.LEADER;
+        electedNanos = leading ? world.now() : electedNanos;
     }
 
     @Override
@@ -242,6 +262,7 @@ final class ReplicaMonitor implements ReplicaObserver {
                 trace(emitter.received(message, replica.core()));
             }
             oracles.onReceived(node, message);
+            turns.onReceived(message);
             group.timeoutNowDelivered |= message instanceof Message.TimeoutNow;
         }
     }
@@ -251,12 +272,43 @@ final class ReplicaMonitor implements ReplicaObserver {
         appliedIndex = snapshot.last().index();
         StateDigest digest = state.digest();
         oracles.onRestored(node, snapshot, digest.high(), digest.low());
+        turns.onRestored(snapshot);
+        reportSessions();
+    }
+
+    @Override
+    public void onSnapshotCaptured(EntryId last) {
+        turns.onSnapshotCaptured();
+    }
+
+    private void reportSessions() {
+        if (state instanceof ApplicationStateMachine application) {
+            SessionedStateMachine table = application.sessions();
+            oracles.onSessions(node, table.sessions(), table.resultBytes(), group.limits.sessions());
+        }
+    }
+
+    /** The replica has answered a read of a client, from the state of this index. */
+    void onReadServed(int client, long operation, long answeredIndex) {
+        oracles.readServed(node, client, operation, answeredIndex, group.durable != null);
+    }
+
+    /** The same for a local read. */
+    void onLocalReadServed(long minIndex, long answeredIndex) {
+        if (group.durable == null) {
+            StateDigest digest = state.digest();
+            oracles.localReadServed(node, minIndex, answeredIndex, digest.high(), digest.low());
+        } else {
+            oracles.localReadServedByDatabase(node, minIndex, answeredIndex);
+        }
     }
 
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
         appliedIndex = entry.index();
         group.onActivity();
+        turns.onApplied(entry);
+        reportSessions();
         StateDigest digest = state.digest();
         byte[] known = group.durable == null ? result : group.durable.resultOf(entry, result);
         if (!oracles.onApplied(node, entry, known, digest.high(), digest.low())) {

@@ -1,14 +1,21 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.host.ExtensionMessage;
+import dev.seaworthy.engine.wire.FrameException;
+import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.Sentence;
+import java.nio.ByteBuffer;
 
-/** Checks the snapshot bytes that one process sends against a token bucket. */
+/** Checks the bytes of snapshots and checkpoints that one process sends against a token bucket. */
 final class SnapshotRateOracle {
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** The clock of a host may run fast. */
     private static final double DRIFT = 1.03;
+
+    /** The type, the position of the block, its hash and two lengths. */
+    private static final int BLOCK_HEADER_BYTES = 1 + 24 + 32 + 2 * Integer.BYTES;
 
     private final GroupWorld world;
     private final int node;
@@ -16,6 +23,7 @@ final class SnapshotRateOracle {
     private final long burstNanos;
     private double excessBytes;
     private long sentNanos;
+    private long chunks;
 
     SnapshotRateOracle(GroupWorld world, int node) {
         this.world = world;
@@ -27,7 +35,29 @@ final class SnapshotRateOracle {
         burstNanos = 2 * limits.heartbeatNanos() + limits.electionTimeoutMinNanos();
     }
 
+    /** How many chunks and blocks it has sent. */
+    long chunks() {
+        return chunks;
+    }
+
+    /** A replica whose state is on disk sends a frame, which may hold a block of a checkpoint. */
+    void onFrameSent(ByteBuffer[] parts) {
+        if (!ServiceFrame.is(parts[0])) {
+            return;
+        }
+        ByteBuffer body;
+        try {
+            body = ServiceFrame.decode(HostNetwork.joined(parts)).body();
+        } catch (FrameException e) {
+            throw new IllegalStateException("a replica has sent a malformed frame", e);
+        }
+        if (ExtensionMessage.of(body.get(body.position())) == ExtensionMessage.BLOCK_REPLY) {
+            onSent(body.remaining() - BLOCK_HEADER_BYTES);
+        }
+    }
+
     void onSent(int bytes) {
+        chunks += bytes > 0 ? 1 : 0;
         excessBytes -= bytesPerNano * (double) (world.now() - sentNanos);
         // The limit applies when a chunk is read. A pause or a slow disk holds the reads up, and they then end
         // together.

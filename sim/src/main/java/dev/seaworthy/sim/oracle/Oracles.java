@@ -206,8 +206,20 @@ public final class Oracles {
 
     /** The node answers a linearizable read from a state that has applied the log up to {@code appliedIndex}. */
     public void readServed(int node, int client, long operation, long appliedIndex) {
+        readServed(node, client, operation, appliedIndex, false);
+    }
+
+    /** The same, where a database may have answered, which can be behind its replica or ahead of it. */
+    public void readServed(int node, int client, long operation, long appliedIndex, boolean byDatabase) {
         if (!ghost.reported()) {
-            family.reads.served(node, client, operation, appliedIndex);
+            family.reads.served(node, client, operation, appliedIndex, byDatabase);
+        }
+    }
+
+    /** The database of the node answers a local read. */
+    public void localReadServedByDatabase(int node, long minIndex, long appliedIndex) {
+        if (!ghost.reported()) {
+            family.reads.servedLocally(node, minIndex, appliedIndex, true);
         }
     }
 
@@ -220,7 +232,7 @@ public final class Oracles {
      */
     public void localReadServed(int node, long minIndex, long appliedIndex, long digestHigh, long digestLow) {
         if (!ghost.reported()) {
-            family.reads.servedLocally(node, minIndex, appliedIndex);
+            family.reads.servedLocally(node, minIndex, appliedIndex, false);
             family.applications.shown(node, appliedIndex, digestHigh, digestLow);
         }
     }

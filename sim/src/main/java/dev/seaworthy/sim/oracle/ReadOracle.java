@@ -56,11 +56,11 @@ final class ReadOracle {
     }
 
     /** A node answers a read. Ignores answers to reads for which the client no longer waits. */
-    void served(int node, int client, long operation, long appliedIndex) {
+    void served(int node, int client, long operation, long appliedIndex, boolean byDatabase) {
         if (client >= operations.length || operations[client] != operation) {
             return;
         }
-        checkApplied(node, appliedIndex, READ_INDEX);
+        checkApplied(node, appliedIndex, byDatabase, READ_INDEX);
         if (appliedIndex < floors[client]) {
             ghost.report(
                     READ_INDEX,
@@ -89,8 +89,8 @@ final class ReadOracle {
     }
 
     /** A node answers a local read, which requires only that {@code minIndex} is applied. */
-    void servedLocally(int node, long minIndex, long appliedIndex) {
-        checkApplied(node, appliedIndex, MIN_INDEX);
+    void servedLocally(int node, long minIndex, long appliedIndex, boolean byDatabase) {
+        checkApplied(node, appliedIndex, byDatabase, MIN_INDEX);
         if (appliedIndex < minIndex) {
             ghost.report(
                     MIN_INDEX,
@@ -103,8 +103,10 @@ final class ReadOracle {
         }
     }
 
-    private void checkApplied(int node, long appliedIndex, String property) {
-        if (appliedIndex != applications.appliedIndex(node)) {
+    /** A database answers on another thread, and keeps its state over a restart: it may be at any committed index. */
+    private void checkApplied(int node, long appliedIndex, boolean byDatabase, String property) {
+        long actual = applications.appliedIndex(node);
+        if (byDatabase ? appliedIndex > commits.last() : appliedIndex != actual) {
             ghost.report(
                     property,
                     "READ_AHEAD",
@@ -112,7 +114,7 @@ final class ReadOracle {
                     " answered a read as if it had applied ",
                     index(appliedIndex),
                     ", but it has applied ",
-                    applications.appliedIndex(node));
+                    actual);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.seaworthy.storage.group;
 
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.group.StorageResult;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.DiskFullException;
 import dev.seaworthy.storage.ShortageException;
@@ -58,11 +59,11 @@ final class LogJob {
                 }
                 List<LogEntry> entries = log.read(queue.id, read.firstIndex(), read.lastIndex());
                 readBytesLeft -= BatchMerge.bytesOf(new StorageBatch(0, null, 0, null, entries));
-                return () -> queue.inbox.accept(replica -> replica.entriesRead(entries));
+                return () -> queue.inbox.accept(new StorageResult.EntriesRead(entries));
             }
             StorageBatch batch = BatchMerge.of(((ReplicaLogQueue.Write) task).batches());
             log.write(queue.id, batch);
-            return () -> queue.inbox.accept(replica -> replica.persisted(batch.ioSeq()));
+            return () -> queue.inbox.accept(new StorageResult.Persisted(batch.ioSeq()));
         } catch (StoreException | IllegalStateException e) {
             return () -> {
                 queue.close();

@@ -3,6 +3,7 @@ package dev.seaworthy.storage.group;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.group.StorageResult;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.SnapshotView;
@@ -90,7 +91,7 @@ final class ReplicaSnapshots implements SnapshotStore {
 
     private void attemptSave(Supplier<SnapshotSaver.Attempt> attempt, long neededBytes) {
         if (saveCancelled) {
-            endSave(Replica::snapshotCancelled);
+            endSave(new StorageResult.SnapshotCancelled());
             return;
         }
         jobs.submit(Lane.SAVE, () -> {
@@ -103,7 +104,7 @@ final class ReplicaSnapshots implements SnapshotStore {
 
     private void onAttempt(Supplier<SnapshotSaver.Attempt> attempt, SnapshotSaver.Attempt result) {
         if (result instanceof SnapshotSaver.Saved saved) {
-            endSave(replica -> replica.snapshotSaved(saved.snapshot()));
+            endSave(new StorageResult.SnapshotSaved(saved.snapshot()));
         } else if (result instanceof SnapshotSaver.ViewFailed failed) {
             endSave(replica -> replica.stateMachineFailed("its state could not be written out: " + failed.cause()));
         } else if (result instanceof SnapshotSaver.Postponed postponed) {

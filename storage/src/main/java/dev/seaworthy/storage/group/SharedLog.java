@@ -38,9 +38,9 @@ import java.util.Map;
  * </pre>
  *
  * <p>Damage within a replica's keys affects only that replica, which gets the verdict that a single member would. If
- * commits are lost, any replica may have lost entries and votes. Each then starts as recovering, in a term above
- * any it has voted in and with its vote in that term spent. So does a replica whose very creation may have been lost,
- * when the catalog has it created again.
+ * commits are lost, any replica may have lost entries and votes. Each then starts as recovering, in a term above any it
+ * has voted in and with its vote in that term spent. So does a replica whose very creation may have been lost, when the
+ * catalog has it created again.
  *
  * <p>Used by one thread at a time.
  */

@@ -4,6 +4,7 @@ import static dev.seaworthy.sim.event.Sentence.index;
 import static dev.seaworthy.sim.event.Sentence.term;
 
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.DiskSpec;
@@ -62,7 +63,27 @@ public final class CalmOracle {
 
     /** Creates the oracle of one run. */
     public CalmOracle(Scenario scenario, ViolationSink sink) {
+        this(scenario.nodes(), stallLimitNanos(scenario), isFast(scenario), sink);
+    }
+
+    /**
+     * Creates the oracle of a group on a network without loss.
+     *
+     * @param delayNanos the longest time that a message and a sync take together
+     */
+    public CalmOracle(int nodes, Limits limits, long delayNanos, ViolationSink sink) {
+        this(nodes, stallLimitNanos(limits, 0, delayNanos), false, sink);
+    }
+
+    private CalmOracle(int nodes, long stallLimitNanos, boolean isFast, ViolationSink sink) {
         this.sink = sink;
+        this.stallLimitNanos = stallLimitNanos;
+        this.isFast = isFast;
+        behind = new NodeProgress[nodes + 1];
+        movedNanos = new long[nodes + 1];
+    }
+
+    private static long stallLimitNanos(Scenario scenario) {
         NetworkSpec network = scenario.network();
         DiskSpec disk = scenario.disk();
         long delayNanos = network.delayMinNanos()
@@ -71,15 +92,22 @@ public final class CalmOracle {
                 + disk.syncMinNanos()
                 + disk.syncMeanNanos()
                 + disk.readMeanNanos();
+        return stallLimitNanos(scenario.limits(), network.lossPpm(), delayNanos);
+    }
+
+    private static long stallLimitNanos(Limits limits, long lossPpm, long delayNanos) {
         // Two more timeouts for each per cent of the messages that is lost.
-        long timeouts = STALL_TIMEOUTS + (network.lossPpm() + 4_999L) / 5_000;
-        stallLimitNanos = timeouts * scenario.limits().electionTimeoutMaxNanos() + STALL_DELAYS * delayNanos;
+        long timeouts = STALL_TIMEOUTS + (lossPpm + 4_999L) / 5_000;
+        return timeouts * limits.electionTimeoutMaxNanos() + STALL_DELAYS * delayNanos;
+    }
+
+    private static boolean isFast(Scenario scenario) {
+        NetworkSpec network = scenario.network();
+        DiskSpec disk = scenario.disk();
         long stepNanos =
                 network.delayMinNanos() + network.delayMeanNanos() + disk.syncMinNanos() + disk.syncMeanNanos();
-        isFast = network.hasNoNoise()
+        return network.hasNoNoise()
                 && FAST_STEPS * stepNanos < scenario.limits().electionTimeoutMinNanos();
-        behind = new NodeProgress[scenario.nodes() + 1];
-        movedNanos = new long[scenario.nodes() + 1];
     }
 
     /** Nothing can be expected of the time since the last look: a fault was at work, or there is no leader. */

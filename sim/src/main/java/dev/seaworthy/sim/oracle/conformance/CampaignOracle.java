@@ -48,6 +48,11 @@ final class CampaignOracle {
         }
     }
 
+    /** The leader's host was heard from at this time. */
+    void onLeaderContact(long nanos) {
+        waitsSinceNanos = Math.max(waitsSinceNanos, nanos);
+    }
+
     void onSave(HardState state) {
         HardState before = process.hardState;
         if (state.votedFor() == null || state.term() == before.term() && before.votedFor() != null) {

@@ -9,6 +9,7 @@ import dev.seaworthy.sim.oracle.ghost.ProcessGhostState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * Checks the work of a leader during one term: what it sends to each member ({@link MemberFlowOracle}), and that it
@@ -47,6 +48,10 @@ final class FlowOracle {
         if (member != null) {
             member.received(message);
         }
+    }
+
+    void onHostContact(ToLongFunction<Member> contactNanos) {
+        members.forEach(member -> member.onHostContact(contactNanos.applyAsLong(member.member())));
     }
 
     void decided(Effect effect) {

@@ -81,6 +81,12 @@ final class MemberFlowOracle {
         }
     }
 
+    /** The leader's host has been sending heartbeats until now, and has heard from the member's at this time. */
+    void onHostContact(long nanos) {
+        sentNanos = process.nowNanos;
+        lastReplyNanos = Math.max(lastReplyNanos, nanos);
+    }
+
     /** Returns whether the reply counts: it does not if the member has lost entries since. */
     private boolean acceptReply(long itsIncarnation) {
         if (itsIncarnation < incarnation) {

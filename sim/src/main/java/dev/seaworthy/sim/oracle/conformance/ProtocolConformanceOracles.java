@@ -3,11 +3,14 @@ package dev.seaworthy.sim.oracle.conformance;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.Effect;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.ProcessGhostState;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * The entry point to the oracles that judge causes: whether one process had a reason for what it did, and did what it
@@ -114,6 +117,17 @@ public final class ProtocolConformanceOracles {
     /** A write that was submitted at this time is durable. The replica learns that in its next turn. */
     public void onSynced(long submittedNanos) {
         syncedSinceNanos = Math.min(syncedSinceNanos, submittedNanos);
+    }
+
+    /** The heartbeats of a host of many groups stand in for those of its replicas, up to these times. */
+    public void onHostContact(ToLongFunction<Member> contactNanos) {
+        if (flow != null) {
+            flow.onHostContact(contactNanos);
+        } else if (process.role == RoleName.FOLLOWER && process.leaderId != HardState.NOBODY) {
+            long nanos = contactNanos.applyAsLong(process.ghost.roster().memberOn((int) process.leaderId));
+            grants.promiseFrom(nanos);
+            campaigns.onLeaderContact(nanos);
+        }
     }
 
     /** The replica is asked to change the members. */

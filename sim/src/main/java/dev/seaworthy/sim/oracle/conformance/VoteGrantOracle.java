@@ -112,7 +112,12 @@ final class VoteGrantOracle {
     }
 
     private void promise() {
-        promisedUntilNanos = process.nowNanos + process.limits.electionTimeoutMinNanos();
+        promiseFrom(process.nowNanos);
+    }
+
+    /** The leader was known to be alive at this time. */
+    void promiseFrom(long nanos) {
+        promisedUntilNanos = Math.max(promisedUntilNanos, nanos + process.limits.electionTimeoutMinNanos());
     }
 
     private boolean knows(int capability) {
