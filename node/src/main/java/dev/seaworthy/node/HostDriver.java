@@ -43,7 +43,7 @@ final class HostDriver implements MainLoop.Driver<GroupHost>, HostBudget {
     private void checkFailure() {
         String failure = host.failure();
         if (failure != null) {
-            recordHalt(HaltCode.STORAGE_FAILED, failure);
+            recordHalt(host.failureCode(), failure);
         }
     }
 

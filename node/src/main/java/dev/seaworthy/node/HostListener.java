@@ -21,6 +21,6 @@ public interface HostListener {
     /** This host's replica of a group has been durably removed, because the group was moved or deleted. */
     default void onGroupRemoved(long groupId) {}
 
-    /** The whole host has halted, because its disk has failed. It stops by itself. */
+    /** The whole host has halted, because its disk has failed or it was removed with replicas. It stops by itself. */
     default void onHalt(NodeHalt halt) {}
 }

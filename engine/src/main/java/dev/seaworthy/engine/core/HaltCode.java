@@ -14,5 +14,7 @@ public enum HaltCode {
      * A leader's message proves that the members do not share one history: two nodes lead one term, or a committed
      * entry is missing from the leader's log. Whatever this replica answers may contradict other members' answers.
      */
-    SPLIT_BRAIN
+    SPLIT_BRAIN,
+    /** A host of many groups has learned that it was removed from the cluster, and still has replicas. */
+    REMOVED
 }

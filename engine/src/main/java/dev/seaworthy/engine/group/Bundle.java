@@ -18,6 +18,7 @@ import java.util.List;
  *   'F'     group 8, leaderTerm 8, a frame of that group
  *   'R'     group 8, term 8: the sender no longer leads this term or an earlier one
  *   'A'     group 8, term 8: acknowledges that
+ *   'N'     appliedIndex 8, catalogVersion 8: the receiver is not among the hosts of this state of the catalog
  *   'C'     size 4, a batch for the catalog's leader to propose
  * </pre>
  *
@@ -87,6 +88,14 @@ public record Bundle(
         }
     }
 
+    /** When the sender's catalog had applied this entry, and had this version, the receiver was not a member. */
+    public record NotAMember(long appliedIndex, long catalogVersion) implements Item {
+        @Override
+        public void writeTo(ByteBuffer out) {
+            out.put((byte) 'N').putLong(appliedIndex).putLong(catalogVersion);
+        }
+    }
+
     /** An encoded {@link CatalogBatch} for the catalog's leader to propose. */
     public record CatalogRequest(byte[] batch) implements Item {
         @Override
@@ -153,6 +162,7 @@ public record Bundle(
             case 'F' -> new Frame(in.getLong(), in.getLong(), new ByteBuffer[] {take(in, FrameCodec.frameLength(in))});
             case 'R' -> new Resigned(in.getLong(), in.getLong());
             case 'A' -> new ResignedAck(in.getLong(), in.getLong());
+            case 'N' -> new NotAMember(in.getLong(), in.getLong());
             case 'C' -> {
                 ByteBuffer content = take(in, in.getInt());
                 byte[] batch = new byte[content.remaining()];

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.catalog.CatalogCommand;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
@@ -32,6 +33,7 @@ public final class GroupHost {
     private final GroupMover mover;
     private final Reconciler reconciler;
     private final LeaderBalancer balancer;
+    private final RemovalNotices removal;
     private final GroupRequests requests;
     private final ArrayDeque<ByteBuffer> frames = new ArrayDeque<>();
     private Group catalogGroup;
@@ -56,6 +58,7 @@ public final class GroupHost {
         mover = new GroupMover(host, catalog, client);
         reconciler = new Reconciler(host, catalog, changed, mover);
         balancer = new LeaderBalancer(host, catalog);
+        removal = new RemovalNotices(host, catalog);
         requests = new GroupRequests(host, catalog, reconciler);
     }
 
@@ -161,6 +164,7 @@ public final class GroupHost {
     private void tick() {
         mover.tick();
         balancer.tick();
+        removal.tick();
         host.throttle.expire(host.now);
         if (drained != null && !balancer.isTransferring()) {
             balancer.round();
@@ -207,6 +211,8 @@ public final class GroupHost {
             sender.resignations.remove(ack.groupId(), ack.term());
         } else if (item instanceof Bundle.CatalogRequest request) {
             client.propose(request.batch());
+        } else if (item instanceof Bundle.NotAMember notice) {
+            removal.onNotice(sender, notice);
         }
     }
 
@@ -219,12 +225,20 @@ public final class GroupHost {
         return Math.min(Math.min(deadline, tickNanos), host.ports.storage().nextDeadlineNanos());
     }
 
-    /** Why the whole host must stop: its storage has failed, or its catalog has halted. Null if neither has. */
+    /**
+     * Why the whole host must stop: it has been removed from the cluster with replicas, its storage has failed, or its
+     * catalog has halted. Null otherwise.
+     */
     public String failure() {
-        String failure = host.ports.storage().failure();
+        String failure = removal.evidence() != null ? removal.evidence() : host.ports.storage().failure();
         return failure == null && catalogGroup.isHalted()
                 ? "the catalog has halted: " + catalogGroup.detail()
                 : failure;
+    }
+
+    /** The kind of the {@link #failure}, if there is one. */
+    public HaltCode failureCode() {
+        return removal.evidence() != null ? HaltCode.REMOVED : HaltCode.STORAGE_FAILED;
     }
 
     /** Stops all replicas, and ends all requests. The host must not be run afterwards. */

@@ -31,6 +31,13 @@ class BundleTest {
     }
 
     @Test
+    void noticeOfRemovalKeepsItsBytes() {
+        Bundle bundle = new Bundle(1, 2, 3, 4, true, List.of(new Bundle.NotAMember(7, 5)));
+        assertEquals(bytes(HEADER + "4e" + GROUP_AND_TERM), bundle.encode());
+        assertEquals(bundle, Bundle.decode(bundle.encode()));
+    }
+
+    @Test
     void malformedBundlesAreRefused() {
         for (String malformed : List.of(
                 HEADER.replaceFirst("4701", "4702"),

@@ -56,6 +56,7 @@ public final class GroupRun {
             callEveryGroup();
             awaitRest();
             runUntil(world.now() + world.scenario.restNanos());
+            RemovedHostOracle.check(world, this::runUntil);
             histories().filter(history -> world.violation() == null).forEach(GroupHistory::checkLinearizability);
             return result();
         } finally {

@@ -159,7 +159,9 @@ final class HostProcess implements HostObserver {
         machine.trace("halts: " + failure);
         ReplicaMonitor catalog = replicas.get(GroupCatalog.GROUP_ID);
         boolean catalogHalted = catalog != null && catalog.hasHalted();
-        if (!catalogHalted && !(expectsWriteError && isInjected(failure))) {
+        if (host.failureCode() == HaltCode.REMOVED) {
+            RemovedHostOracle.onStopped(world, machine);
+        } else if (!catalogHalted && !(expectsWriteError && isInjected(failure))) {
             world.report(HALT, "HOST_HALTED", Sentence.node(machine.id), " halted: ", failure);
         }
         host.stop();

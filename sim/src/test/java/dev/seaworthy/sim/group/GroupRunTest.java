@@ -80,6 +80,25 @@ class GroupRunTest {
         }
     }
 
+    @Test
+    void hostThatWasDownWhenItWasRemovedStopsItsOldReplicas() {
+        List<HostStep> steps = new ArrayList<>();
+        for (long group = 1; group <= 3; group++) {
+            steps.add(new HostStep(3_000 * MILLIS, Kind.CREATE, 1, group, 0, group));
+        }
+        steps.add(step(6_000, Kind.KILL, 4, 30_000));
+        steps.add(step(7_000, Kind.REMOVE_HOST, 4, 0));
+        GroupScenario plan = scenario(steps.toArray(HostStep[]::new));
+        List<TraceLine> lines = new ArrayList<>();
+        GroupRun run = new GroupRun(
+                new GroupScenario(1, 4, 4, 0, false, plan.spec(), steps, plan.healNanos(), 0),
+                new StoreSubject(),
+                lines::add);
+
+        assertEquals(Optional.empty(), run.run().violation());
+        assertTrue(lines.stream().anyMatch(line -> line.toString().contains("has been removed from the cluster")));
+    }
+
     /** A transfer to a restarted host; a rate limit that outlasts the heal; a transfer whose request is lost. */
     @Test
     void seedsThatOnceFailedAreClean() {

@@ -29,7 +29,7 @@ class BundleFuzzTest {
                         List.of(),
                         List.of(new Bundle.Frame(
                                 7, 5, FrameCodec.encode(new Message.PreVoteReply(ONE, TWO, 5, true), 0))),
-                        List.of(new Bundle.Resigned(7, 5), new Bundle.ResignedAck(8, 6)),
+                        List.of(new Bundle.Resigned(7, 5), new Bundle.ResignedAck(8, 6), new Bundle.NotAMember(9, 4)),
                         List.of(new Bundle.CatalogRequest(new CatalogBatch(ONE, 1, 2, commands).encode())))
                 .map(items -> new Bundle(1, 2, 3, 4, true, items).encode().array());
     }
