@@ -230,7 +230,9 @@ public final class GroupHost {
      * catalog has halted. Null otherwise.
      */
     public String failure() {
-        String failure = removal.evidence() != null ? removal.evidence() : host.ports.storage().failure();
+        String failure = removal.evidence() != null
+                ? removal.evidence()
+                : host.ports.storage().failure();
         return failure == null && catalogGroup.isHalted()
                 ? "the catalog has halted: " + catalogGroup.detail()
                 : failure;

@@ -18,7 +18,12 @@ final class RemovedHostOracle {
 
     /** The host has stopped, because it regards itself as removed. */
     static void onStopped(GroupWorld world, SimHost machine) {
-        if (world.groups.firstEntry().getValue().oracles.committedConfiguration().contains(machine.member())) {
+        if (world.groups
+                .firstEntry()
+                .getValue()
+                .oracles
+                .committedConfiguration()
+                .contains(machine.member())) {
             world.report(REMOVED_HOST, "MEMBER_STOPS", Sentence.node(machine.id), " stops, although it is a member");
         }
     }

@@ -74,9 +74,12 @@ class GroupRunTest {
     void hostWhoseDiskIsReplacedWithinAnElectionTimeoutIsSentTheCatalog() {
         for (int host = 1; host <= 3; host++) {
             GroupScenario plan = scenario(step(4_240, Kind.LOST_DISK, host, 1));
-            GroupScenario lost = new GroupScenario(1, 3, 3, host, false, plan.spec(), plan.steps(), plan.healNanos(), 0);
+            GroupScenario lost =
+                    new GroupScenario(1, 3, 3, host, false, plan.spec(), plan.steps(), plan.healNanos(), 0);
 
-            assertEquals(Optional.empty(), new GroupRun(lost, new StoreSubject()).run().violation());
+            assertEquals(
+                    Optional.empty(),
+                    new GroupRun(lost, new StoreSubject()).run().violation());
         }
     }
 
