@@ -176,8 +176,9 @@ public final class GroupStorage implements HostStorage {
         PrefixedBlobs own = new PrefixedBlobs(blobs, id);
         foundBlobs.getOrDefault(id, List.of()).forEach(own::found);
         foundBlobs.remove(id);
-        Attached stores = new Attached(
-                scheduler, new ReplicaLogQueue(id, inbox, scheduler), new ReplicaSnapshots(jobs, own, inbox));
+        ReplicaLogQueue queue = new ReplicaLogQueue(id, inbox, scheduler);
+        ReplicaSnapshots snapshots = new ReplicaSnapshots(jobs, own, inbox, bytes -> scheduler.account(queue, bytes));
+        Attached stores = new Attached(scheduler, queue, snapshots);
         attached.put(id, stores);
         return stores;
     }

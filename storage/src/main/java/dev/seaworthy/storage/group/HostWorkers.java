@@ -9,7 +9,7 @@ public interface HostWorkers {
         LOG,
         /** Saving snapshots. */
         SAVE,
-        /** Reading, storing and deleting snapshots for transfers. */
+        /** Reading, storing and deleting snapshots for transfers, and other short jobs. */
         TRANSFER,
         /** Restoring state machines from the snapshots of their leaders. */
         LOAD

@@ -2,6 +2,7 @@ package dev.seaworthy.storage.group;
 
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.group.FairShare;
+import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.thread.DiskWatch;
 import dev.seaworthy.storage.thread.SpaceGauge;
 import dev.seaworthy.storage.thread.StorageLimits;
@@ -40,6 +41,9 @@ final class LogScheduler {
 
     /** When the oldest job with an unsynced mark was started; {@link Long#MAX_VALUE} if there is none. */
     private long unmarkedNanos = Long.MAX_VALUE;
+
+    /** When a stalled store may be inspected again; {@link Long#MAX_VALUE} while that is in progress. */
+    private long inspectionNanos = Long.MIN_VALUE;
 
     private String failure;
 
@@ -86,7 +90,11 @@ final class LogScheduler {
     }
 
     boolean isDegraded(long nowNanos) {
-        return full || running && nowNanos - startedNanos > limits.stalledNanos();
+        return full || isStalled(nowNanos);
+    }
+
+    private boolean isStalled(long nowNanos) {
+        return running && nowNanos - startedNanos > limits.stalledNanos();
     }
 
     String failure() {
@@ -102,6 +110,9 @@ final class LogScheduler {
 
     /** Starts the next job, if there is work and the last one has ended. */
     void flush(long nowNanos) {
+        if (isStalled(nowNanos) && nowNanos >= inspectionNanos) {
+            inspectStore(nowNanos);
+        }
         boolean polls = nowNanos >= nextDeadlineNanos();
         boolean hasWork = job == null && !(waiting.isEmpty() && changes.isEmpty());
         if (running || failure != null || !polls && !hasWork) {
@@ -118,6 +129,19 @@ final class LogScheduler {
         startedNanos = nowNanos;
         LogJob started = job;
         workers.submit(HostWorkers.Lane.LOG, () -> started.run(log, space), this::onJobEnded);
+    }
+
+    /** A store whose background work has failed may block a write for good, instead of failing it. */
+    private void inspectStore(long nowNanos) {
+        inspectionNanos = Long.MAX_VALUE;
+        StoreException[] found = new StoreException[1];
+        workers.submit(HostWorkers.Lane.TRANSFER, () -> found[0] = log.failure(), () -> {
+            if (found[0] == null) {
+                inspectionNanos = nowNanos + limits.pollNanos();
+            } else {
+                failure = "the shared log has failed: " + found[0];
+            }
+        });
     }
 
     private LogJob nextJob() {
@@ -148,7 +172,7 @@ final class LogScheduler {
 
     private void onJobEnded() {
         running = false;
-        failure = job.failure;
+        failure = failure == null ? job.failure : failure;
         if (failure != null) {
             return;
         }

@@ -23,7 +23,7 @@ final class ReplicaLogQueue implements LogStore {
     final ReplicaId id;
     final Consumer<Consumer<Replica>> inbox;
 
-    /** The size of its writes that are not durable yet. Owned by the scheduler. */
+    /** The size of its writes and received chunks that wait for the disk. Owned by the scheduler. */
     long pendingBytes;
 
     private final LogScheduler scheduler;

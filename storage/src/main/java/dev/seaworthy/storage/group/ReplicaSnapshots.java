@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -36,6 +37,7 @@ final class ReplicaSnapshots implements SnapshotStore {
     private final SnapshotArchive archive;
     private final SnapshotReceiver receiver;
     private final Consumer<Consumer<Replica>> inbox;
+    private final LongConsumer pendingBytes;
 
     /** The first one is in progress. Each returns what to do on the host's thread, or null to be repeated later. */
     private final ArrayDeque<Supplier<Runnable>> transfers = new ArrayDeque<>(1);
@@ -51,7 +53,10 @@ final class ReplicaSnapshots implements SnapshotStore {
     /** The same for the snapshot that is being received, and has not been verified. */
     private Kept arriving;
 
-    ReplicaSnapshots(SnapshotJobs jobs, PrefixedBlobs blobs, Consumer<Consumer<Replica>> inbox) {
+    /** @param pendingBytes gets each change in the size of the received chunks that wait for the disk */
+    ReplicaSnapshots(
+            SnapshotJobs jobs, PrefixedBlobs blobs, Consumer<Consumer<Replica>> inbox, LongConsumer pendingBytes) {
+        this.pendingBytes = pendingBytes;
         this.jobs = jobs;
         this.blobs = blobs;
         this.inbox = inbox;
@@ -166,9 +171,11 @@ final class ReplicaSnapshots implements SnapshotStore {
     public void receive(SnapshotMeta snapshot, long offset, byte[] content) {
         boolean isSmall = content.length == snapshot.bytes() && content.length <= KEPT_BYTES_MAX;
         arriving = isSmall ? new Kept(snapshot, content) : null;
+        // The replica acknowledges a chunk at once. Only a busy disk keeps the leader from sending all of them.
+        pendingBytes.accept(content.length);
         transfer(() -> {
             receiver.receive(snapshot, offset, content);
-            return () -> {};
+            return () -> pendingBytes.accept(-content.length);
         });
     }
 

@@ -252,6 +252,11 @@ public final class SharedLog {
         journal.syncMark();
     }
 
+    /** See {@link OrderedStore#failure}. May be called by any thread. */
+    StoreException failure() {
+        return store.failure();
+    }
+
     private void setCounters(HostRecord next) {
         counters = next;
         journal.stage(new WriteBatch().put(HOST_RECORD, next.encode()));

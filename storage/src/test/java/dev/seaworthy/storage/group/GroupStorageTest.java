@@ -1,0 +1,153 @@
+package dev.seaworthy.storage.group;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.group.HostStorage.ReplicaStores;
+import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.storage.HostDirectory;
+import dev.seaworthy.storage.MarkSync;
+import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.SnapshotArchive;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.group.HostWorkers.Lane;
+import dev.seaworthy.storage.thread.StorageLimits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.EnumMap;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests a host's storage on real files, with workers that run only when the test says so. */
+class GroupStorageTest {
+    private static final Member SELF = new Member(1, 10);
+    private static final StoreIdentity IDENTITY = new StoreIdentity(42, SELF);
+    private static final StorageLimits LIMITS = StorageLimits.DEFAULT.withQueueBytesMax(10_000);
+
+    @TempDir
+    Path home;
+
+    private final Map<Lane, ArrayDeque<Runnable>> jobs = new EnumMap<>(Lane.class);
+    private HostDirectory files;
+    private GroupStorage storage;
+    private StoreException backgroundFailure;
+
+    @BeforeEach
+    void open() {
+        Configuration none = Configuration.NONE;
+        HostDirectory.init(home, IDENTITY, none, (store, slots) -> SharedLog.init(store, slots, SELF, none));
+        files = HostDirectory.open(home, IDENTITY);
+        SharedLog log = SharedLog.open(new FailingStore(), files.slots(), SELF, files.verdict(), MarkSync.LATER);
+        HostWorkers workers = (lane, work, done) -> queueOf(lane).add(() -> {
+            work.run();
+            done.run();
+        });
+        storage = new GroupStorage(log, files.blobs(), workers, () -> Long.MAX_VALUE, LIMITS);
+    }
+
+    @AfterEach
+    void close() {
+        files.close();
+    }
+
+    @Test
+    void chunksThatWaitForTheDiskMakeOnlyTheirReplicaBusy() {
+        ReplicaStores receiver = attach(1);
+        SnapshotMeta snapshot = snapshotOf(new byte[9_000]);
+        receiver.snapshots().receive(snapshot, 0, new byte[3_000]);
+        assertEquals(DiskCondition.OK, receiver.condition());
+
+        receiver.snapshots().receive(snapshot, 3_000, new byte[3_000]);
+        assertEquals(DiskCondition.BUSY, receiver.condition());
+        assertEquals(DiskCondition.OK, attach(2).condition());
+
+        run(Lane.TRANSFER);
+        assertEquals(DiskCondition.OK, receiver.condition());
+    }
+
+    @Test
+    void snapshotOfAStateOnDiskIsRestoredWithoutOpeningAFile() throws IOException {
+        byte[] content = {'D', 0, 0, 0, 0, 0, 0, 0, 5};
+        SnapshotMeta snapshot = snapshotOf(content);
+        ReplicaStores receiver = attach(1);
+        receiver.snapshots().receive(snapshot, 0, content);
+        receiver.snapshots().finish(snapshot);
+        run(Lane.TRANSFER);
+        files.blobs().close();
+
+        assertArrayEquals(content, receiver.snapshots().open(snapshot).readAllBytes());
+    }
+
+    @Test
+    void failureInTheBackgroundIsReportedWhileAWriteIsBlocked() {
+        storage.recordVersion(1, () -> {});
+        storage.flush(0);
+        storage.flush(LIMITS.stalledNanos() + 1);
+        run(Lane.TRANSFER);
+        assertNull(storage.failure());
+
+        backgroundFailure = new StoreException("a table cannot be written");
+        storage.flush(LIMITS.stalledNanos() + 1 + LIMITS.pollNanos());
+        run(Lane.TRANSFER);
+
+        assertTrue(String.valueOf(storage.failure()).contains("a table cannot be written"), storage.failure());
+    }
+
+    private ReplicaStores attach(long groupId) {
+        return storage.attach(new ReplicaId(groupId, new Member(SELF.nodeId(), groupId)), input -> {});
+    }
+
+    private SnapshotMeta snapshotOf(byte[] content) {
+        return new SnapshotArchive(files.blobs())
+                .save(new EntryId(1, 5), 0, 0, Configuration.NONE, out -> out.write(content));
+    }
+
+    private ArrayDeque<Runnable> queueOf(Lane lane) {
+        return jobs.computeIfAbsent(lane, key -> new ArrayDeque<>());
+    }
+
+    private void run(Lane lane) {
+        while (!queueOf(lane).isEmpty()) {
+            queueOf(lane).remove().run();
+        }
+    }
+
+    /** The real store, with a failure of its background work that the test can set. */
+    private final class FailingStore implements OrderedStore {
+        @Override
+        public void write(WriteBatch batch, boolean sync) {
+            files.store().write(batch, sync);
+        }
+
+        @Override
+        public byte[] get(byte[] key) {
+            return files.store().get(key);
+        }
+
+        @Override
+        public void scan(byte[] from, byte[] to, Visitor visitor) {
+            files.store().scan(from, to, visitor);
+        }
+
+        @Override
+        public StoreException failure() {
+            return backgroundFailure;
+        }
+
+        @Override
+        public void close() {}
+    }
+}
