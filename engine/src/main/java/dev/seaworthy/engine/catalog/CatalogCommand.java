@@ -27,16 +27,32 @@ public sealed interface CatalogCommand {
         }
     }
 
-    /** Begins to move a group to these hosts, in place of any move in progress. */
-    record Move(long groupId, List<Member> hosts, int groupsPerHostMax) implements CatalogCommand {
+    /**
+     * Begins to move a group to these hosts, in place of any move in progress.
+     *
+     * @param expectedVersion the {@link GroupPlacement#version} that the group must have, or {@link #ANY_VERSION}
+     */
+    record Move(long groupId, List<Member> hosts, int groupsPerHostMax, long expectedVersion)
+            implements CatalogCommand {
+        /** Makes a move unconditional. */
+        public static final long ANY_VERSION = 0;
+
         public Move {
             requireValid(groupId, hosts.stream().map(Member::nodeId).toList());
         }
 
+        /** An unconditional move. */
+        public Move(long groupId, List<Member> hosts, int groupsPerHostMax) {
+            this(groupId, hosts, groupsPerHostMax, ANY_VERSION);
+        }
+
         @Override
         public void writeTo(DataOutputStream out) throws IOException {
-            out.writeByte('M');
+            out.writeByte(expectedVersion == ANY_VERSION ? 'M' : 'V');
             writePlacement(out, groupId, hosts, groupsPerHostMax);
+            if (expectedVersion != ANY_VERSION) {
+                out.writeLong(expectedVersion);
+            }
         }
     }
 
@@ -82,10 +98,19 @@ public sealed interface CatalogCommand {
         return switch (kind) {
             case 'C' -> new Create(in.readLong(), MemberCodec.readList(in), in.readInt());
             case 'M' -> new Move(in.readLong(), MemberCodec.readList(in), in.readInt());
+            case 'V' -> readConditionalMove(in);
             case 'F' -> new FinishMove(in.readLong(), in.readLong());
             case 'D' -> new Delete(in.readLong());
             default -> throw new IOException("a catalog command of the unknown kind " + kind);
         };
+    }
+
+    private static Move readConditionalMove(DataInputStream in) throws IOException {
+        Move move = new Move(in.readLong(), MemberCodec.readList(in), in.readInt(), in.readLong());
+        if (move.expectedVersion() == Move.ANY_VERSION) {
+            throw new IOException("a conditional move without a version");
+        }
+        return move;
     }
 
     private static void writePlacement(DataOutputStream out, long groupId, List<Member> hosts, int groupsPerHostMax)

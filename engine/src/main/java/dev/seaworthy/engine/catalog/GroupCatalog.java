@@ -112,6 +112,10 @@ public final class GroupCatalog implements StateMachine {
         } else if (current == null) {
             return Cause.UNKNOWN_GROUP;
         } else if (command instanceof CatalogCommand.Move move) {
+            if (move.expectedVersion() != CatalogCommand.Move.ANY_VERSION
+                    && move.expectedVersion() != current.version()) {
+                return Cause.PLACEMENT_CHANGED;
+            }
             return place(current.movedTo(move.hosts(), version + 1), move.groupsPerHostMax());
         } else if (command instanceof CatalogCommand.FinishMove finish) {
             if (current.moving() && current.version() == finish.version()) {

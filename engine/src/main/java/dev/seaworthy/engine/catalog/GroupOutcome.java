@@ -27,7 +27,8 @@ public sealed interface GroupOutcome {
         UNKNOWN_HOST(5, "names a node that is not a host of this cluster: check the ids, or add the host first"),
         NO_LEADER(6, "was not changed, because the catalog has no leader: start a majority of the hosts, and retry"),
         OVERLOADED(7, "was not changed, because too many requests wait for the catalog: wait, and retry"),
-        STOPPED(8, "was not changed, because this host has stopped: use another one");
+        STOPPED(8, "was not changed, because this host has stopped: use another one"),
+        PLACEMENT_CHANGED(9, "was not changed, because another request has moved it in the meantime: retry");
 
         /** Identifies it in the catalog's snapshots. */
         final byte code;

@@ -103,8 +103,13 @@ public final class GroupHost {
 
     /** Begins to move a group to these hosts. Otherwise like {@link #createGroup}. */
     public void moveGroup(long groupId, List<Long> nodeIds, Consumer<GroupOutcome> listener) {
+        moveGroup(groupId, nodeIds, CatalogCommand.Move.ANY_VERSION, listener);
+    }
+
+    /** The same, but only if the group's placement still has this version when the catalog executes the move. */
+    public void moveGroup(long groupId, List<Long> nodeIds, long expectedVersion, Consumer<GroupOutcome> listener) {
         int limit = host.options.groupsPerHostMax();
-        place(groupId, nodeIds, hosts -> new CatalogCommand.Move(groupId, hosts, limit), listener);
+        place(groupId, nodeIds, hosts -> new CatalogCommand.Move(groupId, hosts, limit, expectedVersion), listener);
     }
 
     /** Deletes a group. The listener is called once, possibly before this returns. */
@@ -118,7 +123,8 @@ public final class GroupHost {
             Function<List<Member>, CatalogCommand> command,
             Consumer<GroupOutcome> listener) {
         CatalogCommand.requireValid(groupId, nodeIds);
-        List<Member> hosts = host.peers.hosts().members().stream()
+        // The peers follow only at the end of a run, which is too late for a caller that has just read the catalog.
+        List<Member> hosts = catalogGroup.core().configuration().members().stream()
                 .filter(member -> nodeIds.contains(member.nodeId()))
                 .toList();
         // While a disk is being replaced, a node appears twice and is no clear choice.

@@ -50,6 +50,16 @@ class GroupCatalogTest {
     private long sequence;
 
     @Test
+    void conditionalMoveIsRefusedAfterAnotherMove() {
+        execute(new Create(1, List.of(A), LIMIT));
+        long seen = catalog.placement(1).version();
+
+        assertEquals(DONE, execute(new Move(1, List.of(A, B), LIMIT, seen)));
+        assertEquals(refused(1, Cause.PLACEMENT_CHANGED), execute(new Move(1, List.of(B), LIMIT, seen)));
+        assertEquals(List.of(A.nodeId(), B.nodeId()), catalog.placement(1).hosts());
+    }
+
+    @Test
     void batchAndSnapshotOfFormatOneKeepTheirBytes() throws IOException {
         byte[] batch = HexFormat.of().parseHex(BATCH);
         assertEquals(BATCH, HexFormat.of().formatHex(CatalogBatch.decode(batch).encode()));
