@@ -168,12 +168,15 @@ public final class ClientCore {
     }
 
     /**
-     * Learns that a member, which does not forward calls, has named the one at this position as the one to ask. It is
-     * asked next even if it has failed before, because no other can serve in its place.
+     * Learns that a reply, which the core gets next, names the member at this position as the one to ask. A failure is
+     * a redirect by a member that does not forward calls. The named member is then asked next even if it has failed
+     * before, because no other can serve in its place.
      */
-    public void onRedirect(int member) {
+    public void onNamed(int member, MemberReply reply) {
         choice.setLeader(member);
-        choice.onAnswered(member);
+        if (reply instanceof MemberReply.Failed) {
+            choice.onAnswered(member);
+        }
     }
 
     /** Takes the reply to an attempt. Replies may come late, twice or never; see also {@link StoreCall.Watch}. */

@@ -6,6 +6,8 @@ import dev.seaworthy.retry.ClientEffect.Send;
 import org.junit.jupiter.api.Test;
 
 class RedirectTest {
+    private static final MemberReply NOT_LEADER = new MemberReply.Failed(true, "not the leader");
+
     private final ClientCore core = new ClientCore(5, 1_000);
 
     @Test
@@ -14,14 +16,14 @@ class RedirectTest {
         refuse(sent(0));
 
         Send second = sent(1);
-        core.onRedirect(0);
+        core.onNamed(0, NOT_LEADER);
         refuse(second);
 
         sent(0);
     }
 
     private void refuse(Send attempt) {
-        core.onReply(0, attempt, new MemberReply.Failed(true, "not the leader"));
+        core.onReply(0, attempt, NOT_LEADER);
         core.onTime(0);
     }
 

@@ -23,7 +23,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
 
 /**
  * Runs a {@link ClientCore} on a thread, which the loops of several groups may share, with the real clock and real
@@ -230,6 +229,8 @@ public final class ClientLoop {
     void onFailure(Send attempt, StatusRuntimeException failure, MemberReply reply) {
         if (isOpen(attempt)) {
             listenerOf(attempt).ifPresent(listener -> listener.onAttemptFailed(attempt.member(), failure));
+            GroupTrailers.identify(members.get(attempt.member()), failure);
+            onNamed(GroupTrailers.nodeId(failure, GroupTrailers.LEADER), reply);
             onReply(attempt, reply);
         }
     }
@@ -243,19 +244,18 @@ public final class ClientLoop {
     }
 
     private void onResponse(Send attempt, MemberProtocol.Response response) {
-        if (response.leaderId() != 0) {
-            withPositionOf(
-                    response.leaderId(),
-                    response.reply() instanceof MemberReply.Failed ? core::onRedirect : core::onLeader);
-        }
+        onNamed(response.leaderId(), response.reply());
         core.onReply(now(), attempt, response.reply());
     }
 
     /** Goes by node ids, because this client may know the members by other addresses than they know each other. */
-    private void withPositionOf(long nodeId, IntConsumer action) {
+    private void onNamed(long nodeId, MemberReply reply) {
+        if (nodeId == 0) {
+            return;
+        }
         for (int member = 0; member < members.size(); member++) {
             if (members.get(member).nodeId() == nodeId) {
-                action.accept(member);
+                core.onNamed(member, reply);
                 return;
             }
         }

@@ -57,15 +57,16 @@ record GroupProtocol(long groupId) implements MemberProtocol {
     }
 
     private static Response onFailure(MemberChannel member, MemberCall call, Throwable failure, boolean notExecuted) {
-        Status status = Status.fromThrowable(failure);
-        long nodeId = GroupTrailers.nodeId(failure, GroupTrailers.NODE);
-        if (nodeId != 0) {
-            member.setNodeId(nodeId);
-        }
-        MemberReply reply = FINAL.contains(status.getCode())
-                ? new MemberReply.Refused(member.address() + ": " + status.getDescription())
-                : StatusTable.classifiedReplyTo(call, member.address(), status, notExecuted);
-        return new Response(reply, GroupTrailers.nodeId(failure, GroupTrailers.LEADER));
+        GroupTrailers.identify(member, failure);
+        return new Response(
+                replyTo(call, member.address(), Status.fromThrowable(failure), notExecuted),
+                GroupTrailers.nodeId(failure, GroupTrailers.LEADER));
+    }
+
+    static MemberReply replyTo(MemberCall call, String address, Status status, boolean notExecuted) {
+        return FINAL.contains(status.getCode())
+                ? new MemberReply.Refused(address + ": " + status.getDescription())
+                : StatusTable.classifiedReplyTo(call, address, status, notExecuted);
     }
 
     @Override

@@ -14,6 +14,14 @@ public final class GroupTrailers {
 
     private GroupTrailers() {}
 
+    /** Notes which host is at the member's address, if the failure says so. */
+    static void identify(MemberChannel member, Throwable failure) {
+        long nodeId = nodeId(failure, NODE);
+        if (nodeId != 0) {
+            member.setNodeId(nodeId);
+        }
+    }
+
     /** The node id in a trailer of a failure; 0 if it is missing or malformed. */
     public static long nodeId(Throwable failure, Metadata.Key<String> key) {
         Metadata trailers = Status.trailersFromThrowable(failure);
