@@ -8,20 +8,16 @@ import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.etcd.groups.AddHostRequest;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
+import dev.seaworthy.etcd.groups.ChangeMembersRequest;
 import dev.seaworthy.etcd.groups.GroupMembersResponse;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostRequest;
-import dev.seaworthy.etcd.groups.PlaceGroupRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * {@code seaworthy member --group}: the members of the catalog are the hosts of the cluster; those of any other group
@@ -46,7 +42,7 @@ record GroupMembers(GroupOption group, ClientOptions options) {
             if (peer != null || learner) {
                 throw new BadInputException("--peer and --learner are for a new host: add it with --group 0 first");
             }
-            return move(List.of(), List.of(nodeId));
+            return move(ChangeMembersRequest.newBuilder().setAdd(requireId(nodeId)));
         }
         if (peer == null) {
             throw new BadInputException("name the address with which the new host asks to join: --peer HOST:PORT");
@@ -84,45 +80,31 @@ record GroupMembers(GroupOption group, ClientOptions options) {
     int remove(long nodeId) {
         return isCatalog()
                 ? run(client -> client.callMutating(GroupsGrpc.getRemoveHostMethod(), host(nodeId)))
-                : move(List.of(nodeId), List.of());
+                : move(ChangeMembersRequest.newBuilder().setRemove(requireId(nodeId)));
     }
 
     int replace(long nodeId, long fresh) {
         if (isCatalog()) {
             throw new BadInputException("a host is replaced in two steps: use 'member remove' and 'member add'");
         }
-        return move(List.of(nodeId), List.of(fresh));
+        return move(
+                ChangeMembersRequest.newBuilder().setRemove(requireId(nodeId)).setAdd(requireId(fresh)));
     }
 
-    private int move(List<Long> removed, List<Long> added) {
+    private int move(ChangeMembersRequest.Builder change) {
         return run(client -> {
-            List<GroupMembersResponse.Member> current = members(client).getMembersList();
-            List<Long> hosts = current.stream()
-                    .filter(it -> it.getRole() == GroupMembersResponse.Role.VOTER)
-                    .map(GroupMembersResponse.Member::getNode)
-                    .collect(Collectors.toCollection(ArrayList::new));
-            String hint = " of group " + group.id() + "; see 'seaworthy member list --group " + group.id() + "'";
-            boolean removesLost = current.stream()
-                    .anyMatch(it -> it.getRole() == GroupMembersResponse.Role.LOST && removed.contains(it.getNode()));
-            if (!hosts.containsAll(removed) && !removesLost) {
-                throw new BadInputException("node " + removed.get(0) + " is not a member" + hint);
-            }
-            hosts.removeAll(removed);
-            if (!Collections.disjoint(hosts, added)) {
-                throw new BadInputException("node " + added.get(0) + " is already a member" + hint);
-            }
-            hosts.addAll(added);
-            if (hosts.isEmpty()) {
-                throw new BadInputException("group " + group.id() + " needs a member: add another one, or delete it");
-            }
             ChangeGroupResponse unused = client.callMutating(
-                    GroupsGrpc.getMoveMethod(),
-                    PlaceGroupRequest.newBuilder()
-                            .setGroup(group.id())
-                            .addAllHosts(hosts)
-                            .build());
+                    GroupsGrpc.getChangeMembersMethod(),
+                    change.setGroup(group.id()).build());
             return members(client);
         });
+    }
+
+    private static long requireId(long nodeId) {
+        if (nodeId < 1) {
+            throw new BadInputException("node ids begin at 1, not at " + nodeId);
+        }
+        return nodeId;
     }
 
     private boolean isCatalog() {

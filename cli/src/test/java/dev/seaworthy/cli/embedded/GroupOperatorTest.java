@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,17 +62,21 @@ class GroupOperatorTest {
 
     private void mistakesAreExplained() {
         assertRefused("group create 7 --hosts 1", "group 7 exists already: choose another id");
-        assertRefused("group create 8 --hosts 1,9", "not a host of this cluster");
+        assertRefused("group create 8 --hosts 1,9", "node 9 is not a host of this cluster");
         assertRefused("group delete 0", "a group id is at least 1");
         for (String command : List.of("status", "member list", "transfer", "snapshot take")) {
             assertRefused(command + " --group 8", "group 8 does not exist: check the id, or create it");
         }
-        assertRefused("transfer 3 --group 7", "node 3 is not a voter of group 7");
+        assertRefused("member add --host 2 --group 7", "node 2 is already a member of group 7");
         assertRefused("member remove 3 --group 7", "node 3 is not a member of group 7");
         assertRefused("member promote 3 --group 7", "becomes a voter by itself");
         assertRefused("member add", "Missing required option: '--peer=HOST:PORT'");
         assertRefused("snapshot save " + home.resolve("backup") + " --group 7", "cannot be backed up");
         String third = cluster.server(3).clientAddress().toString();
+        assertTrue(runAt(third, "transfer 3 --group 7")
+                .expect(ExitCode.BAD_INPUT)
+                .err()
+                .contains("node 3 has no replica of group 7: choose one of [1, 2]"));
         assertTrue(runAt(third, "snapshot take --group 7")
                 .expect(ExitCode.BAD_INPUT)
                 .err()
@@ -152,6 +157,24 @@ class GroupOperatorTest {
     private String runBriefly(String command) {
         return Shell.run((command + " --timeout 1s --endpoints " + cluster.endpoints()).split(" "))
                 .err();
+    }
+
+    @Test
+    void concurrentChangesOfMembersAreAllKept() throws Exception {
+        try (GroupCluster started =
+                new GroupCluster(home, 3, (id, server) -> server.stateMachines(group -> new MemoryCounter()))) {
+            cluster = started;
+            cluster.client.createGroup(7, List.of(1L)).join();
+
+            Stream.of(2, 3)
+                    .map(host -> CompletableFuture.supplyAsync(
+                            () -> run("member add --group 7 --host " + host), task -> new Thread(task).start()))
+                    .toList()
+                    .forEach(command -> command.join().expect(0));
+
+            assertEquals(
+                    GroupCluster.ALL, cluster.client.groups(0, 1).join().get(0).hosts());
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.RaftHostBuilder;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.group.GroupServerCore;
+import dev.seaworthy.server.group.RequestObserver;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.service.application.DurableGroups;
 import dev.seaworthy.service.group.GroupsService;
@@ -166,7 +167,7 @@ public final class GroupServer implements AutoCloseable {
         return new HostCalls(
                 host,
                 clusterId,
-                it -> new GroupServerCore(it, clusterId, running, addressBook),
+                it -> new GroupServerCore(it, clusterId, running, addressBook, RequestObserver.NONE),
                 wanted.options.memoryPartBytes(),
                 metrics);
     }

@@ -16,12 +16,19 @@ public final class ApplicationCalls {
     private final long clusterId;
     private final RunningApplications running;
     private final CatalogReads catalog;
+    private final RequestObserver observer;
 
-    ApplicationCalls(GroupHost host, long clusterId, RunningApplications running, CatalogReads catalog) {
+    ApplicationCalls(
+            GroupHost host,
+            long clusterId,
+            RunningApplications running,
+            CatalogReads catalog,
+            RequestObserver observer) {
         this.host = host;
         this.clusterId = clusterId;
         this.running = running;
         this.catalog = catalog;
+        this.observer = observer;
     }
 
     /** Executes a command of a session, if this host leads the group. The reply names no leader. */
@@ -44,12 +51,11 @@ public final class ApplicationCalls {
         byte[] command = new ApplicationCommand.Submit(
                         request.version(), request.command().encode())
                 .encode();
-        host.requests()
-                .propose(
-                        groupId,
-                        command,
-                        outcome -> done.accept(GroupReply.of(
-                                groupId, outcome, result -> new Submitted(SessionReply.decode(result), 0))));
+        observer.onProposed(request, command);
+        host.requests().propose(groupId, command, outcome -> {
+            observer.onProposalEnded(request, outcome);
+            done.accept(GroupReply.of(groupId, outcome, result -> new Submitted(SessionReply.decode(result), 0)));
+        });
     }
 
     /** A group begins at version 1, and its leader raises that when all replicas support more. */
@@ -67,10 +73,10 @@ public final class ApplicationCalls {
 
     /** Queries this host's replica. */
     public void query(long groupId, ApplicationRequest.Query request, Consumer<GroupReply<byte[]>> done) {
-        ReadOutcome.Listener listener = outcome -> done.accept(
-                outcome instanceof ReadOutcome.Failed failed
-                        ? GroupReply.refusal(groupId, failed.reason(), failed.leaderId())
-                        : new GroupReply.Done<>(((ReadOutcome.Answered) outcome).result()));
+        ReadOutcome.Listener listener = outcome -> {
+            observer.onReadEnded(request, outcome);
+            done.accept(GroupReply.of(groupId, outcome));
+        };
         catalog.whenFound(groupId, done, () -> {
             if (request.serializable()) {
                 host.requests().readAt(groupId, request.query(), 0, listener);

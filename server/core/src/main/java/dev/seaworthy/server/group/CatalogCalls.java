@@ -5,9 +5,13 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupStatus;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -31,16 +35,56 @@ public final class CatalogCalls {
 
     /** Creates a group with a voter on each of these hosts. */
     public void create(long groupId, List<Long> nodeIds, Consumer<GroupReply<Void>> done) {
-        if (isValid(groupId, nodeIds, done)) {
-            catalog.whenCurrent(done, () -> host.createGroup(groupId, nodeIds, it -> done.accept(replyTo(it))));
-        }
+        place(groupId, nodeIds, done, listener -> host.createGroup(groupId, nodeIds, listener));
     }
 
     /** Begins to move a group to these hosts. */
     public void move(long groupId, List<Long> nodeIds, Consumer<GroupReply<Void>> done) {
+        place(groupId, nodeIds, done, listener -> host.moveGroup(groupId, nodeIds, listener));
+    }
+
+    private void place(
+            long groupId,
+            List<Long> nodeIds,
+            Consumer<GroupReply<Void>> done,
+            Consumer<Consumer<GroupOutcome>> command) {
         if (isValid(groupId, nodeIds, done)) {
-            catalog.whenCurrent(done, () -> host.moveGroup(groupId, nodeIds, it -> done.accept(replyTo(it))));
+            catalog.withHosts(done, hosts -> {
+                if (areHosts(nodeIds, hosts, done)) {
+                    command.accept(outcome -> done.accept(GroupReply.of(outcome)));
+                }
+            });
         }
+    }
+
+    /**
+     * Begins to move a group off one host, onto another one, or both. Its other replicas stay, except lost ones. If
+     * another move comes first, this one is not executed and may be retried, so that no change undoes another.
+     *
+     * @param removedId 0 to remove none
+     * @param addedId 0 to add none
+     */
+    public void changeMembers(long groupId, long removedId, long addedId, Consumer<GroupReply<Void>> done) {
+        withPlacement(groupId, done, (placement, hosts) -> {
+            List<Long> nodeIds = new ArrayList<>(placement.hosts());
+            nodeIds.removeAll(placement.lostHosts(hosts));
+            nodeIds.remove(Long.valueOf(removedId));
+            String members = " member of group " + groupId + ", whose members are " + placement.hosts();
+            if (removedId != 0 && !placement.hosts().contains(removedId)) {
+                done.accept(refused("node " + removedId + " is not a" + members));
+            } else if (nodeIds.contains(addedId)) {
+                done.accept(refused("node " + addedId + " is already a" + members));
+            } else if (addedId == 0 && nodeIds.isEmpty()) {
+                done.accept(refused("group " + groupId + " needs a member: add another one, or delete it"));
+            } else {
+                if (addedId != 0) {
+                    nodeIds.add(addedId);
+                }
+                if (isValid(groupId, nodeIds, done) && areHosts(nodeIds, hosts, done)) {
+                    host.moveGroup(groupId, nodeIds, placement.version(), it -> done.accept(GroupReply.of(it)));
+                }
+            }
+        });
     }
 
     /** Deletes a group. */
@@ -48,7 +92,7 @@ public final class CatalogCalls {
         if (groupId <= GroupCatalog.GROUP_ID) {
             done.accept(refused("a group id is at least 1, not " + groupId));
         } else {
-            catalog.whenCurrent(done, () -> host.deleteGroup(groupId, it -> done.accept(replyTo(it))));
+            catalog.whenCurrent(done, () -> host.deleteGroup(groupId, it -> done.accept(GroupReply.of(it))));
         }
     }
 
@@ -57,16 +101,27 @@ public final class CatalogCalls {
         if (limit < 1 || limit > PAGE_MAX) {
             done.accept(refused("a page has 1 to " + PAGE_MAX + " groups, not " + limit));
         } else {
-            catalog.whenCurrent(done, () -> done.accept(withHosts(host.placementsAfter(afterGroupId, limit))));
+            catalog.withHosts(
+                    done,
+                    hosts -> done.accept(
+                            new GroupReply.Done<>(new Placements(host.placementsAfter(afterGroupId, limit), hosts))));
         }
     }
 
     /** Yields the placement of a group. */
     public void placement(long groupId, Consumer<GroupReply<Placements>> done) {
-        catalog.whenCurrent(done, () -> {
+        withPlacement(
+                groupId,
+                done,
+                (placement, hosts) -> done.accept(new GroupReply.Done<>(new Placements(List.of(placement), hosts))));
+    }
+
+    private <T> void withPlacement(
+            long groupId, Consumer<GroupReply<T>> done, BiConsumer<GroupPlacement, Configuration> call) {
+        catalog.withHosts(done, hosts -> {
             GroupStatus status = host.status(groupId);
             if (status.placement() != null) {
-                done.accept(withHosts(List.of(status.placement())));
+                call.accept(status.placement(), hosts);
             } else {
                 done.accept(CatalogReads.missing(
                         groupId,
@@ -77,9 +132,13 @@ public final class CatalogCalls {
         });
     }
 
-    private GroupReply<Placements> withHosts(List<GroupPlacement> groups) {
-        Configuration hosts = host.status(GroupCatalog.GROUP_ID).replica().configuration();
-        return new GroupReply.Done<>(new Placements(groups, hosts));
+    private static boolean areHosts(List<Long> nodeIds, Configuration hosts, Consumer<GroupReply<Void>> done) {
+        List<Long> known = hosts.members().stream().map(Member::nodeId).sorted().toList();
+        Optional<Long> unknown =
+                nodeIds.stream().filter(it -> !known.contains(it)).findFirst();
+        unknown.ifPresent(nodeId -> done.accept(refused("node " + nodeId
+                + " is not a host of this cluster: choose from " + known + ", or add the host first")));
+        return unknown.isEmpty();
     }
 
     private static boolean isValid(long groupId, List<Long> nodeIds, Consumer<GroupReply<Void>> done) {
@@ -94,20 +153,5 @@ public final class CatalogCalls {
 
     private static <T> GroupReply<T> refused(String message) {
         return new GroupReply.Failed<>(GroupReply.Failure.REFUSED, message);
-    }
-
-    private static GroupReply<Void> replyTo(GroupOutcome outcome) {
-        if (outcome instanceof GroupOutcome.Refused refused) {
-            GroupReply.Failure failure = switch (refused.cause()) {
-                case UNKNOWN_GROUP, GROUP_DELETED -> GroupReply.Failure.NO_GROUP;
-                case DUPLICATE_GROUP, TOO_MANY_GROUPS, UNKNOWN_HOST -> GroupReply.Failure.REFUSED;
-                case NO_LEADER, STOPPED -> GroupReply.Failure.UNAVAILABLE;
-                case OVERLOADED -> GroupReply.Failure.OVERLOADED;
-            };
-            return new GroupReply.Failed<>(failure, refused.sentence());
-        }
-        return outcome instanceof GroupOutcome.Done
-                ? new GroupReply.Done<>(null)
-                : new GroupReply.Failed<>(GroupReply.Failure.UNKNOWN, "the catalog has not answered in time");
     }
 }

@@ -1,6 +1,10 @@
 package dev.seaworthy.server.group;
 
+import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.host.ReadOutcome;
@@ -36,6 +40,20 @@ final class CatalogReads {
             }
         });
         read();
+    }
+
+    /**
+     * Like {@link #whenCurrent}, for a call that needs the hosts. It fails while a change of them may yet be undone.
+     */
+    <T> void withHosts(Consumer<GroupReply<T>> done, Consumer<Configuration> call) {
+        whenCurrent(done, () -> {
+            Status status = host.status(GroupCatalog.GROUP_ID).replica();
+            if (status.configurationCommitted()) {
+                call.accept(status.configuration());
+            } else {
+                done.accept(GroupReply.refusal(GroupCatalog.GROUP_ID, Reason.CHANGE_PENDING, 0));
+            }
+        });
     }
 
     private void read() {

@@ -1,7 +1,9 @@
 package dev.seaworthy.server.group;
 
+import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.host.ReadOutcome;
 import java.util.function.Function;
 
 /** How a call at a host has ended. Immutable. */
@@ -19,6 +21,16 @@ public sealed interface GroupReply<T> {
         /** A failure that names no other host. */
         public Failed(Failure failure, String message) {
             this(failure, message, 0);
+        }
+
+        /** Whether the call was certainly not executed, and never will be. */
+        public boolean notExecuted() {
+            return failure != Failure.UNKNOWN;
+        }
+
+        /** The host that this one names to its client; 0 for none. It never names itself. */
+        public long redirectFrom(long nodeId) {
+            return nextNodeId == nodeId ? 0 : nextNodeId;
         }
 
         /** The same failure of a call with another kind of value. */
@@ -49,6 +61,29 @@ public sealed interface GroupReply<T> {
             return new Done<>(decode.apply(committed.result()));
         }
         return failure(groupId, outcome);
+    }
+
+    /** Converts the outcome of a read. */
+    static GroupReply<byte[]> of(long groupId, ReadOutcome outcome) {
+        return outcome instanceof ReadOutcome.Failed failed
+                ? refusal(groupId, failed.reason(), failed.leaderId())
+                : new Done<>(((ReadOutcome.Answered) outcome).result());
+    }
+
+    /** Converts the outcome of a change of the catalog. */
+    static GroupReply<Void> of(GroupOutcome outcome) {
+        if (outcome instanceof GroupOutcome.Refused refused) {
+            Failure failure = switch (refused.cause()) {
+                case UNKNOWN_GROUP, GROUP_DELETED -> Failure.NO_GROUP;
+                case DUPLICATE_GROUP, TOO_MANY_GROUPS, UNKNOWN_HOST -> Failure.REFUSED;
+                case NO_LEADER, STOPPED, PLACEMENT_CHANGED -> Failure.UNAVAILABLE;
+                case OVERLOADED -> Failure.OVERLOADED;
+            };
+            return new Failed<>(failure, refused.sentence());
+        }
+        return outcome instanceof GroupOutcome.Done
+                ? new Done<>(null)
+                : new Failed<>(Failure.UNKNOWN, "the catalog has not answered in time");
     }
 
     /** Converts the outcome of a proposal that is not known to be committed. */

@@ -15,12 +15,16 @@ public final class GroupServerCore {
 
     /** @param addressBook gets the node id and the peer address of each host that joins, possibly several times */
     public GroupServerCore(
-            GroupHost host, long clusterId, RunningApplications running, BiConsumer<Long, String> addressBook) {
+            GroupHost host,
+            long clusterId,
+            RunningApplications running,
+            BiConsumer<Long, String> addressBook,
+            RequestObserver observer) {
         CatalogReads reads = new CatalogReads(host, running);
-        applications = new ApplicationCalls(host, clusterId, running, reads);
+        applications = new ApplicationCalls(host, clusterId, running, reads, observer);
         replicas = new ReplicaCalls(host, reads);
         catalog = new CatalogCalls(host, reads);
-        hosts = new HostMembership(host, reads, addressBook);
+        hosts = new HostMembership(host, reads, addressBook, observer);
     }
 
     /** Commands and queries. */

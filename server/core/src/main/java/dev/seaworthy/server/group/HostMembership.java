@@ -42,14 +42,17 @@ public final class HostMembership {
     private final GroupHost host;
     private final CatalogReads catalog;
     private final BiConsumer<Long, String> addressBook;
+    private final RequestObserver observer;
 
     /** By address, the most recent one last. */
     private final Map<String, Applicant> applicants = new LinkedHashMap<>();
 
-    HostMembership(GroupHost host, CatalogReads catalog, BiConsumer<Long, String> addressBook) {
+    HostMembership(
+            GroupHost host, CatalogReads catalog, BiConsumer<Long, String> addressBook, RequestObserver observer) {
         this.host = host;
         this.catalog = catalog;
         this.addressBook = addressBook;
+        this.observer = observer;
     }
 
     /** Takes a request to join. Returns the applicant's node id; empty if it has not been added yet. */
@@ -78,10 +81,7 @@ public final class HostMembership {
 
     /** Yields the hosts. */
     public void list(Consumer<GroupReply<Configuration>> done) {
-        catalog.whenCurrent(
-                done,
-                () -> done.accept(
-                        new GroupReply.Done<>(host.status(CATALOG).replica().configuration())));
+        catalog.withHosts(done, hosts -> done.accept(new GroupReply.Done<>(hosts)));
     }
 
     /** Adds the applicant at this peer address as a learner, and yields the hosts. May be repeated. */
@@ -169,10 +169,12 @@ public final class HostMembership {
         if (next.equals(status.configuration())) {
             done.accept(new GroupReply.Done<>(next));
         } else {
-            host.requests()
-                    .changeHosts(
-                            new MembershipChange(status.configurationIndex(), next),
-                            outcome -> done.accept(GroupReply.of(CATALOG, outcome, result -> next)));
+            MembershipChange change = new MembershipChange(status.configurationIndex(), next);
+            observer.onHostChangeProposed(change);
+            host.requests().changeHosts(change, outcome -> {
+                observer.onHostChangeEnded(change, outcome);
+                done.accept(GroupReply.of(CATALOG, outcome, result -> next));
+            });
         }
     }
 

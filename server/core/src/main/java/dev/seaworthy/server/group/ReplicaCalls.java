@@ -1,5 +1,6 @@
 package dev.seaworthy.server.group;
 
+import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.Reason;
@@ -48,6 +49,32 @@ public final class ReplicaCalls {
      * @param nodeId 0 for the best placed voter
      */
     public void transfer(long groupId, long nodeId, Consumer<GroupReply<Long>> done) {
+        if (!isPlacedElsewhere(groupId, nodeId)) {
+            transferAtLeader(groupId, nodeId, done);
+            return;
+        }
+        // Any host can refuse this, so the answer does not depend on the client reaching the leader.
+        catalog.whenCurrent(done, () -> {
+            if (isPlacedElsewhere(groupId, nodeId)) {
+                done.accept(new GroupReply.Failed<>(
+                        GroupReply.Failure.REFUSED,
+                        "node " + nodeId + " has no replica of group " + groupId + ": choose one of "
+                                + host.status(groupId).placement().hosts() + ", or move the group to it first"));
+            } else {
+                transferAtLeader(groupId, nodeId, done);
+            }
+        });
+    }
+
+    /** Whether this host's copy of the catalog has the group, and no replica of it on the node. */
+    private boolean isPlacedElsewhere(long groupId, long nodeId) {
+        GroupPlacement placement = host.status(groupId).placement();
+        return nodeId != 0
+                && placement != null
+                && placement.replicas().stream().noneMatch(it -> it.host().nodeId() == nodeId);
+    }
+
+    private void transferAtLeader(long groupId, long nodeId, Consumer<GroupReply<Long>> done) {
         atLeader(groupId, done, status -> {
             List<Long> voters = status.replica().configuration().voters().stream()
                     .map(Member::nodeId)

@@ -11,6 +11,7 @@ import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.etcd.groups.AddHostRequest;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
+import dev.seaworthy.etcd.groups.ChangeMembersRequest;
 import dev.seaworthy.etcd.groups.GroupCloseRequest;
 import dev.seaworthy.etcd.groups.GroupExecuteRequest;
 import dev.seaworthy.etcd.groups.GroupMembersResponse;
@@ -145,6 +146,15 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
     public void move(PlaceGroupRequest request, StreamObserver<ChangeGroupResponse> client) {
         changeCatalog(
                 request, client, (core, done) -> core.catalog().move(request.getGroup(), request.getHostsList(), done));
+    }
+
+    @Override
+    public void changeMembers(ChangeMembersRequest request, StreamObserver<ChangeGroupResponse> client) {
+        changeCatalog(
+                request,
+                client,
+                (core, done) ->
+                        core.catalog().changeMembers(request.getGroup(), request.getRemove(), request.getAdd(), done));
     }
 
     @Override

@@ -6,13 +6,13 @@ import dev.seaworthy.client.GroupTrailers;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.etcd.ResponseHeader;
-import dev.seaworthy.node.GroupMemory;
 import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.server.group.HostMembership;
+import dev.seaworthy.server.group.ResponseBudget;
 import dev.seaworthy.service.ops.HostMetrics;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -30,11 +30,10 @@ import java.util.function.Function;
  * Carries calls from the client port to the host's thread, and their replies back. Thread-safe.
  *
  * <p>The host charges a request to its group's share of the memory until it has ended. Its response is charged to a
- * second budget of the same kind until it has left the process, so a client that does not read cannot fill the heap.
+ * {@link ResponseBudget} until it has left the process.
  */
 public final class HostCalls {
-    /** Smaller responses are not charged. The numbers of connections and calls bound them. */
-    private static final int FREE_RESPONSE_BYTES = 1 << 10;
+    private static final int UNCHARGED_RESPONSE_BYTES_MAX = 1 << 10;
 
     /**
      * A call for the core.
@@ -47,8 +46,10 @@ public final class HostCalls {
 
     private final RaftHost host;
     private final long clusterId;
-    private final GroupMemory responses;
     private final HostMetrics metrics;
+
+    /** Guarded by its own lock. */
+    private final ResponseBudget responses;
 
     /** Used only on the host's thread. */
     private GroupServerCore core;
@@ -67,7 +68,7 @@ public final class HostCalls {
         this.host = host;
         this.clusterId = clusterId;
         this.metrics = metrics;
-        responses = new GroupMemory(responseBytesMax);
+        responses = new ResponseBudget(responseBytesMax, UNCHARGED_RESPONSE_BYTES_MAX);
         host.onHostThread(it -> core = newCore.apply(it));
         host.serveJoins(this::onJoin);
     }
@@ -130,16 +131,18 @@ public final class HostCalls {
 
     private <R extends Message> GroupReply<R> charge(Call<?> call, R response, CompletableFuture<Void> ended) {
         int bytes = response.getSerializedSize();
-        if (bytes > FREE_RESPONSE_BYTES) {
-            if (!responses.tryTake(call.groupId(), bytes)) {
-                // The session keeps the result of a command for the client's next attempt.
-                return new GroupReply.Failed<>(
-                        call.writes() ? GroupReply.Failure.UNKNOWN : GroupReply.Failure.OVERLOADED,
-                        "group " + call.groupId() + ": too many responses are waiting for their clients");
-            }
-            CompletableFuture<Void> unused = ended.thenRun(() -> responses.release(call.groupId(), bytes));
+        GroupReply<R> reply;
+        synchronized (responses) {
+            reply = responses.charge(call.groupId(), call.writes(), response, bytes);
         }
-        return new GroupReply.Done<>(response);
+        if (reply instanceof GroupReply.Done) {
+            CompletableFuture<Void> unused = ended.thenRun(() -> {
+                synchronized (responses) {
+                    responses.release(call.groupId(), bytes);
+                }
+            });
+        }
+        return reply;
     }
 
     private <R> void respond(StreamObserver<R> client, GroupReply<R> reply) {
@@ -159,14 +162,18 @@ public final class HostCalls {
     }
 
     private StatusRuntimeException toException(GroupReply.Failed<?> failed) {
+        return statusOf(failed).asRuntimeException(trailers(failed.notExecuted(), failed.redirectFrom(nodeId())));
+    }
+
+    /** The status with which a call fails. */
+    public static Status statusOf(GroupReply.Failed<?> failed) {
         Status status = switch (failed.failure()) {
             case NOT_LEADER, OVERLOADED, UNAVAILABLE -> Status.UNAVAILABLE;
             case NO_GROUP -> Status.NOT_FOUND;
             case REFUSED -> Status.FAILED_PRECONDITION;
             case UNKNOWN -> Status.UNKNOWN;
         };
-        return status.withDescription(failed.message())
-                .asRuntimeException(trailers(failed.failure() != GroupReply.Failure.UNKNOWN, failed.nextNodeId()));
+        return status.withDescription(failed.message());
     }
 
     private Metadata trailers(boolean notExecuted, long nextNodeId) {
@@ -175,7 +182,7 @@ public final class HostCalls {
         if (notExecuted) {
             trailers.put(ExecutionTracker.NOT_EXECUTED, "true");
         }
-        if (nextNodeId != 0 && nextNodeId != nodeId()) {
+        if (nextNodeId != 0) {
             trailers.put(GroupTrailers.LEADER, Long.toString(nextNodeId));
         }
         return trailers;
