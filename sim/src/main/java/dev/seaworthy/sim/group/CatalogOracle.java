@@ -3,10 +3,12 @@ package dev.seaworthy.sim.group;
 import dev.seaworthy.engine.catalog.CatalogBatch;
 import dev.seaworthy.engine.catalog.CatalogCommand;
 import dev.seaworthy.engine.catalog.GroupCatalog;
-import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.group.served.CatalogChange;
+import dev.seaworthy.sim.group.served.CatalogChange.Verb;
 import dev.seaworthy.sim.narration.EventEmitter;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,19 +17,20 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Compares the catalog with a reference after each committed batch, and the outcomes that the operator gets with what
  * the reference has executed. The reference knows no replica ids; {@link LifeCycleOracle} judges those.
  */
-final class CatalogOracle {
+final class CatalogOracle implements CatalogChange.Monitor {
     private static final String CATALOG = "Catalog";
 
     /** A request of the operator. Equal requests through one host cannot be told apart, so they are counted. */
-    record Request(long viaNodeId, String verb, long groupId, List<Long> nodeIds) {
+    private record Request(long viaNodeId, CatalogChange change) {
         @Override
         public String toString() {
-            return verb + " g" + groupId + (nodeIds.isEmpty() ? "" : " on " + nodeIds) + " through n" + viaNodeId;
+            return change + " of g" + change.groupId() + " through n" + viaNodeId;
         }
     }
 
@@ -65,15 +68,19 @@ final class CatalogOracle {
         this.world = world;
     }
 
-    void onSubmitted(Request request) {
-        tallyOf(request).notRefused++;
-    }
-
-    void onOutcome(Request request, GroupOutcome outcome) {
+    @Override
+    public Consumer<GroupReply<Void>> onSubmitted(int node, CatalogChange change) {
+        Request request = new Request(node, change);
         Tally tally = tallyOf(request);
-        tally.notRefused -= outcome instanceof GroupOutcome.Refused ? 1 : 0;
-        tally.done += outcome instanceof GroupOutcome.Done ? 1 : 0;
-        check(request, tally);
+        tally.notRefused++;
+        return reply -> {
+            if (reply instanceof GroupReply.Failed<Void> failed) {
+                tally.notRefused -= failed.failure() == GroupReply.Failure.UNKNOWN ? 0 : 1;
+            } else {
+                tally.done++;
+            }
+            check(request, tally);
+        };
     }
 
     SortedSet<Long> deleted() {
@@ -106,6 +113,7 @@ final class CatalogOracle {
         if (!found.equals(entries)) {
             report("DIFFERS_FROM_REFERENCE", "the groups are ", found, " instead of ", entries);
         }
+        world.clients.catalog().onGroups(placements);
         placements.forEach(this::publish);
         world.groups.values().stream()
                 .filter(group -> group.placement() != null && !found.containsKey(group.id))
@@ -129,11 +137,11 @@ final class CatalogOracle {
             if (current == null
                     && !deleted.contains(groupId)
                     && place(groupId, create.hosts(), create.groupsPerHostMax())) {
-                count(viaNodeId, "create", groupId, create.hosts());
+                count(viaNodeId, Verb.CREATE, groupId, nodeIds(create.hosts()));
             }
         } else if (command instanceof CatalogCommand.Move move) {
-            if (current != null && place(groupId, move.hosts(), move.groupsPerHostMax())) {
-                count(viaNodeId, "move", groupId, move.hosts());
+            if (current != null) {
+                move(viaNodeId, current, move);
             }
         } else if (command instanceof CatalogCommand.FinishMove finish) {
             if (current != null && current.moving() && current.version() == finish.version()) {
@@ -143,8 +151,45 @@ final class CatalogOracle {
         } else if (entries.remove(groupId) != null) {
             version++;
             deleted.add(groupId);
-            count(viaNodeId, "delete", groupId, List.of());
+            count(viaNodeId, Verb.DELETE, groupId, List.of());
         }
+    }
+
+    private void move(long viaNodeId, Entry current, CatalogCommand.Move move) {
+        boolean conditional = move.expectedVersion() != CatalogCommand.Move.ANY_VERSION;
+        if (conditional && move.expectedVersion() != current.version()
+                || !place(move.groupId(), move.hosts(), move.groupsPerHostMax())) {
+            return;
+        }
+        if (!conditional) {
+            count(viaNodeId, Verb.MOVE, move.groupId(), nodeIds(move.hosts()));
+            return;
+        }
+        List<Member> added = move.hosts().stream()
+                .filter(it -> !current.target().contains(it))
+                .toList();
+        List<Member> removed = current.target().stream()
+                .filter(it -> !move.hosts().contains(it))
+                .toList();
+        if (added.size() + removed.size() != 1) {
+            report(
+                    "MEMBER_CHANGE_LOST",
+                    "the change of one member moves g",
+                    move.groupId(),
+                    " from ",
+                    current,
+                    " to ",
+                    nodeIds(move.hosts()));
+        }
+        count(
+                viaNodeId,
+                added.isEmpty() ? Verb.REMOVE_MEMBER : Verb.ADD_MEMBER,
+                move.groupId(),
+                nodeIds(added.isEmpty() ? removed : added));
+    }
+
+    private static List<Long> nodeIds(List<Member> hosts) {
+        return hosts.stream().map(Member::nodeId).sorted().toList();
     }
 
     private boolean place(long groupId, List<Member> hosts, int groupsPerHostMax) {
@@ -162,12 +207,8 @@ final class CatalogOracle {
         return true;
     }
 
-    private void count(long viaNodeId, String verb, long groupId, List<Member> hosts) {
-        Request request = new Request(
-                viaNodeId,
-                verb,
-                groupId,
-                hosts.stream().map(Member::nodeId).sorted().toList());
+    private void count(long viaNodeId, Verb verb, long groupId, List<Long> nodeIds) {
+        Request request = new Request(viaNodeId, new CatalogChange(verb, groupId, nodeIds));
         Tally tally = tallyOf(request);
         tally.executed++;
         check(request, tally);

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.engine.application.ApplicationGroup;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.sim.durable.DurableNode;
@@ -29,7 +28,7 @@ final class DurableReplica implements NodeHost {
         replica = opened;
         tasks = itsTasks;
         opened.database = database;
-        return new ApplicationGroup(database.start(false), () -> end(false));
+        return opened.process.applications.add(group.id, database.start(false), () -> end(false));
     }
 
     void end(boolean powerFails) {

@@ -27,6 +27,11 @@ record FaultyApplication(GroupApplication inner, ReplicaMonitor replica) impleme
         return inner.capabilities();
     }
 
+    @Override
+    public void close() {
+        inner.close();
+    }
+
     private record Machine(StateMachine inner, ReplicaMonitor replica) implements StateMachine, IncrementalWork {
         @Override
         public byte[] apply(long index, long timeNanos, byte[] command) {

@@ -39,14 +39,18 @@ final class GroupHistory {
 
     /** One attempt to get a command into the log. */
     static final class Proposal {
-        /** Null if it opens a session. */
+        /** Null if it opens or closes a session. */
         private final Invocation invocation;
 
         /** A leader's log holds this very array, which identifies the entry. */
         private final byte[] bytes;
 
         private boolean refused;
+        private boolean reportedAsNotExecuted;
         private long index;
+
+        /** False also if its entry is committed, but its session has rejected it. */
+        private boolean tookEffect;
 
         private Proposal(Invocation invocation, byte[] bytes) {
             this.invocation = invocation;
@@ -112,9 +116,10 @@ final class GroupHistory {
             return;
         }
         proposal.index = entry.index();
-        checkExact(proposal);
         SessionReply reply = group.hasSessions ? SessionReply.decode(result) : null;
-        if (reply != null && reply.status() != SessionReply.Status.APPLIED) {
+        proposal.tookEffect = reply == null || reply.status() == SessionReply.Status.APPLIED;
+        checkExact(proposal);
+        if (!proposal.tookEffect) {
             return;
         }
         Invocation invocation = proposal.invocation;
@@ -148,8 +153,14 @@ final class GroupHistory {
         }
     }
 
+    /** A reply or the client's outcome says that the proposal had no effect, and never will have one. */
+    void onReportedAsNotExecuted(Proposal proposal) {
+        proposal.reportedAsNotExecuted = true;
+        checkExact(proposal);
+    }
+
     private void checkExact(Proposal proposal) {
-        if (proposal.refused && proposal.index != 0) {
+        if (proposal.refused && proposal.index != 0 || proposal.reportedAsNotExecuted && proposal.tookEffect) {
             group.report(
                     OUTCOME,
                     "REFUSED_BUT_EXECUTED",

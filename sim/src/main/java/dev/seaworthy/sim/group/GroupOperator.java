@@ -3,13 +3,17 @@ package dev.seaworthy.sim.group;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
-import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.retry.RequestOutcome;
+import dev.seaworthy.retry.RetryPolicy;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.group.served.CatalogChange;
+import dev.seaworthy.sim.group.served.CatalogChange.Verb;
+import dev.seaworthy.sim.group.served.HostCall;
+import dev.seaworthy.sim.group.served.OperatorCalls;
+import dev.seaworthy.sim.group.served.SimGroupClient;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
-import dev.seaworthy.sim.oracle.OutcomeOracle;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -29,26 +33,30 @@ final class GroupOperator {
 
     private static final int CREATE_ATTEMPTS_MAX = 4;
 
+    /** Longer than a host waits for the catalog. */
+    private static final int DEADLINE_TIMEOUTS = 15;
+
+    private static final int REPAIR_DEADLINE_TIMEOUTS = 3;
+
+    /** How many calls go straight to the host, as those of a service on a {@code RaftHost} do. */
+    private static final int DIRECT_PERCENT = 35;
+
     private final GroupWorld world;
-    private final GroupGhost catalog;
     private final DrawSequence repairs;
+    private final HostOperator hosts;
+    private final OperatorCalls calls;
 
     /** The hosts that the cluster is to have. */
     private final TreeSet<Long> wanted = new TreeSet<>();
 
-    /**
-     * By node, the placements on it that the catalog may still execute. It cannot be removed before they have ended.
-     */
-    private final int[] undecided;
-
-    /** When each group was last moved for a repair. */
-    private final TreeMap<Long, Long> repairedNanos = new TreeMap<>();
+    /** When each group may next be moved for a repair. */
+    private final TreeMap<Long, Long> nextRepairNanos = new TreeMap<>();
 
     GroupOperator(GroupWorld world) {
         this.world = world;
-        catalog = world.groups.get(GroupCatalog.GROUP_ID);
         repairs = world.draws(RandomStream.OPERATOR, 0, 0);
-        undecided = new int[world.hosts.size() + 1];
+        hosts = new HostOperator(world, wanted);
+        calls = new OperatorCalls(world.clients);
         LongStream.rangeClosed(1, world.scenario.founders()).forEach(wanted::add);
     }
 
@@ -57,28 +65,37 @@ final class GroupOperator {
     }
 
     private void create(long groupId, SimHost via, DrawSequence draws, int attemptsLeft) {
-        submit("create", groupId, drawHosts(draws, List.of()), via, outcome -> {
-            boolean early = outcome instanceof GroupOutcome.Refused refused
-                    && refused.cause() == GroupOutcome.Cause.UNKNOWN_HOST;
-            if (early && attemptsLeft > 1) {
-                world.after(world.timeoutNanos / 4, () -> create(groupId, via, draws, attemptsLeft - 1));
-            }
-        });
+        submit(
+                new CatalogChange(Verb.CREATE, groupId, drawHosts(draws, List.of())),
+                via,
+                DEADLINE_TIMEOUTS,
+                outcome -> {
+                    boolean early = outcome instanceof RequestOutcome.Refused refused
+                            && CatalogChange.namesNoHost(refused.reason());
+                    if (early && attemptsLeft > 1) {
+                        world.after(world.timeoutNanos / 4, () -> create(groupId, via, draws, attemptsLeft - 1));
+                    }
+                });
     }
 
     void move(long groupId, SimHost via, DrawSequence draws) {
         GroupGhost group = world.groups.get(groupId);
         boolean avoidsCurrent = group != null && !group.isDeleted() && draws.percent(40);
-        submit(
-                "move",
-                groupId,
-                drawHosts(draws, avoidsCurrent ? group.placement().hosts() : List.of()),
-                via,
-                outcome -> {});
+        List<Long> nodeIds = drawHosts(draws, avoidsCurrent ? group.placement().hosts() : List.of());
+        submit(new CatalogChange(Verb.MOVE, groupId, nodeIds), via, DEADLINE_TIMEOUTS, outcome -> {});
     }
 
     void delete(long groupId, SimHost via) {
-        submit("delete", groupId, List.of(), via, outcome -> {});
+        submit(new CatalogChange(Verb.DELETE, groupId, List.of()), via, DEADLINE_TIMEOUTS, outcome -> {});
+    }
+
+    /** Two operators add or remove a member at once. With a fragile host, not every placement would be safe. */
+    void changeMembers(long groupId, DrawSequence draws) {
+        for (int left = world.scenario.fragileHost() == 0 ? 2 : 0; left > 0; left--) {
+            Verb verb = draws.percent(50) ? Verb.ADD_MEMBER : Verb.REMOVE_MEMBER;
+            CatalogChange change = new CatalogChange(verb, groupId, List.of(draws.oneOf(List.copyOf(wanted))));
+            submit(change, anyHost(), DEADLINE_TIMEOUTS, outcome -> {});
+        }
     }
 
     /** Takes the hosts to avoid only if there are too few others. */
@@ -100,66 +117,65 @@ final class GroupOperator {
         return nodeIds.size() >= SAFE_REPLICAS || !nodeIds.contains((long) world.scenario.fragileHost());
     }
 
-    private void submit(String verb, long groupId, List<Long> nodeIds, SimHost asked, Consumer<GroupOutcome> then) {
-        SimHost via = asked.process == null ? anyHost() : asked;
-        if (via.process == null) {
-            return;
-        }
-        CatalogOracle.Request request = new CatalogOracle.Request(via.id, verb, groupId, nodeIds);
-        nodeIds.forEach(node -> undecided[node.intValue()]++);
-        catalog.onActivity();
-        via.process.execute(host -> {
-            world.trace(0, groupId, () -> "the operator asks to " + request);
-            world.catalog.onSubmitted(request);
-            OutcomeOracle.Request pending = world.outcomes.asked(via.id, request.toString(), world.now());
-            Consumer<GroupOutcome> listener = outcome -> {
-                pending.answered();
-                onOutcome(request, outcome);
-                then.accept(outcome);
-            };
-            switch (verb) {
-                case "create" -> host.createGroup(groupId, nodeIds, listener);
-                case "move" -> host.moveGroup(groupId, nodeIds, listener);
-                default -> host.deleteGroup(groupId, listener);
-            }
-        });
+    private void submit(CatalogChange change, SimHost via, int timeouts, Consumer<RequestOutcome> then) {
+        world.trace(0, change.groupId(), () -> "the operator asks to " + change);
+        hosts.countUndecided(change.nodeIds(), 1);
+        HostCall<Void> call = change.toCall(world.clients, world.catalog, repairs.percent(DIRECT_PERCENT));
+        SimGroupClient.Caller caller =
+                new SimGroupClient.Caller(world.now() + timeouts * world.timeoutNanos, outcome -> {
+                    if (!(outcome instanceof RequestOutcome.Unknown)) {
+                        hosts.countUndecided(change.nodeIds(), -1);
+                    }
+                    then.accept(outcome);
+                });
+        new SimGroupClient(world.clients, via.id).call(GroupCatalog.GROUP_ID, call, RetryPolicy.WRITE, caller);
     }
 
     private SimHost anyHost() {
         return world.host(repairs.oneOf(List.copyOf(wanted)));
     }
 
-    private void onOutcome(CatalogOracle.Request request, GroupOutcome outcome) {
-        world.trace(0, request.groupId(), () -> request + ": " + outcome);
-        world.catalog.onOutcome(request, outcome);
-        if (!(outcome instanceof GroupOutcome.Unknown)) {
-            request.nodeIds().forEach(node -> undecided[node.intValue()]--);
-        }
-    }
-
-    /** Mostly asks the leader, for a transfer to this host; if that is the leader, for one to any other. */
+    /**
+     * Mostly asks the leader first, for a transfer to this host; if that is the leader, mostly for one to any other.
+     */
     void transfer(GroupGhost group, SimHost successor, DrawSequence draws) {
         int leader = group.oracles.leader();
-        SimHost via = leader == 0 || draws.percent(10) ? successor : world.host(leader);
-        long target = successor.id == leader ? 0 : successor.id;
-        group.onChange();
-        via.process.execute(host -> {
-            OutcomeOracle.Request pending = world.outcomes.asked(via.id, "a transfer of g" + group.id, world.now());
-            host.requests().transferLeadership(group.id, target, outcome -> pending.answered());
-        });
+        int via = leader == 0 || draws.percent(20) ? successor.id : leader;
+        long target = successor.id == leader && draws.percent(90) ? 0 : successor.id;
+        boolean direct = draws.percent(DIRECT_PERCENT);
+        calls.repeatable(via, new HostCall<Long>(group.id, true, "a transfer to n" + target, (port, done) -> {
+            group.onChange();
+            if (direct) {
+                port.host()
+                        .requests()
+                        .transferLeadership(group.id, target, outcome -> done.accept(new GroupReply.Done<>(target)));
+            } else {
+                world.onActivity(GroupCatalog.GROUP_ID);
+                port.core().replicas().transfer(group.id, target, done);
+            }
+        }));
     }
 
     void snapshot(GroupGhost group, SimHost via) {
-        group.onActivity();
-        via.process.execute(host -> {
-            OutcomeOracle.Request pending = world.outcomes.asked(via.id, "a snapshot of g" + group.id, world.now());
-            host.requests().takeSnapshot(group.id, index -> pending.answered());
-        });
+        calls.repeatable(
+                via.id,
+                new HostCall<Long>(
+                        group.id,
+                        false,
+                        "a snapshot",
+                        (port, done) -> port.core().replicas().takeSnapshot(group.id, done)));
+    }
+
+    /** Reads the state of the cluster or of a group a few times. */
+    void read(long groupId, SimHost via, DrawSequence draws) {
+        for (int left = 1 + draws.below(3); left > 0; left--) {
+            calls.inspect(draws.percent(15) ? GroupCatalog.GROUP_ID : groupId, via.id, draws);
+        }
     }
 
     void addHost() {
         SimHost spare = world.host(world.hosts.size());
-        if (spare.id > world.scenario.founders() && !spare.hasRun()) {
+        if (spare.id > world.scenario.founders() && !spare.wasCommissioned()) {
             wanted.add((long) spare.id);
             spare.commission();
         }
@@ -176,7 +192,7 @@ final class GroupOperator {
         if (world.now() >= world.scenario.healNanos()) {
             world.hosts.forEach(GroupOperator::restartIfHalted);
         }
-        boolean done = changeHosts();
+        boolean done = hosts.inspect();
         for (GroupGhost group : world.groups.values()) {
             if (group.placement() != null) {
                 done &= repair(group);
@@ -210,17 +226,23 @@ final class GroupOperator {
                     .filter(node -> node != world.scenario.fragileHost())
                     .toList()));
         }
-        if (world.now() >= repairedNanos.getOrDefault(group.id, 0L) + world.timeoutNanos) {
-            repairedNanos.put(group.id, world.now());
-            submit("move", group.id, List.copyOf(target), anyHost(), outcome -> onRepairEnded(group, outcome));
+        if (world.now() >= nextRepairNanos.getOrDefault(group.id, 0L)) {
+            nextRepairNanos.put(group.id, Long.MAX_VALUE);
+            submit(
+                    new CatalogChange(Verb.MOVE, group.id, List.copyOf(target)),
+                    anyHost(),
+                    REPAIR_DEADLINE_TIMEOUTS,
+                    outcome -> onRepairEnded(group, outcome));
         }
         return false;
     }
 
     /** If the other hosts have no room for its groups, a host stays. */
-    private void onRepairEnded(GroupGhost group, GroupOutcome outcome) {
-        if (outcome instanceof GroupOutcome.Refused refused
-                && refused.cause() == GroupOutcome.Cause.TOO_MANY_GROUPS
+    private void onRepairEnded(GroupGhost group, RequestOutcome outcome) {
+        nextRepairNanos.put(group.id, world.now() + world.timeoutNanos / 2);
+        if (outcome instanceof RequestOutcome.Refused refused
+                && refused.reason()
+                        .equals(new GroupOutcome.Refused(group.id, GroupOutcome.Cause.TOO_MANY_GROUPS).sentence())
                 && !group.isDeleted()) {
             group.placement().hosts().stream()
                     .filter(node -> world.host(node).isInService())
@@ -234,57 +256,5 @@ final class GroupOperator {
         ReplicaMonitor opened = host.process == null ? null : host.process.replicas.get(group.id);
         boolean lost = opened != null && opened.id.equals(id) && opened.hasHalted() && host.lifeCycle.isDamaged(id);
         return wanted.contains((long) host.id) && host.member().equals(replica.host()) && !lost;
-    }
-
-    /** Returns whether the catalog's members are as they should be. */
-    private boolean changeHosts() {
-        Configuration current = catalog.oracles.committedConfiguration();
-        Configuration next = current.isJoint() ? current : nextHosts(current);
-        int leader = catalog.oracles.leader();
-        if (!next.equals(current) && leader != 0) {
-            MembershipChange change = new MembershipChange(catalog.oracles.committedConfigurationIndex(), next);
-            catalog.onChange();
-            world.host(leader).process.execute(host -> {
-                catalog.oracles.membershipAsked(leader, change);
-                host.requests()
-                        .changeHosts(change, outcome -> catalog.oracles.membershipAnswered(leader, change, outcome));
-            });
-        }
-        for (SimHost host : world.hosts) {
-            if (host.isInService()
-                    && !wanted.contains((long) host.id)
-                    && !current.contains(host.member())
-                    && isUnused(host)) {
-                host.decommission();
-            }
-        }
-        return !current.isJoint() && next.equals(current);
-    }
-
-    /** Adds hosts before it removes any that work, so that the catalog always survives the loss of one. */
-    private Configuration nextHosts(Configuration current) {
-        for (Member member : current.members()) {
-            if (!member.equals(world.host(member.nodeId()).member())) {
-                return current.without(member);
-            }
-        }
-        for (long node : wanted) {
-            Member member = world.host(node).member();
-            if (!current.isVoter(member)) {
-                return current.contains(member) ? current.withVoter(member) : current.withLearner(member);
-            }
-        }
-        return current.members().stream()
-                .filter(member -> !wanted.contains(member.nodeId()) && isUnused(world.host(member.nodeId())))
-                .findFirst()
-                .map(current::without)
-                .orElse(current);
-    }
-
-    private boolean isUnused(SimHost host) {
-        return undecided[host.id] == 0
-                && world.groups.values().stream()
-                        .allMatch(group ->
-                                group.placement() == null || group.placement().replicaOn(host.member()) == null);
     }
 }

@@ -24,6 +24,7 @@ public final class GroupRun {
 
     private static final int INSPECTIONS_PER_TIMEOUT = 4;
     private static final int FINAL_CALLS = 2;
+    private static final int SHARED_CLIENT_PERCENT = 30;
     private static final long EVENTS_MAX = 3_000_000;
 
     private final GroupWorld world;
@@ -120,7 +121,9 @@ public final class GroupRun {
     }
 
     private Optional<Defect> firstDefect() {
-        if (world.disturbances.calmNanos() == 0 || steps.hasClients()) {
+        if (world.disturbances.calmNanos() == 0
+                || steps.hasClients()
+                || unanswered.isEmpty() && !world.clients.isIdle()) {
             return Optional.of(new Defect(world, "STILL_DISTURBED", "a host or a client has not come to rest"));
         }
         unanswered.removeIf(groupId -> world.groups.get(groupId).isDeleted());
@@ -140,7 +143,8 @@ public final class GroupRun {
         for (GroupGhost group : world.groups.values()) {
             if (group.placement() != null && world.violation() == null) {
                 unanswered.add(group.id);
-                new GroupClient(world, group).finish(FINAL_CALLS, () -> unanswered.remove(group.id));
+                new GroupCaller(world, group, SHARED_CLIENT_PERCENT)
+                        .finish(FINAL_CALLS, () -> unanswered.remove(group.id));
             }
         }
     }

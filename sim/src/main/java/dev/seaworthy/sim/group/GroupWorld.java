@@ -10,13 +10,17 @@ import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.group.scenario.GroupScenario;
 import dev.seaworthy.sim.group.scenario.HostSpec;
+import dev.seaworthy.sim.group.served.AttemptMonitor;
+import dev.seaworthy.sim.group.served.ClientNetwork;
+import dev.seaworthy.sim.group.served.ClientPort;
+import dev.seaworthy.sim.group.served.ServedWorld;
+import dev.seaworthy.sim.group.served.SimGroupClient;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.EventQueue;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
-import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -25,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** What the parts of one run share: time, randomness, hosts, ghost state and the first violation. Not thread safe. */
-final class GroupWorld implements ViolationSink {
+final class GroupWorld implements ServedWorld {
     /** The group of a line or a violation that concerns a whole host. */
     static final long NO_GROUP = -1;
 
@@ -47,6 +51,10 @@ final class GroupWorld implements ViolationSink {
     final CatalogOracle catalog = new CatalogOracle(this);
     final TimingOracle timing;
     final OutcomeOracle outcomes;
+    final ClientNetwork clients;
+
+    /** The instance of the client library that callers of all groups share. */
+    final SimGroupClient sharedClient;
 
     private final EventQueue queue = new EventQueue();
 
@@ -72,12 +80,48 @@ final class GroupWorld implements ViolationSink {
                 .mapToObj(MemberName::first)
                 .toList());
         groups.put(GroupCatalog.GROUP_ID, new GroupGhost(this, GroupCatalog.GROUP_ID, founders));
+        clients = new ClientNetwork(this, groups.get(GroupCatalog.GROUP_ID).oracles::committedConfiguration);
+        sharedClient = new SimGroupClient(clients, 0);
         for (int node = 1; node <= scenario.hosts(); node++) {
             hosts.add(new SimHost(this, node, node <= scenario.founders() ? founders : Configuration.NONE));
         }
     }
 
-    long now() {
+    @Override
+    public GroupScenario scenario() {
+        return scenario;
+    }
+
+    @Override
+    public ClientPort port(int node) {
+        return host(node).process == null ? null : host(node).process.port;
+    }
+
+    @Override
+    public boolean losesFrames() {
+        return network.losses > 0;
+    }
+
+    @Override
+    public boolean delaysFrames() {
+        return network.delays > 0;
+    }
+
+    @Override
+    public void onActivity(long groupId) {
+        GroupGhost group = groups.get(groupId);
+        if (group != null) {
+            group.onActivity();
+        }
+    }
+
+    @Override
+    public AttemptMonitor monitorSession(int node, long groupId) {
+        return new CallMonitor(this, node, groups.get(groupId), null, 0);
+    }
+
+    @Override
+    public long now() {
         return queue.atNanos();
     }
 
@@ -89,11 +133,13 @@ final class GroupWorld implements ViolationSink {
         return hosts.get((int) node - 1);
     }
 
-    DrawSequence draws(RandomStream stream, long first, long second) {
+    @Override
+    public DrawSequence draws(RandomStream stream, long first, long second) {
         return new DrawSequence(random, stream, first, second);
     }
 
-    void after(long nanos, Runnable event) {
+    @Override
+    public void after(long nanos, Runnable event) {
         queue.schedule(now() + nanos, 0, 0, 0, event);
     }
 
@@ -110,7 +156,8 @@ final class GroupWorld implements ViolationSink {
     }
 
     /** @param node 0 for the operator, the network and the oracles */
-    void trace(int node, long groupId, Supplier<String> what) {
+    @Override
+    public void trace(int node, long groupId, Supplier<String> what) {
         if (isTraced()) {
             trace.accept(new TraceLine(now(), node, groupId, what.get()));
         }

@@ -1,6 +1,5 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.engine.application.ApplicationGroup;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.entry.Encodable;
@@ -43,7 +42,8 @@ final class HostApplications implements GroupApplication.Factory {
         if (group.hasSessions) {
             ApplicationStateMachine application = new ApplicationStateMachine(own, group.limits);
             replica.state = application;
-            return new FaultyApplication(new ApplicationGroup(application, () -> {}), replica);
+            return new FaultyApplication(
+                    machine.process.applications.add(id.groupId(), application, () -> {}), replica);
         }
         replica.state = own instanceof Digested digested ? digested : () -> digestOf(own);
         return new FaultyApplication(GroupApplication.of(own), replica);

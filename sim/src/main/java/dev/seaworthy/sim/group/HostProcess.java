@@ -13,8 +13,11 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.group.served.ClientPort;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.group.GroupStorage;
@@ -37,6 +40,8 @@ final class HostProcess implements HostObserver {
     final TurnBudget budget;
     final SnapshotRateOracle snapshotRate;
 
+    final RunningApplications applications = new RunningApplications();
+
     /** The newest replica of each group that this process has opened. */
     final TreeMap<Long, ReplicaMonitor> replicas = new TreeMap<>();
 
@@ -44,6 +49,8 @@ final class HostProcess implements HostObserver {
     boolean expectsReadError;
 
     boolean expectsWriteError;
+
+    ClientPort port;
 
     private final GroupWorld world;
     private final int number;
@@ -74,6 +81,11 @@ final class HostProcess implements HostObserver {
                 world.random.bits(RandomStream.CORE, machine.id, number, 0),
                 world.spec.options(),
                 new HostPorts(storage, transport, machine.applications, this));
+        Oracles catalog = world.groups.get(GroupCatalog.GROUP_ID).oracles;
+        port = new ClientPort(
+                world.clients,
+                new ClientPort.Owner(
+                        machine.id, host, applications, task -> execute(it -> task.run()), world.outcomes, catalog));
     }
 
     void start() {
@@ -147,6 +159,7 @@ final class HostProcess implements HostObserver {
     private void afterRun() {
         busyUntilNanos = world.now() + RUN_NANOS + budget.takeSpentNanos();
         world.outcomes.ran(machine.id, world.now());
+        world.clients.catalog().pollHosts();
         machine.lifeCycle.askForStatus(host);
         if (host.failure() != null) {
             onFailure(host.failure());
@@ -191,6 +204,7 @@ final class HostProcess implements HostObserver {
 
     void end(boolean powerFails) {
         ended = true;
+        port.end(powerFails);
         workers.interrupt();
         machine.applications.onProcessEnded(powerFails);
         replicas.values().forEach(ReplicaMonitor::end);

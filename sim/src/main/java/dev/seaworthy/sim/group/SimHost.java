@@ -2,6 +2,7 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.sim.group.served.JoinRequests;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.LocalClock;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -41,7 +42,11 @@ final class SimHost {
     /** False before it is added to the cluster, and after it was removed. */
     private boolean inService;
 
+    private boolean commissioned;
     private int starts;
+
+    /** Null unless the disk is empty, and no host has admitted it yet. */
+    private JoinRequests joining;
 
     SimHost(GroupWorld world, int id, Configuration hosts) {
         this.world = world;
@@ -55,6 +60,20 @@ final class SimHost {
         disk = new SharedDisk(member, hosts);
         lifeCycle = new LifeCycleOracle(world, disk);
         applications = new HostApplications(world, this);
+        stopJoining();
+        joining = hosts.contains(member) ? null : new JoinRequests(world.clients, member, this::onAdmitted);
+    }
+
+    private void stopJoining() {
+        if (joining != null) {
+            joining.end();
+        }
+    }
+
+    private void onAdmitted() {
+        trace("is admitted");
+        joining = null;
+        start();
     }
 
     Member member() {
@@ -69,14 +88,20 @@ final class SimHost {
         return starts > 0;
     }
 
+    boolean wasCommissioned() {
+        return commissioned;
+    }
+
     void commission() {
         inService = true;
+        commissioned = true;
         world.disturbances.begin();
         start();
     }
 
     void decommission() {
         kill();
+        stopJoining();
         inService = false;
         world.disturbances.end();
     }
@@ -91,9 +116,13 @@ final class SimHost {
         world.after(nanos, this::start);
     }
 
-    /** Starts a process unless there is one. */
+    /** Starts a process unless there is one. With an empty disk, it does so when it has been admitted. */
     void start() {
         if (process != null || !inService) {
+            return;
+        }
+        if (joining != null) {
+            joining.begin();
             return;
         }
         if (starts > 0 && draws.percent(INTERRUPTED_START_PERCENT)) {

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.group;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.group.FairShare;
 import dev.seaworthy.sim.group.scenario.HostStep;
+import dev.seaworthy.sim.group.served.InvalidCalls;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import java.util.ArrayList;
@@ -13,6 +14,11 @@ import java.util.function.IntConsumer;
 final class StepRunner {
     private static final int DRAIN_TIMEOUTS_MAX = 2;
     private static final int CALLS_MAX = 16;
+
+    /** How many callers use the shared client, which admits too few requests for a flood. */
+    private static final int SHARED_PERCENT = 50;
+
+    private static final int FLOOD_SHARED_PERCENT = 5;
 
     /** A slow command takes this part of an election timeout. Each step of another group's request may wait for one. */
     private static final int SLOW_COMMAND_DIVISOR = 24;
@@ -46,6 +52,11 @@ final class StepRunner {
             case CREATE -> operator.create(step.groupId(), host, draws);
             case MOVE -> operator.move(step.groupId(), host, draws);
             case DELETE -> operator.delete(step.groupId(), host);
+            case CHANGE_MEMBERS -> operator.changeMembers(step.groupId(), draws);
+            case INSPECT -> operator.read(step.groupId(), host, draws);
+            case INVALID_CALL ->
+                new InvalidCalls(world.clients)
+                        .make(step.groupId(), group != null && group.hasSessions, host.id, draws);
             case TRIGGERED_CRASH -> crashOnChange(step, host, draws);
             case ADD_HOST -> operator.addHost();
             case REMOVE_HOST -> operator.removeHost(host);
@@ -205,10 +216,11 @@ final class StepRunner {
 
     private void addClient(GroupGhost group, int calls, long forNanos, long pauseNanos, Runnable done) {
         clients++;
-        new GroupClient(world, group).call(calls, forNanos, pauseNanos, () -> {
-            clients--;
-            done.run();
-        });
+        new GroupCaller(world, group, group.flooders > 0 ? FLOOD_SHARED_PERCENT : SHARED_PERCENT)
+                .call(calls, forNanos, pauseNanos, () -> {
+                    clients--;
+                    done.run();
+                });
     }
 
     /** One at a time, because each flooded group may take half of the memory that is left. */

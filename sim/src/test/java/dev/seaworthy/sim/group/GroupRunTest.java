@@ -102,10 +102,13 @@ class GroupRunTest {
         assertTrue(lines.stream().anyMatch(line -> line.toString().contains("has been removed from the cluster")));
     }
 
-    /** A transfer to a restarted host; a rate limit that outlasts the heal; a transfer whose request is lost. */
+    /**
+     * A transfer to a restarted host; a rate limit that outlasts the heal; a transfer whose request is lost; two lists
+     * of hosts with an uncommitted change.
+     */
     @Test
     void seedsThatOnceFailedAreClean() {
-        for (long seed : new long[] {100_906, 109_907, 119_542}) {
+        for (long seed : new long[] {100_906, 109_907, 119_542, 3, 39}) {
             assertEquals(Optional.empty(), simulator.run(seed).violation(), "seed " + seed);
         }
     }

@@ -28,6 +28,9 @@ final class GroupScenarioGenerator {
     private static final Set<Kind> LOSES_DATA = EnumSet.of(Kind.BIT_FLIP, Kind.LOST_COMMITS, Kind.LOST_DISK);
     private static final Set<Kind> OF_CATALOG = EnumSet.of(Kind.CREATE, Kind.MOVE, Kind.DELETE);
 
+    /** Steps that follow another one closely, so that they meet its effects and leave the pauses intact. */
+    private static final EnumSet<Kind> ACCOMPANYING = EnumSet.of(Kind.CHANGE_MEMBERS, Kind.INSPECT, Kind.INVALID_CALL);
+
     /** Steps that matter only while clients call. */
     private static final List<Kind> NEED_CALLS = List.of(Kind.FLOOD, Kind.SLOW_GROUP, Kind.THROWING_MACHINE, Kind.LOSS);
 
@@ -58,7 +61,7 @@ final class GroupScenarioGenerator {
 
     private void drawKinds() {
         int percent = draws.oneOf(List.of(15, 30, 60));
-        for (Kind kind : Kind.values()) {
+        for (Kind kind : EnumSet.complementOf(ACCOMPANYING)) {
             if (LOSES_DATA.contains(kind) ? fragileHost != 0 && draws.percent(60) : draws.percent(percent)) {
                 kinds.add(kind);
             }
@@ -83,11 +86,28 @@ final class GroupScenarioGenerator {
             nowNanos += pauses ? (PAUSE_TIMEOUTS + 1) * timeoutNanos : 0;
             nowNanos = pauses && draws.percent(75) ? settled(nowNanos) : storm(nowNanos);
         }
+        accompany();
         steps.sort(Comparator.comparingLong(HostStep::atNanos));
         boolean removes = steps.stream().anyMatch(step -> step.kind() == Kind.REMOVE_HOST);
         int restTimeouts = removes && draws.percent(20) ? FORGET_TIMEOUTS : draws.percent(20) ? PAUSE_TIMEOUTS : 0;
         return new GroupScenario(
                 seed, hosts, founders, fragileHost, draws.percent(2), spec, steps, end(), restTimeouts * timeoutNanos);
+    }
+
+    private void accompany() {
+        DrawSequence own = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 1, 0);
+        List<HostStep> others = List.copyOf(steps);
+        for (Kind kind : ACCOMPANYING) {
+            int most = kind == Kind.CHANGE_MEMBERS ? 2 : 8;
+            for (int left = own.percent(35) ? 1 + own.below(most) : 0; left > 0; left--) {
+                HostStep other = own.oneOf(others);
+                long atNanos = other.atNanos()
+                        + (own.percent(30) ? other.forNanos() : 0)
+                        + own.logUniform(spec.frameNanos(), timeoutNanos);
+                int host = own.percent(30) ? other.host() : 1 + own.below(hosts);
+                steps.add(new HostStep(atNanos, kind, host, other.groupId(), 0, own.between(0, 1L << 60)));
+            }
+        }
     }
 
     /** One step that strikes a settled cluster, so that the bounds on failover and latency apply. */

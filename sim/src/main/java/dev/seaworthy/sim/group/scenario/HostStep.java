@@ -59,7 +59,13 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
         ADD_HOST,
         REMOVE_HOST,
         /** A client makes a few calls. Without such steps, a group is idle. */
-        CALLS;
+        CALLS,
+        /** Two operators each add or remove a member of the group, at the same time. */
+        CHANGE_MEMBERS,
+        /** The operator lists groups or hosts, or asks for a status. */
+        INSPECT,
+        /** A call that no host may execute. */
+        INVALID_CALL;
 
         /** Its name in reports. */
         public String word() {

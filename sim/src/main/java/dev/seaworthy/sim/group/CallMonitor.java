@@ -1,0 +1,127 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.group.GroupStatus;
+import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.client.ClientOperation;
+import dev.seaworthy.sim.client.ClientRequest;
+import dev.seaworthy.sim.group.GroupHistory.Invocation;
+import dev.seaworthy.sim.group.GroupHistory.Proposal;
+import dev.seaworthy.sim.group.served.AttemptMonitor;
+import dev.seaworthy.sim.oracle.OutcomeOracle;
+
+/** Observes one attempt at one process, and informs the oracles of its group. */
+final class CallMonitor implements AttemptMonitor {
+    /** An attempt without a reply is judged after so many longest election timeouts. */
+    private static final int PATIENCE_TIMEOUTS = 2;
+
+    private final GroupWorld world;
+    private final GroupGhost group;
+    private final HostProcess process;
+    private final int node;
+    private final long minIndex;
+    private final long arrivedNanos;
+
+    /** Null if it opens or closes a session. */
+    private final Invocation invocation;
+
+    /** Null unless it is a linearizable read that goes straight to the replica. */
+    private final OutcomeOracle.Request read;
+
+    private Proposal proposal;
+    private long committedIndex;
+    private ReadOutcome.Answered answered;
+    private Reason refusal;
+    private boolean timed;
+
+    CallMonitor(GroupWorld world, int node, GroupGhost group, Invocation invocation, long minIndex) {
+        this.world = world;
+        this.node = node;
+        this.group = group;
+        this.invocation = invocation;
+        this.minIndex = minIndex;
+        process = world.host(node).process;
+        arrivedNanos = world.now();
+        // A host that has not heard of the group asks the catalog, which may have its own trouble.
+        boolean waitsForCatalog =
+                group.hasSessions && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN;
+        boolean reads = invocation != null && invocation.operation.request() == ClientRequest.Kind.READ;
+        read = reads && !waitsForCatalog ? world.outcomes.read(node, arrivedNanos) : null;
+        timed = waitsForCatalog;
+        world.after(PATIENCE_TIMEOUTS * world.timeoutNanos, this::time);
+    }
+
+    @Override
+    public void onProposed(byte[] command) {
+        proposal = group.history.propose(invocation, command);
+    }
+
+    @Override
+    public void onProposalEnded(ProposalOutcome outcome) {
+        group.history.onOutcome(proposal, outcome);
+        if (outcome instanceof ProposalOutcome.Refused refused) {
+            onRefused(refused.reason());
+        } else if (outcome instanceof ProposalOutcome.Committed committed) {
+            committedIndex = committed.id().index();
+        }
+    }
+
+    @Override
+    public void onReadEnded(ReadOutcome outcome) {
+        if (outcome instanceof ReadOutcome.Failed failed) {
+            onRefused(failed.reason());
+        } else {
+            answered = (ReadOutcome.Answered) outcome;
+            checkRead(invocation.operation, answered.appliedIndex());
+        }
+    }
+
+    private void checkRead(ClientOperation operation, long appliedIndex) {
+        ReplicaMonitor replica = process.replicas.get(group.id);
+        if (operation.request() == ClientRequest.Kind.READ) {
+            replica.onReadServed(operation.client(), operation.number(), appliedIndex);
+        } else {
+            replica.onLocalReadServed(minIndex, appliedIndex);
+        }
+    }
+
+    private void onRefused(Reason reason) {
+        refusal = reason;
+        if (reason == Reason.GROUP_DELETED) {
+            process.machine.lifeCycle.onReportedDeleted(group.id);
+        }
+    }
+
+    @Override
+    public void onReply(GroupReply<?> reply) {
+        if (read != null) {
+            read.answered();
+        }
+        if (reply instanceof GroupReply.Failed<?> failed && failed.failure() != GroupReply.Failure.UNKNOWN) {
+            onGivenUp();
+        }
+        time();
+    }
+
+    /** The host or the client says that this attempt was not executed, and never will be. */
+    void onGivenUp() {
+        if (proposal != null) {
+            group.history.onReportedAsNotExecuted(proposal);
+        }
+    }
+
+    private void time() {
+        if (!timed) {
+            timed = true;
+            world.timing.onRequestEnded(group, node, arrivedNanos, refusal);
+        }
+    }
+
+    /** The index that an answer reflects, if this attempt may have given it; otherwise 0. */
+    @SuppressWarnings("ReferenceEquality") // the client's core passes the array on
+    long indexOfAnswer(byte[] result) {
+        return answered != null && answered.result() == result ? answered.appliedIndex() : committedIndex;
+    }
+}

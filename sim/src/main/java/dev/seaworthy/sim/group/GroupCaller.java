@@ -1,0 +1,211 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.group.GroupRequests;
+import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.retry.RequestOutcome;
+import dev.seaworthy.retry.RetryPolicy;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.client.ClientOperation;
+import dev.seaworthy.sim.client.ClientRequest;
+import dev.seaworthy.sim.client.Script;
+import dev.seaworthy.sim.group.GroupHistory.Invocation;
+import dev.seaworthy.sim.group.served.ClientPort;
+import dev.seaworthy.sim.group.served.HostCall;
+import dev.seaworthy.sim.group.served.SimGroupClient;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.scenario.WorkloadSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A thread of an application that calls one group, one call at a time, through the real client core. A group with
+ * sessions is served by the real server core. A plain state machine is called as a service on a {@code RaftHost} would
+ * call it, and a command of unknown outcome is not repeated.
+ */
+final class GroupCaller {
+    /** The numbers of operations from this one on are the subject's closing calls. */
+    private static final int CLOSING = 1_000_000;
+
+    private static final WorkloadSpec WORKLOAD =
+            new WorkloadSpec(1, CLOSING, 3, 300_000, 0, 150_000, 1, 1, 1, null, null, null, null);
+
+    private final GroupWorld world;
+    private final GroupGhost group;
+    private final Script script;
+    private final DrawSequence draws;
+    private final SimGroupClient client;
+    private final boolean ownsClient;
+
+    private long thinkNanos;
+    private long endNanos = Long.MAX_VALUE;
+    private int callsLeft;
+    private long closingLeft;
+    private Runnable whenDone;
+
+    private long number;
+    private long seenIndex;
+
+    /** @param sharedPercent how likely it uses the client that other callers, of any group, use too */
+    GroupCaller(GroupWorld world, GroupGhost group, int sharedPercent) {
+        this.world = world;
+        this.group = group;
+        int id = group.history.addClient();
+        script = world.subject.script(id, WORKLOAD, group.history.random);
+        draws = world.draws(RandomStream.CALL, group.id, id);
+        ownsClient = !draws.percent(sharedPercent);
+        client = ownsClient
+                ? new SimGroupClient(world.clients, draws.percent(60) ? group.oracles.leader() : 0)
+                : world.sharedClient;
+    }
+
+    /** Makes up to so many calls within about this time. */
+    void call(int calls, long forNanos, long pauseNanos, Runnable done) {
+        callsLeft = calls;
+        endNanos = world.now() + forNanos;
+        thinkNanos = pauseNanos;
+        whenDone = done;
+        next();
+    }
+
+    /** Makes so many calls and then the subject's closing calls, however long that takes. */
+    void finish(int calls, Runnable done) {
+        closingLeft = world.subject.closingOperations(WORKLOAD);
+        call(calls, Long.MAX_VALUE - world.now(), 0, done);
+    }
+
+    private void next() {
+        if (world.now() >= endNanos || callsLeft + closingLeft == 0) {
+            end();
+            return;
+        }
+        if (callsLeft > 0) {
+            callsLeft--;
+        } else {
+            closingLeft--;
+            number = Math.max(number, CLOSING);
+        }
+        new Call(group.history.invoke(script.operation(number++))).submit();
+    }
+
+    private void end() {
+        if (ownsClient && draws.percent(30)) {
+            client.close();
+        }
+        whenDone.run();
+    }
+
+    /** One operation, until it has an answer, its outcome is unknown, or the time is over. */
+    private final class Call {
+        private final Invocation invocation;
+        private final ClientOperation operation;
+        private final List<CallMonitor> attempts = new ArrayList<>();
+
+        /** Only a {@code RaftHost} offers local reads that include what the caller has seen. */
+        private final long minIndex = group.hasSessions ? 0 : seenIndex;
+
+        Call(Invocation invocation) {
+            this.invocation = invocation;
+            operation = invocation.operation;
+            if (operation.request() == ClientRequest.Kind.READ) {
+                group.oracles.readInvoked(operation.client(), operation.number());
+            }
+        }
+
+        void submit() {
+            long graceNanos = draws.logUniform(world.spec.frameNanos(), 2 * world.timeoutNanos);
+            SimGroupClient.Caller caller = new SimGroupClient.Caller(
+                    endNanos == Long.MAX_VALUE ? endNanos : endNanos + graceNanos, this::onOutcome);
+            group.trace(0, () -> "a client calls " + operation);
+            if (!group.hasSessions) {
+                client.call(
+                        group.id,
+                        new HostCall<>(group.id, !operation.isRead(), operation.name(), this::startPlain),
+                        policy(),
+                        caller);
+            } else if (operation.isRead()) {
+                client.query(group.id, operation, this::monitor, caller);
+            } else {
+                client.execute(group.id, operation, this::monitor, caller);
+            }
+        }
+
+        private RetryPolicy policy() {
+            if (!operation.isRead()) {
+                return RetryPolicy.WRITE;
+            }
+            return operation.request() == ClientRequest.Kind.READ ? RetryPolicy.READ : RetryPolicy.STALE_READ;
+        }
+
+        private CallMonitor monitor(int node) {
+            CallMonitor monitor = new CallMonitor(world, node, group, invocation, minIndex);
+            attempts.add(monitor);
+            return monitor;
+        }
+
+        private void startPlain(ClientPort port, Consumer<GroupReply<byte[]>> done) {
+            CallMonitor monitor = monitor(port.node());
+            Consumer<GroupReply<byte[]>> reply = ((Consumer<GroupReply<byte[]>>) monitor::onReply).andThen(done);
+            ReadOutcome.Listener read = outcome -> {
+                monitor.onReadEnded(outcome);
+                reply.accept(GroupReply.of(group.id, outcome));
+            };
+            GroupRequests requests = port.host().requests();
+            if (operation.request() == ClientRequest.Kind.READ) {
+                requests.read(group.id, operation.encode(), read);
+            } else if (operation.isRead()) {
+                requests.readAt(group.id, operation.encode(), minIndex, read);
+            } else {
+                byte[] command = operation.encode().clone();
+                monitor.onProposed(command);
+                requests.propose(group.id, command, outcome -> {
+                    monitor.onProposalEnded(outcome);
+                    reply.accept(GroupReply.of(group.id, outcome, result -> result));
+                });
+            }
+        }
+
+        private void onOutcome(RequestOutcome outcome) {
+            group.trace(
+                    0,
+                    () -> operation.name()
+                            + (outcome instanceof RequestOutcome.Failure ? " ends: " + outcome : " is answered"));
+            if (outcome instanceof RequestOutcome.Done done) {
+                onAnswer(done.result());
+            } else if (outcome instanceof RequestOutcome.Returned returned) {
+                onAnswer((byte[]) returned.value());
+            } else if (!(outcome instanceof RequestOutcome.Unknown)) {
+                onNotExecuted();
+                return;
+            }
+            world.after(draws.between(0, thinkNanos), GroupCaller.this::next);
+        }
+
+        private void onAnswer(byte[] result) {
+            Object answer = script.decodeAnswer(operation, result);
+            long index = attempts.stream()
+                    .mapToLong(it -> it.indexOfAnswer(result))
+                    .max()
+                    .orElseThrow();
+            seenIndex = Math.max(seenIndex, index);
+            if (operation.isRead()) {
+                group.history.onReadAnswered(invocation, index, answer);
+            } else {
+                group.history.onCommandAnswered(invocation, answer);
+            }
+        }
+
+        private void onNotExecuted() {
+            attempts.forEach(CallMonitor::onGivenUp);
+            world.after(draws.between(1, world.spec.limits().heartbeatNanos()), () -> {
+                if (world.now() < endNanos && !group.isDeleted()) {
+                    submit();
+                } else {
+                    group.history.onFailed(invocation);
+                    end();
+                }
+            });
+        }
+    }
+}

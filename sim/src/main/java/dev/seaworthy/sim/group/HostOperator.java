@@ -1,0 +1,155 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.group.served.HostCall;
+import dev.seaworthy.sim.group.served.InvalidCalls;
+import dev.seaworthy.sim.group.served.JoinRequests;
+import dev.seaworthy.sim.group.served.OperatorCalls;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+
+/** Adds, promotes and removes hosts through the server core, one call at a time, until they are the wanted ones. */
+final class HostOperator {
+    private final GroupWorld world;
+    private final GroupGhost catalog;
+    private final OperatorCalls calls;
+    private final DrawSequence draws;
+    private final SortedSet<Long> wanted;
+
+    /**
+     * By node, the placements on it that the catalog may still execute. It cannot be removed before they have ended.
+     */
+    private final int[] undecided;
+
+    private boolean calling;
+
+    /** @param wanted a view of the hosts that the cluster is to have */
+    HostOperator(GroupWorld world, SortedSet<Long> wanted) {
+        this.world = world;
+        this.wanted = wanted;
+        catalog = world.groups.get(GroupCatalog.GROUP_ID);
+        calls = new OperatorCalls(world.clients);
+        draws = world.draws(RandomStream.OPERATOR, 1, 0);
+        undecided = new int[world.hosts.size() + 1];
+    }
+
+    /** @param change 1 when a placement on these hosts is requested, and -1 when its outcome is known */
+    void countUndecided(List<Long> nodeIds, int change) {
+        nodeIds.forEach(node -> undecided[node.intValue()] += change);
+    }
+
+    /** Takes the next step. Returns whether the catalog's members are as they should be. */
+    boolean inspect() {
+        Configuration current = catalog.oracles.committedConfiguration();
+        boolean done = !calling && !current.isJoint() && !changeNext(current);
+        for (SimHost host : world.hosts) {
+            if (host.isInService()
+                    && !wanted.contains((long) host.id)
+                    && !current.contains(host.member())
+                    && isUnused(host)) {
+                host.decommission();
+            }
+        }
+        return done;
+    }
+
+    /**
+     * Adds hosts before it removes any that work, so that the catalog always survives the loss of one. Returns whether
+     * a change is needed.
+     */
+    private boolean changeNext(Configuration current) {
+        for (Member member : current.members()) {
+            if (!member.equals(world.host(member.nodeId()).member())) {
+                remove(member.nodeId());
+                return true;
+            }
+        }
+        for (long node : wanted) {
+            Member member = world.host(node).member();
+            if (!current.isVoter(member)) {
+                addOrPromote(node, current.contains(member));
+                return true;
+            }
+        }
+        for (Member member : current.members()) {
+            SimHost host = world.host(member.nodeId());
+            if (!wanted.contains(member.nodeId()) && isUnused(host)) {
+                remove(member.nodeId());
+                return true;
+            } else if (!wanted.contains(member.nodeId()) && undecided[host.id] == 0 && draws.percent(30)) {
+                removeTooEarly(host);
+                return false;
+            }
+        }
+        return false;
+    }
+
+    private void addOrPromote(long node, boolean isLearner) {
+        if (isLearner && draws.percent(70)) {
+            change(
+                    "the promotion of n" + node,
+                    (port, done) -> port.core().hosts().promote(node, done),
+                    hosts -> has(hosts.voters(), node));
+        } else {
+            change(
+                    "the addition of n" + node,
+                    (port, done) -> port.core().hosts().add(node, JoinRequests.addressOf(node), done),
+                    hosts -> has(hosts.members(), node));
+        }
+    }
+
+    private void remove(long node) {
+        change(
+                "the removal of n" + node,
+                (port, done) -> port.core().hosts().remove(node, done),
+                hosts -> !has(hosts.members(), node));
+    }
+
+    /** Asks only the host itself. Any other would remove it if it were unreachable, and its groups would be lost. */
+    private void removeTooEarly(SimHost host) {
+        HostCall.Start<Configuration> start = (port, done) -> {
+            if (port.node() == host.id) {
+                port.core().hosts().remove(host.id, done);
+            } else {
+                done.accept(new GroupReply.Failed<>(GroupReply.Failure.REFUSED, "not asked"));
+            }
+        };
+        calls.changeHosts("its own removal", host.id, start, hosts -> hasNoGroups(host), () -> {});
+    }
+
+    private void change(String name, HostCall.Start<Configuration> start, Predicate<Configuration> effect) {
+        calling = true;
+        HostCall.Start<Configuration> noted = (port, done) -> {
+            catalog.onChange();
+            start.at(port, done);
+        };
+        calls.changeHosts(name, draws.percent(60) ? catalog.oracles.leader() : 0, noted, effect, () -> calling = false);
+        // Other operators' calls meet the change.
+        world.after(draws.logUniform(1, 8 * world.spec.frameNanos()), () -> calls.listHosts(0));
+        if (draws.percent(30)) {
+            world.after(
+                    draws.logUniform(1, 8 * world.spec.frameNanos()),
+                    () -> new InvalidCalls(world.clients).makeAboutHosts(catalog.oracles.leader(), draws));
+        }
+    }
+
+    private static boolean has(List<Member> members, long node) {
+        return members.stream().anyMatch(it -> it.nodeId() == node);
+    }
+
+    private boolean isUnused(SimHost host) {
+        return undecided[host.id] == 0 && hasNoGroups(host);
+    }
+
+    private boolean hasNoGroups(SimHost host) {
+        return world.groups.values().stream()
+                .allMatch(
+                        group -> group.placement() == null || group.placement().replicaOn(host.member()) == null);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.seaworthy.sim.group.served;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupOutcome;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.server.group.CatalogCalls;
+import dev.seaworthy.server.group.GroupReply;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/**
+ * A change of a group that the operator requests. Its call checks that a host is not denied to be one.
+ *
+ * @param nodeIds in ascending order: the hosts of the placement, or the member to add or remove
+ */
+public record CatalogChange(Verb verb, long groupId, List<Long> nodeIds) {
+    /** The kinds of changes. */
+    public enum Verb {
+        CREATE,
+        MOVE,
+        DELETE,
+        ADD_MEMBER,
+        REMOVE_MEMBER
+    }
+
+    /** Follows the attempts at changes. */
+    public interface Monitor {
+        /** An attempt has reached a host. Returns the listener for its reply. */
+        Consumer<GroupReply<Void>> onSubmitted(int node, CatalogChange change);
+    }
+
+    /** Whether a refusal says that a node is not a host. */
+    public static boolean namesNoHost(String refusal) {
+        return refusal.contains("is not a host");
+    }
+
+    /** @param direct whether it goes straight to the host, as on a {@code RaftHost}, if that has such a method */
+    public HostCall<Void> toCall(ClientNetwork network, Monitor monitor, boolean direct) {
+        return new HostCall<>(groupId, true, toString(), (port, done) -> {
+            network.world.onActivity(GroupCatalog.GROUP_ID);
+            Consumer<GroupReply<Void>> listener =
+                    monitor.onSubmitted(port.node(), this).andThen(done);
+            if (direct && !changesMembers()) {
+                start(port.host(), outcome -> listener.accept(GroupReply.of(outcome)));
+            } else {
+                CatalogHistory.Period period = network.catalog().begin();
+                start(port.core().catalog(), listener.andThen(reply -> checkHosts(network.world, reply, period)));
+            }
+        });
+    }
+
+    /** Whether the new hosts depend on the present ones. */
+    public boolean changesMembers() {
+        return verb == Verb.ADD_MEMBER || verb == Verb.REMOVE_MEMBER;
+    }
+
+    private void start(GroupHost host, Consumer<GroupOutcome> done) {
+        switch (verb) {
+            case CREATE -> host.createGroup(groupId, nodeIds, done);
+            case MOVE -> host.moveGroup(groupId, nodeIds, done);
+            default -> host.deleteGroup(groupId, done);
+        }
+    }
+
+    private void start(CatalogCalls catalog, Consumer<GroupReply<Void>> done) {
+        switch (verb) {
+            case CREATE -> catalog.create(groupId, nodeIds, done);
+            case MOVE -> catalog.move(groupId, nodeIds, done);
+            case DELETE -> catalog.delete(groupId, done);
+            case ADD_MEMBER -> catalog.changeMembers(groupId, 0, nodeIds.get(0), done);
+            case REMOVE_MEMBER -> catalog.changeMembers(groupId, nodeIds.get(0), 0, done);
+        }
+    }
+
+    private void checkHosts(ServedWorld world, GroupReply<Void> reply, CatalogHistory.Period period) {
+        if (reply instanceof GroupReply.Failed<Void> failed
+                && namesNoHost(failed.message())
+                && !period.hadHosts(hosts ->
+                        !hosts.members().stream().map(Member::nodeId).toList().containsAll(nodeIds))) {
+            world.report(
+                    ServedWorld.REPLY,
+                    "EXISTING_HOST_MISSING",
+                    "'",
+                    this,
+                    "' is refused with '",
+                    failed.message(),
+                    "', but all were hosts throughout the call");
+        }
+    }
+
+    @Override
+    public String toString() {
+        return verb.name().toLowerCase(Locale.ROOT).replace('_', ' ') + (nodeIds.isEmpty() ? "" : " " + nodeIds);
+    }
+}

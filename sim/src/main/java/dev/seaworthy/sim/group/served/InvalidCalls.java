@@ -1,0 +1,214 @@
+package dev.seaworthy.sim.group.served;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.server.api.ApplicationRequest.Query;
+import dev.seaworthy.server.api.ApplicationRequest.Submit;
+import dev.seaworthy.server.api.ApplicationRequest.Submitted;
+import dev.seaworthy.server.group.CatalogCalls;
+import dev.seaworthy.server.group.CatalogCalls.Placements;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.server.group.HostMembership.Applicant;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.ToIntFunction;
+
+/** Calls that no host may execute, whatever its state. It checks that none of them succeeds. */
+public final class InvalidCalls {
+    private static final long CATALOG = GroupCatalog.GROUP_ID;
+
+    /** No group, node, session or version has this number. */
+    private static final int UNUSED = 1_000_000;
+
+    /** More than a host remembers. */
+    private static final int STRANGERS = 70;
+
+    private final ServedWorld world;
+    private final OperatorCalls calls;
+
+    /** Creates the calls of one run. */
+    public InvalidCalls(ClientNetwork network) {
+        world = network.world;
+        calls = new OperatorCalls(network);
+    }
+
+    /**
+     * Makes one call.
+     *
+     * @param hasSessions whether the group has existed, and with sessions
+     */
+    public void make(long groupId, boolean hasSessions, int via, DrawSequence draws) {
+        List<HostCall<?>> all = new ArrayList<>(ofCatalog(groupId, via));
+        all.addAll(ofHosts());
+        all.add(this.<byte[]>invalid(
+                UNUSED,
+                "a query of no group",
+                (port, done) -> port.query(UNUSED, new Query(new byte[0], false), new Unproposed(), done)));
+        all.add(this.<Long>invalid(
+                groupId,
+                "a transfer to no host",
+                (port, done) -> port.core().replicas().transfer(groupId, UNUSED, done)));
+        calls.repeatable(
+                via, hasSessions && draws.percent(40) ? ofSession(groupId, draws.percent(50)) : draws.oneOf(all));
+    }
+
+    /** Makes one call that concerns the hosts. */
+    public void makeAboutHosts(int via, DrawSequence draws) {
+        calls.repeatable(via, draws.oneOf(ofHosts()));
+    }
+
+    private List<HostCall<?>> ofCatalog(long groupId, long node) {
+        return List.of(
+                this.<Placements>invalid(
+                        CATALOG,
+                        "an empty page",
+                        (port, done) -> port.core().catalog().list(0, 0, done)),
+                this.<Placements>invalid(
+                        CATALOG,
+                        "an oversized page",
+                        (port, done) -> port.core().catalog().list(0, CatalogCalls.PAGE_MAX + 1, done)),
+                this.<Void>invalid(
+                        CATALOG,
+                        "a second catalog",
+                        (port, done) -> port.core().catalog().create(CATALOG, List.of(node), done)),
+                this.<Void>invalid(
+                        groupId,
+                        "a move to no hosts",
+                        (port, done) -> port.core().catalog().move(groupId, List.of(), done)),
+                this.<Void>invalid(
+                        groupId,
+                        "two replicas on a host",
+                        (port, done) -> port.core().catalog().move(groupId, List.of(node, node), done)),
+                this.<Void>invalid(
+                        UNUSED,
+                        "a group on no host",
+                        (port, done) -> port.core().catalog().create(UNUSED, List.of((long) UNUSED), done)),
+                this.<Void>invalid(
+                        UNUSED,
+                        "the deletion of no group",
+                        (port, done) -> port.core().catalog().delete(UNUSED, done)),
+                this.<Void>invalid(
+                        CATALOG,
+                        "the deletion of the catalog",
+                        (port, done) -> port.core().catalog().delete(CATALOG, done)),
+                this.<Void>invalid(
+                        groupId,
+                        "the removal of no member",
+                        (port, done) -> port.core().catalog().changeMembers(groupId, UNUSED, 0, done)),
+                this.<Void>invalid(
+                        groupId,
+                        "the addition of no host",
+                        (port, done) -> port.core().catalog().changeMembers(groupId, 0, UNUSED, done)));
+    }
+
+    private List<HostCall<?>> ofHosts() {
+        return List.of(
+                add("node 0", port -> 0, (port, address) -> {}),
+                add("a host that has not asked", port -> UNUSED, (port, address) -> crowd(port)),
+                add("its own id without a request", ClientPort::node, (port, address) -> crowd(port)),
+                add(
+                        "another disk with its own id",
+                        ClientPort::node,
+                        (port, address) -> apply(port, address, UNUSED, List.of())),
+                add(
+                        "a host with another certificate",
+                        port -> UNUSED,
+                        (port, address) -> apply(port, address, UNUSED, List.of((long) port.node()))),
+                add(
+                        "its own disk under another id",
+                        port -> UNUSED,
+                        (port, address) ->
+                                apply(port, address, port.host().status().self().diskId(), List.of(UNUSED + 1L))),
+                this.<Configuration>invalid(
+                        CATALOG,
+                        "the promotion of no host",
+                        (port, done) -> port.core().hosts().promote(UNUSED, done)),
+                this.<Configuration>invalid(
+                        CATALOG,
+                        "the removal of no host",
+                        (port, done) -> port.core().hosts().remove(UNUSED, done)));
+    }
+
+    /** Each kind has an address of its own, because two of them together could make a valid request. */
+    private HostCall<Configuration> add(
+            String what, ToIntFunction<ClientPort> nodeId, BiConsumer<ClientPort, String> prepare) {
+        return invalid(CATALOG, "the addition of " + what, (port, done) -> {
+            prepare.accept(port, what);
+            port.core().hosts().add(nodeId.applyAsInt(port), what, done);
+        });
+    }
+
+    private void crowd(ClientPort port) {
+        for (int i = 0; i < STRANGERS; i++) {
+            apply(port, "stranger" + i, UNUSED + i, List.of());
+        }
+    }
+
+    private void apply(ClientPort port, String address, long diskId, List<Long> certified) {
+        if (port.core()
+                .hosts()
+                .onJoinRequest(new Applicant(address, diskId, certified))
+                .isPresent()) {
+            world.report(ServedWorld.REPLY, "STRANGER_ADMITTED", Sentence.node(port.node()), " admits a stranger");
+        }
+    }
+
+    private HostCall<Submitted> ofSession(long groupId, boolean foreign) {
+        long clusterId = ClientNetwork.CLUSTER_ID + (foreign ? 1 : 0);
+        String name = foreign ? "a command of another cluster" : "a command of a later version";
+        return invalid(groupId, name, (port, done) -> {
+            Submit request =
+                    Submit.execute(clusterId, UNUSED, 1, 1, new byte[0]).withVersion(foreign ? 1 : UNUSED);
+            port.submit(
+                    groupId,
+                    request,
+                    new Unproposed(),
+                    reply -> done.accept(
+                            reply instanceof GroupReply.Done<Submitted> answer
+                                            && answer.value().reply() == null
+                                    ? new GroupReply.Failed<>(GroupReply.Failure.REFUSED, "the session has expired")
+                                    : reply));
+        });
+    }
+
+    private <T> HostCall<T> invalid(long groupId, String name, HostCall.Start<T> start) {
+        return new HostCall<>(groupId, false, name, (port, done) -> {
+            world.onActivity(CATALOG);
+            start.at(port, reply -> {
+                if (reply instanceof GroupReply.Done) {
+                    world.report(
+                            ServedWorld.REPLY,
+                            "INVALID_CALL_SERVED",
+                            Sentence.node(port.node()),
+                            " serves the call for ",
+                            name);
+                }
+                done.accept(reply);
+            });
+        });
+    }
+
+    /** The host may refuse such a command itself, if it has no replica, but must not put it into a log. */
+    private final class Unproposed implements AttemptMonitor {
+        @Override
+        public void onProposed(byte[] command) {}
+
+        @Override
+        public void onProposalEnded(ProposalOutcome outcome) {
+            if (!(outcome instanceof ProposalOutcome.Refused)) {
+                world.report(ServedWorld.REPLY, "INVALID_CALL_SERVED", "an invalid command is appended to a log");
+            }
+        }
+
+        @Override
+        public void onReadEnded(ReadOutcome outcome) {}
+
+        @Override
+        public void onReply(GroupReply<?> reply) {}
+    }
+}

@@ -1,0 +1,195 @@
+package dev.seaworthy.sim.group.served;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.group.GroupStatus;
+import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.retry.RetryPolicy;
+import dev.seaworthy.server.group.CatalogCalls.Placements;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The operator's calls that read, and those that change the hosts or a leader. Each is made by a client of its own, as
+ * a command is. Each answer is checked when the host gives it.
+ */
+public final class OperatorCalls {
+    private static final long CATALOG = GroupCatalog.GROUP_ID;
+    private static final int DEADLINE_TIMEOUTS = 2;
+
+    /** Returns what is wrong with an answer; empty if nothing is. */
+    private interface Check<T> {
+        Optional<String> of(T value, CatalogHistory.Period period, int node);
+    }
+
+    private final ClientNetwork network;
+    private final ServedWorld world;
+
+    /** Creates the calls of one run. */
+    public OperatorCalls(ClientNetwork network) {
+        this.network = network;
+        world = network.world;
+    }
+
+    /** Makes one of the calls that only read. The group may be the catalog, or may not exist. */
+    public void inspect(long groupId, int via, DrawSequence draws) {
+        switch (draws.below(7)) {
+            case 0 -> list(draws.between(0, groupId), 1 + draws.below(4), via);
+            case 1 -> placement(Math.max(1, groupId), via);
+            case 2, 3 -> listHosts(via);
+            case 4 ->
+                read(
+                        CATALOG,
+                        via,
+                        this.<HostStatus>checked(
+                                CATALOG,
+                                "the host's status",
+                                (port, done) -> port.core().replicas().hostStatus(done),
+                                (status, period, node) -> unless(status.self().nodeId() == node, "WRONG_HOST")));
+            case 5 ->
+                read(
+                        groupId,
+                        via,
+                        this.<GroupStatus>checked(
+                                groupId,
+                                "the status",
+                                (port, done) -> port.core().replicas().status(groupId, done),
+                                (status, period, node) -> unless(
+                                        status.state() != GroupStatus.State.UNKNOWN
+                                                && status.state() != GroupStatus.State.DELETED,
+                                        "STATUS_OF_MISSING_GROUP")));
+            default ->
+                read(
+                        groupId,
+                        via,
+                        this.<GroupStatus>checked(
+                                groupId,
+                                "the leader's status",
+                                (port, done) -> port.core().replicas().leaderStatus(groupId, done),
+                                (status, period, node) ->
+                                        unless(status.replica().leaderId() == node, "STATUS_OF_FOLLOWER")));
+        }
+    }
+
+    private void list(long afterGroupId, int limit, int via) {
+        read(
+                CATALOG,
+                via,
+                this.<Placements>checked(
+                        CATALOG,
+                        "a list of groups",
+                        (port, done) -> port.core().catalog().list(afterGroupId, limit, done),
+                        (page, period, node) -> checkPage(
+                                page,
+                                period,
+                                all -> all.stream()
+                                        .filter(it -> it.groupId() > afterGroupId)
+                                        .limit(limit)
+                                        .toList())));
+    }
+
+    private void placement(long groupId, int via) {
+        read(
+                CATALOG,
+                via,
+                this.<Placements>checked(
+                        groupId,
+                        "the placement",
+                        (port, done) -> port.core().catalog().placement(groupId, done),
+                        (page, period, node) -> checkPage(
+                                page,
+                                period,
+                                all -> all.stream()
+                                        .filter(it -> it.groupId() == groupId)
+                                        .toList())));
+    }
+
+    private static Optional<String> checkPage(
+            Placements page, CatalogHistory.Period period, UnaryOperator<List<GroupPlacement>> select) {
+        return unless(period.hadGroups(all -> select.apply(all).equals(page.groups())), "GROUPS_NOT_CURRENT")
+                .or(() -> checkHosts(page.hosts(), period));
+    }
+
+    /** Lists the hosts. */
+    public void listHosts(int via) {
+        read(
+                CATALOG,
+                via,
+                this.<Configuration>checked(
+                        CATALOG,
+                        "a list of hosts",
+                        (port, done) -> port.core().hosts().list(done),
+                        (hosts, period, node) -> checkHosts(hosts, period)));
+    }
+
+    private static Optional<String> checkHosts(Configuration hosts, CatalogHistory.Period period) {
+        return unless(period.hadHosts(hosts::equals), "HOSTS_NOT_CURRENT");
+    }
+
+    /**
+     * Adds, promotes or removes a host.
+     *
+     * @param effect what must be true of the hosts after a success
+     */
+    public void changeHosts(
+            String name,
+            int via,
+            HostCall.Start<Configuration> start,
+            Predicate<Configuration> effect,
+            Runnable ended) {
+        HostCall<Configuration> call = checked(
+                CATALOG,
+                name,
+                start,
+                (hosts, period, node) ->
+                        checkHosts(hosts, period).or(() -> unless(effect.test(hosts), "HOSTS_NOT_CHANGED")));
+        call(CATALOG, via, new HostCall<>(CATALOG, true, name, call.start()), RetryPolicy.WRITE, ended);
+    }
+
+    /** Makes a call to a group that may be repeated, such as a transfer. */
+    public void repeatable(int via, HostCall<?> call) {
+        call(call.groupId(), via, call, RetryPolicy.IDEMPOTENT_WRITE, () -> {});
+    }
+
+    private void read(long loopId, int via, HostCall<?> call) {
+        call(loopId, via, call, RetryPolicy.READ, () -> {});
+    }
+
+    private void call(long loopId, int via, HostCall<?> call, RetryPolicy policy, Runnable ended) {
+        long deadlineNanos = world.now() + DEADLINE_TIMEOUTS * world.timeoutNanos();
+        new SimGroupClient(network, via)
+                .call(loopId, call, policy, new SimGroupClient.Caller(deadlineNanos, outcome -> ended.run()));
+    }
+
+    private <T> HostCall<T> checked(long groupId, String name, HostCall.Start<T> start, Check<T> check) {
+        return new HostCall<>(groupId, false, name, (port, done) -> {
+            world.onActivity(CATALOG);
+            CatalogHistory.Period period = network.catalog().begin();
+            start.at(port, reply -> {
+                if (reply instanceof GroupReply.Done<T> answer) {
+                    check.of(answer.value(), period, port.node())
+                            .ifPresent(code -> world.report(
+                                    ServedWorld.REPLY,
+                                    code,
+                                    Sentence.node(port.node()),
+                                    " answers the call for ",
+                                    name,
+                                    " with ",
+                                    answer.value(),
+                                    ", which was not true at any time during the call"));
+                }
+                done.accept(reply);
+            });
+        });
+    }
+
+    private static Optional<String> unless(boolean holds, String code) {
+        return holds ? Optional.empty() : Optional.of(code);
+    }
+}

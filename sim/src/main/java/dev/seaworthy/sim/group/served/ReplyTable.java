@@ -1,0 +1,18 @@
+package dev.seaworthy.sim.group.served;
+
+import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.server.group.GroupReply;
+
+/** Stands for the status codes by which a host's failure reaches the client's core. */
+public final class ReplyTable {
+    private ReplyTable() {}
+
+    /** What the core learns of a failed call. */
+    public static MemberReply replyTo(GroupReply.Failed<?> failed) {
+        return switch (failed.failure()) {
+            case NOT_LEADER, OVERLOADED, UNAVAILABLE, UNKNOWN ->
+                new MemberReply.Failed(failed.notExecuted(), failed.message());
+            case NO_GROUP, REFUSED -> new MemberReply.Refused(failed.message());
+        };
+    }
+}
