@@ -37,6 +37,7 @@ final class HostDisk implements HostWorkers {
         patienceNanos = limits.closePatienceNanos();
         directory = HostDirectory.open(wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member));
         try {
+            HostDirectory.claim(wanted.directory, wanted.runtime);
             log = SharedLog.open(
                     directory.store(), directory.slots(), wanted.member, directory.verdict(), MarkSync.LATER);
             storage = new GroupStorage(log, directory.blobs(), this, directory.space()::getAsLong, limits);

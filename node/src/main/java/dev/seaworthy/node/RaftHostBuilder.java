@@ -28,6 +28,7 @@ public final class RaftHostBuilder {
     long clusterId;
     Member member;
     Function<Executor, GroupApplication.Factory> applications;
+    String runtime;
     HostOptions options = HostOptions.DEFAULT;
     HostPort listen = HostPort.anyLoopback();
     HostPort advertised;
@@ -64,6 +65,7 @@ public final class RaftHostBuilder {
      */
     public RaftHostBuilder stateMachines(LongFunction<? extends StateMachine> factory) {
         Objects.requireNonNull(factory, "factory");
+        runtime = "RaftHost";
         applications = thread -> (replica, tasks) -> GroupApplication.of(checked(factory.apply(replica.groupId())));
         return this;
     }
@@ -83,6 +85,7 @@ public final class RaftHostBuilder {
      * @param factory gets an executor that runs tasks on the host's thread, and drops them once that has ended
      */
     public RaftHostBuilder applications(Function<Executor, GroupApplication.Factory> factory) {
+        runtime = "GroupServer";
         applications = Objects.requireNonNull(factory, "factory");
         return this;
     }
