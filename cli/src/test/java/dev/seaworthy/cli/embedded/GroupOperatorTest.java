@@ -81,7 +81,7 @@ class GroupOperatorTest {
                 .expect(ExitCode.BAD_INPUT)
                 .err()
                 .contains("no snapshot was taken"));
-        assertRefused("get key", "this is a GroupServer");
+        assertTrue(run("get key").expect(ExitCode.BAD_INPUT).err().startsWith("seaworthy get: this is a GroupServer"));
     }
 
     private void groupIsInspected() throws InterruptedException {

@@ -70,7 +70,12 @@ public final class KvClientException extends RuntimeException {
         if (UNREACHABLE.contains(status.getCode())) {
             return new KvClientException(Kind.UNAVAILABLE, describeFailures(failures), failure);
         }
-        return new KvClientException(Kind.REFUSED, text, failure);
+        return new KvClientException(Kind.REFUSED, withoutOwnName(text), failure);
+    }
+
+    /** A member names the product for the sake of etcd's clients. The command puts its own name before a message. */
+    private static String withoutOwnName(String text) {
+        return text.replaceFirst("^seaworthy: ", "");
     }
 
     /** Whether a member gave this reason itself, as opposed to the library, which reports that none answered. */
