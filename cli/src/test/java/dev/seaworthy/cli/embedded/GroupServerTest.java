@@ -13,15 +13,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.etcd.groups.GroupQueryRequest;
 import dev.seaworthy.etcd.groups.GroupQueryResponse;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
+import dev.seaworthy.node.RaftHost;
+import dev.seaworthy.node.RaftHostBuilder;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.HostDirectory;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.StoreIdentity;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -38,6 +46,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -224,6 +233,72 @@ class GroupServerTest {
             assertEquals(
                     LargeAnswers.BYTES,
                     cluster.client.group(1).query(new byte[0]).join().length);
+        }
+    }
+
+    @Test
+    void clientClosesTheSessionOfAnEvictedGroupAndOpensAnother() throws Exception {
+        try (GroupCluster cluster = counters(1)) {
+            cluster.client.createGroup(1, List.of(1L)).join();
+            cluster.execute(1, "add");
+            long served = cluster.requests("done");
+
+            // The client keeps 16,384 idle groups, and admits as many requests at most.
+            for (long first = 2; first < 17_000; first += 1_000) {
+                LongStream.range(first, first + 1_000)
+                        .mapToObj(id -> cluster.client.group(id).query(new byte[0]))
+                        .toList()
+                        .forEach(query -> assertFails(REFUSED, "does not exist", query));
+            }
+
+            await(() -> cluster.requests("done") > served);
+            assertEquals(2, cluster.execute(1, "add"));
+            assertTrue(cluster.requests("done") >= served + 3, "a close, an open and a command");
+        }
+    }
+
+    @Test
+    void hostWhoseDiskFailsHaltsAndClosesWhileTheOthersServe() throws Exception {
+        HostOptions options = GroupCluster.OPTIONS.withSnapshotEntries(5);
+        try (GroupCluster cluster = new GroupCluster(
+                home, 3, (id, server) -> server.options(options).stateMachines(group -> new MemoryCounter()))) {
+            cluster.client.createGroup(1, ALL).join();
+            Path snapshots = cluster.directory(3).resolve("snapshots");
+            Files.move(snapshots, home.resolve("unmounted"));
+
+            for (int count = 1; count <= 30; count++) {
+                assertEquals(count, cluster.execute(1, "add"));
+            }
+            assertEquals(HaltCode.STORAGE_FAILED, cluster.server(3).awaitHalt().code());
+            assertEquals(31, cluster.execute(1, "add"));
+
+            // The same ports and directory are free again, without a call of close.
+            Files.move(home.resolve("unmounted"), snapshots);
+            cluster.start(cluster.builder(3)).join();
+            cluster.stop(1);
+            assertEquals(32, cluster.execute(1, "add"));
+        }
+    }
+
+    @Test
+    void directoriesOfRaftHostAndGroupServerAreNotInterchangeable() throws Exception {
+        try (GroupCluster cluster = counters(1)) {
+            cluster.stop(1);
+            StoreIdentity identity = HostDirectory.identityOf(cluster.directory(1));
+            RaftHostBuilder host = RaftHost.builder()
+                    .directory(cluster.directory(1))
+                    .identity(identity.clusterId(), identity.member())
+                    .stateMachines(group -> new LargeAnswers());
+            assertTrue(
+                    assertThrows(StoreException.class, host::start).getMessage().contains("belongs to a GroupServer"));
+
+            Path other = home.resolve("plain");
+            RaftHost.format(
+                    other, identity.clusterId(), identity.member(), Configuration.ofVoters(List.of(identity.member())));
+            host.directory(other).start().close();
+            assertTrue(assertThrows(StoreException.class, cluster.builder(1).directory(other)::start)
+                    .getMessage()
+                    .contains("belongs to a RaftHost"));
         }
     }
 
