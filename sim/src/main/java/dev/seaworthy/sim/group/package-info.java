@@ -10,6 +10,7 @@
  * <ul>
  *   <li>Catalog: it differs from a reference, or executes a command that was refused or not submitted so often
  *       ({@code CatalogOracle})
+ *   <li>Reply: an answer of a host is not true ({@link dev.seaworthy.sim.group.served}, which has the clients)
  *   <li>Move: a group commits a configuration with a retired replica, or one that nobody requested ({@code GroupGhost})
  *   <li>LifeCycle: a replica is removed while it is needed, is created twice without recovering, or runs after its host
  *       has reported its group deleted ({@code LifeCycleOracle})

@@ -47,11 +47,11 @@ public final class OperatorCalls {
                 read(
                         CATALOG,
                         via,
-                        this.<HostStatus>checked(
+                        new HostCall<HostStatus>(
                                 CATALOG,
+                                false,
                                 "the host's status",
-                                (port, done) -> port.core().replicas().hostStatus(done),
-                                (status, period, node) -> unless(status.self().nodeId() == node, "WRONG_HOST")));
+                                (port, done) -> port.core().replicas().hostStatus(done)));
             case 5 ->
                 read(
                         groupId,
