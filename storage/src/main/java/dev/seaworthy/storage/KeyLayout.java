@@ -42,7 +42,7 @@ public final class KeyLayout {
 
     static final byte[] AFTER_ALL = {(byte) 0xFF};
 
-    private static final int ENTRY_KEY_BYTES = 1 + Long.BYTES;
+    static final int ENTRY_KEY_BYTES = 1 + Long.BYTES;
 
     private KeyLayout() {}
 

@@ -1,6 +1,8 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.storage.concurrent.DaemonThreads;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Range;
 
@@ -23,8 +25,16 @@ final class LevelDbReclaimer {
     private final LevelDbGuard guard;
     private final long bufferBytes;
 
-    /** All entries before this index are deleted. */
-    private volatile long endIndex;
+    /** All entries before this index are deleted from the log whose keys have this prefix. */
+    private record Garbage(byte[] prefix, long endIndex) {
+        byte[] keyOf(long index) {
+            byte[] entryKey = KeyLayout.entryKey(index);
+            return ByteBuffer.allocate(prefix.length + entryKey.length)
+                    .put(prefix)
+                    .put(entryKey)
+                    .array();
+        }
+    }
 
     private volatile boolean closed;
 
@@ -37,20 +47,27 @@ final class LevelDbReclaimer {
         bufferBytes = options.writeBufferBytes();
     }
 
-    /** Returns at once. If the request meets the end of an earlier one, the next request covers it. */
-    void reclaimBefore(long index) {
-        endIndex = index;
-        if ((thread == null || !thread.isAlive()) && tableBytes(0, index) > GARBAGE_BUFFERS_MAX * bufferBytes) {
-            thread = DaemonThreads.daemon("storage-reclaim", this::reclaim);
+    /**
+     * Returns at once. A request that meets an earlier one is dropped; the next one for its log covers it.
+     *
+     * @param key the key of an entry, after the prefix of its log if several logs share the store
+     */
+    void reclaimBefore(byte[] key) {
+        int prefixBytes = key.length - KeyLayout.ENTRY_KEY_BYTES;
+        Garbage garbage = new Garbage(
+                Arrays.copyOf(key, prefixBytes), KeyLayout.indexOf(Arrays.copyOfRange(key, prefixBytes, key.length)));
+        if ((thread == null || !thread.isAlive())
+                && tableBytes(garbage, 0, garbage.endIndex()) > GARBAGE_BUFFERS_MAX * bufferBytes) {
+            thread = DaemonThreads.daemon("storage-reclaim", () -> reclaim(garbage));
             thread.start();
         }
     }
 
-    private void reclaim() {
-        for (long from = 0; !closed && from < endIndex && guard.beginManualCompaction(); ) {
-            long to = sliceEnd(from, endIndex);
+    private void reclaim(Garbage garbage) {
+        for (long from = 0; !closed && from < garbage.endIndex() && guard.beginManualCompaction(); ) {
+            long to = sliceEnd(garbage, from);
             try {
-                db.compactRange(KeyLayout.entryKey(from), KeyLayout.entryKey(to - 1));
+                db.compactRange(garbage.keyOf(from), garbage.keyOf(to - 1));
             } finally {
                 guard.endManualCompaction();
             }
@@ -58,12 +75,12 @@ final class LevelDbReclaimer {
         }
     }
 
-    private long sliceEnd(long from, long end) {
+    private long sliceEnd(Garbage garbage, long from) {
         long low = from + 1;
-        long high = end;
+        long high = garbage.endIndex();
         while (low < high) {
             long middle = high - (high - low) / 2;
-            if (tableBytes(from, middle) <= SLICE_BUFFERS * bufferBytes) {
+            if (tableBytes(garbage, from, middle) <= SLICE_BUFFERS * bufferBytes) {
                 low = middle;
             } else {
                 high = middle - 1;
@@ -72,8 +89,8 @@ final class LevelDbReclaimer {
         return low;
     }
 
-    private long tableBytes(long fromIndex, long toIndex) {
-        return db.getApproximateSizes(new Range(KeyLayout.entryKey(fromIndex), KeyLayout.entryKey(toIndex)))[0];
+    private long tableBytes(Garbage garbage, long fromIndex, long toIndex) {
+        return db.getApproximateSizes(new Range(garbage.keyOf(fromIndex), garbage.keyOf(toIndex)))[0];
     }
 
     /** Waits until LevelDB is no longer in use, so that it can be closed. */

@@ -360,7 +360,7 @@ public final class LevelDbStore implements OrderedStore {
     @Override
     public void reclaimEntriesBefore(byte[] entryKey) {
         requireUsable();
-        reclaimer.reclaimBefore(KeyLayout.indexOf(entryKey));
+        reclaimer.reclaimBefore(entryKey);
     }
 
     @Override

@@ -40,8 +40,9 @@ public interface OrderedStore extends AutoCloseable {
     void scan(byte[] from, byte[] to, Visitor visitor);
 
     /**
-     * Tells the store that all log entries with a key below this one are deleted, so that it can free their space. Must
-     * not block, and changes no contents. By default, does nothing.
+     * Tells the store that all log entries with a key below this one are deleted, so that it can free their space. If
+     * several logs share the store, the key has the prefix of one, and the others are not meant. Must not block, and
+     * changes no contents. By default, does nothing.
      */
     default void reclaimEntriesBefore(byte[] entryKey) {}
 

@@ -60,6 +60,11 @@ final class PrefixedStore implements OrderedStore {
                 (key, value) -> visitor.pair(Arrays.copyOfRange(key, prefix.length, key.length), value));
     }
 
+    @Override
+    public void reclaimEntriesBefore(byte[] entryKey) {
+        store.reclaimEntriesBefore(prefixed(entryKey));
+    }
+
     private byte[] prefixed(byte[] key) {
         byte[] whole = Arrays.copyOf(prefix, prefix.length + key.length);
         System.arraycopy(key, 0, whole, prefix.length, key.length);
