@@ -58,8 +58,14 @@ final class CatchUpReads {
         reads.read(firstRead, lastRead, read -> entriesRead(appends.remove(), read));
     }
 
+    /**
+     * Sends a chunk once it has been read, unless the same chunk still waits for that. Every heartbeat repeats it, so a
+     * slow disk would collect copies, which would delay the chunks after them and then leave faster than any rate
+     * limit.
+     */
     void send(Effect.SendChunk effect) {
-        if (!ports.transport().admitsChunk(effect.header().to(), effect.bytes())) {
+        if (chunks.contains(effect.header())
+                || !ports.transport().admitsChunk(effect.header().to(), effect.bytes())) {
             return;
         }
         chunks.add(effect.header());

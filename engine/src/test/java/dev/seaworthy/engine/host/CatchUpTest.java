@@ -154,6 +154,27 @@ class CatchUpTest {
                         && install.snapshot().last().index() == 4));
     }
 
+    @Test
+    void chunkThatWaitsForTheDiskIsNotReadAgainWithEveryHeartbeat() {
+        ReplicaHarness node = laggingFollower(4);
+        node.settle();
+        node.timeOut();
+        node.receive(new Message.AppendEntriesReply(member(3), member(1), 1, false, 4, new EntryId(1, 1), 0, 0));
+        node.run();
+        node.sent.clear();
+        for (int heartbeat = 0; heartbeat < 3; heartbeat++) {
+            node.acknowledge(2, 4, 0);
+            node.timeOut();
+        }
+        node.disk.snapshots.answer(node.replica);
+        node.run();
+        assertEquals(
+                1,
+                node.sent.stream()
+                        .filter(Message.InstallSnapshot.class::isInstance)
+                        .count());
+    }
+
     private static ReplicaHarness laggingFollower(int snapshotEntries) {
         return followerThatLags(
                 ReplicaHarness.elected(ReplicaHarness.withoutCache(new MemoryDisk(), 3, snapshotEntries)));

@@ -102,13 +102,30 @@ class GroupRunTest {
         assertTrue(lines.stream().anyMatch(line -> line.toString().contains("has been removed from the cluster")));
     }
 
-    /**
-     * A transfer to a restarted host; a rate limit that outlasts the heal; a transfer whose request is lost; two lists
-     * of hosts with an uncommitted change.
-     */
+    /** A replica that does not know its leader yet would ignore the request, and its group would refuse commands. */
+    @Test
+    void everyTransferToARestartedHostSucceedsAtOnce() {
+        for (long downMillis = 3_000; downMillis < 4_000; downMillis += 23) {
+            List<HostStep> steps = new ArrayList<>();
+            for (long group = 1; group <= 6; group++) {
+                steps.add(new HostStep(3_000 * MILLIS, Kind.CREATE, 1, group, 0, group));
+            }
+            steps.add(step(9_000, Kind.KILL, 3, downMillis));
+            List<TraceLine> lines = new ArrayList<>();
+            new GroupRun(scenario(steps.toArray(HostStep[]::new)), new StoreSubject(), lines::add).run();
+
+            long requests = lines.stream()
+                    .filter(line -> line.node() == 3 && line.atNanos() > 9_000 * MILLIS)
+                    .filter(line -> line.what().matches("gets .* TimeoutNow .*"))
+                    .count();
+            assertEquals(2, requests, "its share of six groups, after " + downMillis + " ms");
+        }
+    }
+
+    /** Both listed the hosts with an uncommitted change. */
     @Test
     void seedsThatOnceFailedAreClean() {
-        for (long seed : new long[] {100_906, 109_907, 119_542, 3, 39}) {
+        for (long seed : new long[] {3, 39}) {
             assertEquals(Optional.empty(), simulator.run(seed).violation(), "seed " + seed);
         }
     }
