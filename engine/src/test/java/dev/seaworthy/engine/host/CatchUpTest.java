@@ -163,8 +163,9 @@ class CatchUpTest {
         node.run();
         node.sent.clear();
         for (int heartbeat = 0; heartbeat < 3; heartbeat++) {
-            node.acknowledge(2, 4, 0);
             node.timeOut();
+            node.receive(new Message.AppendEntriesReply(member(3), member(1), 1, false, 4, new EntryId(1, 1), 0, 0));
+            node.run();
         }
         node.disk.snapshots.answer(node.replica);
         node.run();
