@@ -16,6 +16,9 @@ import java.util.function.Predicate;
 
 /** Adds, promotes and removes hosts through the server core, one call at a time, until they are the wanted ones. */
 final class HostOperator {
+    /** So long after the heal, no call from before it is left in any host. */
+    private static final int JOIN_TIMEOUTS_MAX = 60;
+
     private final GroupWorld world;
     private final GroupGhost catalog;
     private final OperatorCalls calls;
@@ -52,7 +55,7 @@ final class HostOperator {
             if (host.isInService()
                     && !wanted.contains((long) host.id)
                     && !current.contains(host.member())
-                    && isUnused(host)) {
+                    && (isUnused(host) || hasWaitedInVain(host))) {
                 host.decommission();
             }
         }
@@ -141,6 +144,11 @@ final class HostOperator {
 
     private static boolean has(List<Member> members, long node) {
         return members.stream().anyMatch(it -> it.nodeId() == node);
+    }
+
+    /** A placement of unknown outcome must not keep a host that was never admitted asking to join for good. */
+    private boolean hasWaitedInVain(SimHost host) {
+        return !host.hasRun() && world.now() > world.scenario.healNanos() + JOIN_TIMEOUTS_MAX * world.timeoutNanos;
     }
 
     private boolean isUnused(SimHost host) {

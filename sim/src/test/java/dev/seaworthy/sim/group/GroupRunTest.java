@@ -122,10 +122,10 @@ class GroupRunTest {
         }
     }
 
-    /** Both listed the hosts with an uncommitted change. */
+    /** Two listed the hosts with an uncommitted change; in the third, the operator never gave up a spare host. */
     @Test
     void seedsThatOnceFailedAreClean() {
-        for (long seed : new long[] {3, 39}) {
+        for (long seed : new long[] {3, 39, 201_270}) {
             assertEquals(Optional.empty(), simulator.run(seed).violation(), "seed " + seed);
         }
     }
