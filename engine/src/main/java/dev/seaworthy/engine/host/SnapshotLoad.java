@@ -24,6 +24,8 @@ final class SnapshotLoad implements Runnable {
 
     @Override
     public void run() {
+        // The store may repeat a failed run, whose content would throw that failure again when it is closed.
+        content = null;
         try {
             content = store.open(snapshot);
             installer = loader.load(content);
