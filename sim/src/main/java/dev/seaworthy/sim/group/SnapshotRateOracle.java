@@ -1,10 +1,14 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.Sentence;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Checks the bytes of snapshots and checkpoints that one process sends against a token bucket. */
@@ -40,19 +44,28 @@ final class SnapshotRateOracle {
         return chunks;
     }
 
-    /** A replica whose state is on disk sends a frame, which may hold a block of a checkpoint. */
-    void onFrameSent(ByteBuffer[] parts) {
+    /**
+     * A replica whose state is on disk sends a frame, which may hold a block of a checkpoint, or its manifest. The size
+     * in that is noted for the group, like that of a snapshot.
+     */
+    void onFrameSent(ByteBuffer[] parts, GroupGhost group) {
         if (!ServiceFrame.is(parts[0])) {
             return;
         }
-        ByteBuffer body;
         try {
-            body = ServiceFrame.decode(HostNetwork.joined(parts)).body();
-        } catch (FrameException e) {
+            ServiceFrame frame = ServiceFrame.decode(HostNetwork.joined(parts));
+            byte[] body = new byte[frame.body().remaining()];
+            frame.body().get(body);
+            ExtensionMessage type = ExtensionMessage.of(body[0]);
+            if (type == ExtensionMessage.BLOCK_REPLY) {
+                onSent(body.length - BLOCK_HEADER_BYTES);
+            } else if (type == ExtensionMessage.MANIFEST_REPLY) {
+                Manifest manifest =
+                        Manifest.read(new DataInputStream(new ByteArrayInputStream(body, 1, body.length - 1)));
+                group.snapshotBytes.merge(frame.to(), manifest.bytes(), Math::max);
+            }
+        } catch (FrameException | IOException e) {
             throw new IllegalStateException("a replica has sent a malformed frame", e);
-        }
-        if (ExtensionMessage.of(body.get(body.position())) == ExtensionMessage.BLOCK_REPLY) {
-            onSent(body.remaining() - BLOCK_HEADER_BYTES);
         }
     }
 

@@ -105,7 +105,7 @@ final class TurnMonitor implements TurnObserver {
     @Override
     public void onFrameSent(ByteBuffer[] frame) {
         if (group.durable != null) {
-            process.snapshotRate.onFrameSent(frame);
+            process.snapshotRate.onFrameSent(frame, group);
         }
     }
 

@@ -122,10 +122,13 @@ class GroupRunTest {
         }
     }
 
-    /** Two listed the hosts with an uncommitted change; in the third, the operator never gave up a spare host. */
+    /**
+     * Two lists of hosts with an uncommitted change; a spare host that the operator never gave up; a read error that
+     * was reported as the shortage before it; a checkpoint that the rate limit cannot move within the usual deadline.
+     */
     @Test
     void seedsThatOnceFailedAreClean() {
-        for (long seed : new long[] {3, 39, 201_270}) {
+        for (long seed : new long[] {3, 39, 201_270, 222_413, 224_610}) {
             assertEquals(Optional.empty(), simulator.run(seed).violation(), "seed " + seed);
         }
     }
