@@ -48,19 +48,10 @@ final class FreeSpaceGuard {
     }
 
     /**
-     * Checks that there is enough space to write a batch.
-     *
-     * @throws DiskFullException if there is not
-     * @throws ShortageException if that cannot be determined for lack of a file descriptor
-     */
-    void require(WriteBatch batch) {
-        require(sizeOf(batch));
-    }
-
-    /**
      * Checks that there is enough space to write this many bytes, and everything that LevelDB may write besides.
      *
      * @throws DiskFullException if there is not
+     * @throws ShortageException if that cannot be determined for lack of a file descriptor
      */
     void require(long bytes) {
         // One statfs call, which takes a few microseconds. With ample free space, no other check is needed.

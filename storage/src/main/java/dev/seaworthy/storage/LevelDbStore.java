@@ -65,6 +65,7 @@ public final class LevelDbStore implements OrderedStore {
     private final DB db;
     private final LevelDbGuard guard;
     private final LevelDbReclaimer reclaimer;
+    private final LevelDbPageCache pageCache;
     private final FreeSpaceGuard space;
     private final TornTail tornTail;
     private boolean unsynced;
@@ -78,6 +79,7 @@ public final class LevelDbStore implements OrderedStore {
         this.db = opened.db();
         this.guard = opened.guard();
         this.reclaimer = new LevelDbReclaimer(db, guard, opened.options());
+        this.pageCache = new LevelDbPageCache(directory);
         this.space = space;
         this.tornTail = tornTail;
     }
@@ -313,9 +315,10 @@ public final class LevelDbStore implements OrderedStore {
     @Override
     public void write(WriteBatch batch, boolean sync) {
         requireUsable();
+        long bytes = FreeSpaceGuard.sizeOf(batch);
         // Before the space is determined, because this also deletes files that are no longer needed.
-        guard.beforeWrite(FreeSpaceGuard.sizeOf(batch));
-        space.require(batch);
+        guard.beforeWrite(bytes);
+        space.require(bytes);
         // Keys and values are copied through native memory. A pool costs a quarter less than separate allocations.
         JniDBFactory.pushMemoryPool(POOL_BYTES);
         try (org.iq80.leveldb.WriteBatch changes = db.createWriteBatch()) {
@@ -341,6 +344,7 @@ public final class LevelDbStore implements OrderedStore {
             failed = true;
             throw hidden;
         }
+        pageCache.afterWrite(bytes);
     }
 
     private StoreException writeFailure(WriteBatch batch, Exception e) {
