@@ -67,6 +67,38 @@ class ReleasedDataTest {
     }
 
     @Test
+    void releasedLogKeepsItsFormatUntilItIsMigrated() throws Exception {
+        LocalCluster unpacked = unpacked(FILES);
+        Path first = home.resolve("node-1/data");
+        String said = Shell.run("storage", "migrate", first.toString(), "--to", "leveldb")
+                .expect(0)
+                .out();
+        assertTrue(said.contains("now has the faster format"), said);
+        TreeMap<String, String> expected = written();
+        try (LocalCluster cluster = unpacked) {
+            cluster.start(2);
+            cluster.start(3);
+            for (int i = 0; i < 3; i++) {
+                Shell.run("put", "after", "put " + i, "--endpoints", endpoint(cluster))
+                        .expect(0);
+            }
+            // It gets the entries that it has missed in one batch, and a linearizable read waits for them.
+            cluster.start(1);
+            String own = "--endpoints=" + cluster.clients().get(1L);
+            assertEquals(
+                    "put 2\n",
+                    Shell.run("get", "after", "--timeout=60s", own).expect(0).out());
+            expected.put("after", "put 2");
+            assertEquals(expected, content(cluster, 57));
+        }
+        for (int node = 1; node <= NODES; node++) {
+            Path data = home.resolve("node-" + node + "/data");
+            assertTrue(Files.readString(data.resolve("identity")).contains(node == 1 ? "format 5" : "format 1"));
+            Shell.run("storage", "verify", data.toString()).expect(0);
+        }
+    }
+
+    @Test
     void clusterOnBothLogStoresKeepsItsLeasesAndUsers() throws Exception {
         String backup = SECOND.resolve("backup").toString();
         String said = Shell.run("snapshot", "verify", backup).expect(0).out();

@@ -92,8 +92,7 @@ public final class DataDirectory implements AutoCloseable {
         Objects.requireNonNull(logStore, "logStore");
         requireAmong(path, identity, configuration);
         DirectoryInitializer.init(
-                path,
-                logStore,
+                new LogFolder(path, logStore),
                 identity.encode(logStore),
                 (store, slots) -> DurableLogStore.init(store, slots, configuration));
     }
@@ -145,7 +144,7 @@ public final class DataDirectory implements AutoCloseable {
                 lock(path, expected),
                 expected,
                 markSync,
-                () -> new LogFolder(path, logStoreOf(path), levelDb, segments),
+                () -> LogFolder.existing(path, levelDb, segments),
                 Long.MAX_VALUE);
     }
 
@@ -166,9 +165,7 @@ public final class DataDirectory implements AutoCloseable {
                 lock,
                 expected,
                 MarkSync.LATER,
-                () -> custom.isPresent()
-                        ? CustomLogFolder.existing(path, custom.get())
-                        : new LogFolder(path, logStoreOf(path)),
+                () -> custom.isPresent() ? CustomLogFolder.existing(path, custom.get()) : LogFolder.existing(path),
                 loadedBytesMax);
     }
 
@@ -282,6 +279,14 @@ public final class DataDirectory implements AutoCloseable {
      */
     public static LogStoreKind logStoreOf(Path path) {
         return StoreIdentity.logStoreOf(readIdentity(path));
+    }
+
+    /**
+     * Whether the log is in the slower format of releases before 0.3.0, which {@link LogMigration} replaces. Throws
+     * what {@link #identityOf} does.
+     */
+    public static boolean hasUnpackedLog(Path path) {
+        return StoreIdentity.isUnpacked(readIdentity(path));
     }
 
     static Optional<String> customLogStoreOf(Path path) {

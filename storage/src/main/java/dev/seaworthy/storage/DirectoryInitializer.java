@@ -17,7 +17,8 @@ final class DirectoryInitializer {
      * @param identity the content of the file of that name
      * @param log initializes the empty stores
      */
-    static void init(Path path, LogStoreKind logStore, byte[] identity, BiConsumer<OrderedStore, SlotStore> log) {
+    static void init(LogFolder folder, byte[] identity, BiConsumer<OrderedStore, SlotStore> log) {
+        Path path = folder.data();
         try {
             Directories.create(path);
             boolean interrupted = Files.exists(path.resolve(INITIALISING)) && !Files.exists(path.resolve(IDENTITY));
@@ -33,7 +34,7 @@ final class DirectoryInitializer {
                     // Another process has initialized the directory since the check above.
                     throw notEmpty(path);
                 }
-                createContents(path, logStore, identity, log);
+                createContents(folder, identity, log);
             } finally {
                 lock.close();
             }
@@ -47,9 +48,9 @@ final class DirectoryInitializer {
                 + " because it is not empty: open what is there, or name another directory");
     }
 
-    private static void createContents(
-            Path path, LogStoreKind logStore, byte[] identity, BiConsumer<OrderedStore, SlotStore> log)
+    private static void createContents(LogFolder folder, byte[] identity, BiConsumer<OrderedStore, SlotStore> log)
             throws IOException {
+        Path path = folder.data();
         for (LogStoreKind kind : LogStoreKind.values()) {
             Directories.delete(kind.in(path));
         }
@@ -61,7 +62,7 @@ final class DirectoryInitializer {
         }
         FileBlobStore.create(path.resolve(SNAPSHOTS)).close();
         try (SlotStore slots = FileSlotStore.create(path);
-                OrderedStore store = new LogFolder(path, logStore).create()) {
+                OrderedStore store = folder.create()) {
             log.accept(store, slots);
         }
         Directories.sync(path);

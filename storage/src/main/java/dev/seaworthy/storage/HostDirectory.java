@@ -29,7 +29,7 @@ public record HostDirectory(
     public static void init(
             Path path, StoreIdentity identity, Configuration hosts, BiConsumer<OrderedStore, SlotStore> log) {
         DataDirectory.requireAmong(path, identity, hosts);
-        DirectoryInitializer.init(path, LogStoreKind.LEVELDB, identity.encodeHost(), log);
+        DirectoryInitializer.init(LogFolder.ofHost(path), identity.encodeHost(), log);
     }
 
     /** Like {@link DataDirectory#identityOf}. */
@@ -53,7 +53,7 @@ public record HostDirectory(
             deleteFormationState(path);
             slots = FileSlotStore.open(path);
             blobs = FileBlobStore.open(path.resolve(DataDirectory.SNAPSHOTS));
-            LogFolder folder = new LogFolder(path, LogStoreKind.LEVELDB);
+            LogFolder folder = LogFolder.ofHost(path);
             LongSupplier space = folder.leftBytesOrUnlimited();
             LogFolder.OpenedStore log = folder.open(slots);
             return new HostDirectory(lock, log.store(), slots, blobs, log.verdict(), space);

@@ -46,7 +46,7 @@ public final class Inspector {
             copy = TempDirectories.create(FreeSpaceGuard.forCopy(copiedBytes(kind.in(directory)), OPTIONS), directory);
             copy(directory, copy, kind);
             return new Found(directory, identity, snapshots(directory, contents))
-                    .inspectCopy(new LogFolder(copy, kind, OPTIONS, SEGMENTS));
+                    .inspectCopy(new LogFolder(copy, kind, true, OPTIONS, SEGMENTS));
         } catch (IOException e) {
             throw new StoreException("the data directory " + directory + " could not be copied to be looked at", e);
         } finally {

@@ -9,13 +9,36 @@ import java.util.function.LongSupplier;
  * made and opened.
  *
  * @param data the data directory
+ * @param packs whether a log in LevelDB is a {@link PackedStore}
  */
-record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOptions segments) implements LogLocation {
+record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions levelDb, SegmentOptions segments)
+        implements LogLocation {
     /** An open store, which the caller has to close, and the verdict on its files. */
     record OpenedStore(OrderedStore store, Verdict verdict) {}
 
+    /** A log in the newest format of its kind. */
     LogFolder(Path data, LogStoreKind kind) {
-        this(data, kind, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+        this(data, kind, true, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+    }
+
+    /** The log that the directory's identity describes. Throws what {@link DataDirectory#logStoreOf} does. */
+    static LogFolder existing(Path data, LevelDbOptions levelDb, SegmentOptions segments) {
+        byte[] identity = DataDirectory.readIdentity(data);
+        return new LogFolder(
+                data, StoreIdentity.logStoreOf(identity), !StoreIdentity.isUnpacked(identity), levelDb, segments);
+    }
+
+    static LogFolder existing(Path data) {
+        return existing(data, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+    }
+
+    /** The store that the groups of a host share. */
+    static LogFolder ofHost(Path data) {
+        return new LogFolder(data, LogStoreKind.LEVELDB, false, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+    }
+
+    private OrderedStore inFormat(LevelDbStore store) {
+        return packs ? new PackedStore(store) : store;
     }
 
     @Override
@@ -26,7 +49,7 @@ record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOp
     @Override
     public OrderedStore create() {
         return switch (kind) {
-            case LEVELDB -> LevelDbStore.create(path(), levelDb);
+            case LEVELDB -> inFormat(LevelDbStore.create(path(), levelDb));
             case SEGMENTS -> SegmentStore.create(SegmentDirectory.create(path()), segments);
         };
     }
@@ -36,7 +59,7 @@ record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOp
         return switch (kind) {
             case LEVELDB -> {
                 LevelDbLogFiles files = openLevelDb(slots);
-                yield new OpenedStore(files.store(), files.verdict());
+                yield new OpenedStore(inFormat(files.store()), files.verdict());
             }
             case SEGMENTS -> {
                 SegmentStore store =
@@ -74,7 +97,7 @@ record LogFolder(Path data, LogStoreKind kind, LevelDbOptions levelDb, SegmentOp
     @Override
     public OrderedStore openIntact() {
         return switch (kind) {
-            case LEVELDB -> LevelDbStore.open(path(), levelDb);
+            case LEVELDB -> inFormat(LevelDbStore.open(path(), levelDb));
             case SEGMENTS -> SegmentStore.open(SegmentDirectory.open(path()), segments, SegmentScan::requireIntact);
         };
     }

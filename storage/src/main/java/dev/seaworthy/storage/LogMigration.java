@@ -6,13 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Moves the log of a data directory to another {@linkplain LogStoreKind kind of store}. The records are copied as they
- * are, so marks, hard state and snapshots stay valid.
+ * are, so marks, hard state and snapshots stay valid. Migrating from LevelDB to LevelDB copies nothing: it allows packs
+ * ({@link PackedStore}) in a log of a release before 0.3.0, which can then no longer open it.
  *
  * <p>The format in the file {@code identity} says which store counts. That file is replaced in one atomic step, after
  * the copy is durable and has been read back, and before the original is deleted. After a crash at any moment, a node
@@ -54,7 +56,7 @@ public final class LogMigration {
     }
 
     private static LogFolder builtIn(Path data) {
-        return new LogFolder(data, DataDirectory.logStoreOf(data));
+        return LogFolder.existing(data);
     }
 
     /** Returns the source, which is determined under the directory's lock. */
@@ -89,6 +91,8 @@ public final class LogMigration {
                 requireSound(data, source, slots);
                 if (!from.path().equals(to.path())) {
                     copy(store, to);
+                }
+                if (!Arrays.equals(DataDirectory.readIdentity(data), to.encode(identity))) {
                     changeOwner(data, owner);
                     Directories.replace(data.resolve(DataDirectory.IDENTITY), to.encode(identity));
                 }

@@ -8,8 +8,11 @@ import java.util.Locale;
  * The members of a cluster need not agree on it.
  */
 public enum LogStoreKind {
-    /** A {@link LevelDbStore}: the default, which every release can open. */
-    LEVELDB(StoreIdentity.FORMAT, DataDirectory.LOG),
+    /**
+     * A {@link LevelDbStore}: the default. A log that a release before 0.3.0 has made stays readable for that release
+     * until it is migrated, which also makes it faster.
+     */
+    LEVELDB(StoreIdentity.PACKED_FORMAT, DataDirectory.LOG),
 
     /** A {@link SegmentStore}: writes less and needs no native code. Releases that do not know it refuse it. */
     SEGMENTS(2, "segments");

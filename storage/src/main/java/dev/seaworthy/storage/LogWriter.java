@@ -143,6 +143,9 @@ final class LogWriter {
             return newBase + 1;
         }
         long to = Math.min(newBase, garbageFrom + Math.max(DELETES_PER_BATCH, 2L * added) - 1);
+        if (to < newBase) {
+            to = Math.min(newBase, store.lastEntryStoredWith(to));
+        }
         delete(garbageFrom, to, changes);
         return Math.max(garbageFrom, to + 1);
     }

@@ -47,6 +47,16 @@ public interface OrderedStore extends AutoCloseable {
     default void reclaimEntriesBefore(byte[] entryKey) {}
 
     /**
+     * The last log entry that shares its stored value with the one at this index. Deleting entries up to there is
+     * cheaper than stopping before it. By default, the index itself.
+     *
+     * @throws StoreException if the store could not be read
+     */
+    default long lastEntryStoredWith(long index) {
+        return index;
+    }
+
+    /**
      * Why the store must not be used any longer although no write has failed, because work in the background has; null
      * if there is no reason. From then on, every write fails. May be called by any thread, also while a write is
      * blocked and after closing.

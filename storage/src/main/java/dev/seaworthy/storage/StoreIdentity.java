@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * @param member the node and its disk; every directory that is ever initialized for the node needs a new disk id
  */
 public record StoreIdentity(long clusterId, Member member) {
-    /** The format of a data directory with its log in LevelDB. Each {@link LogStoreKind} has its own. */
+    /** The format of a data directory whose log has one record per entry in LevelDB, as releases before 0.3.0 made. */
     public static final int FORMAT = 1;
 
     /** The format with a custom log store, whose name is in a further line. */
@@ -24,6 +24,9 @@ public record StoreIdentity(long clusterId, Member member) {
 
     /** The format of a {@link HostDirectory}. */
     private static final int HOST_FORMAT = 4;
+
+    /** The format of a data directory whose log is a {@link PackedStore} on LevelDB. */
+    static final int PACKED_FORMAT = 5;
 
     private static final Pattern STORE = Pattern.compile("store (" + CustomLogFolder.NAME + ")\n\\z");
     private static final Pattern TEXT = Pattern.compile(
@@ -46,6 +49,11 @@ public record StoreIdentity(long clusterId, Member member) {
 
     static boolean isOfHost(byte[] content) {
         return Integer.parseInt(verified(content).group(2)) == HOST_FORMAT;
+    }
+
+    /** Whether the log is in LevelDB, and must stay readable for releases that know no packs. */
+    static boolean isUnpacked(byte[] content) {
+        return Integer.parseInt(verified(content).group(2)) == FORMAT;
     }
 
     private byte[] encode(int format, String rest) {
@@ -74,14 +82,16 @@ public record StoreIdentity(long clusterId, Member member) {
             throw new StoreException("the data directory belongs to a host of many groups, not to a single member: open"
                     + " it with RaftHost, or name another directory");
         }
-        int format = Integer.parseInt(verified(content).group(2));
+        int format = isUnpacked(content)
+                ? LogStoreKind.LEVELDB.format()
+                : Integer.parseInt(verified(content).group(2));
         for (LogStoreKind kind : LogStoreKind.values()) {
             if (kind.format() == format) {
                 return kind;
             }
         }
         throw new StoreException("the data directory has format " + format
-                + " while this release knows only 1 to 4: it was written by a newer release, run that one");
+                + " while this release knows only 1 to 5: it was written by a newer release, run that one");
     }
 
     /** The name of the custom log store, if there is one. */

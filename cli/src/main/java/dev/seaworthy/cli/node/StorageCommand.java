@@ -80,10 +80,12 @@ public final class StorageCommand implements Runnable {
                             description = "leveldb or segments.")
                     LogStoreKind target) {
         try {
+            boolean wasUnpacked = DataDirectory.hasUnpackedLog(directory);
             LogStoreKind before = LogMigration.migrate(directory, target);
-            String outcome = before == target
-                    ? " is in " + target.word() + " already"
-                    : " was moved from " + before.word() + " to " + target.word();
+            String sameStore = wasUnpacked
+                    ? " now has the faster format of " + target.word() + ", which releases before 0.3.0 refuse"
+                    : " is in " + target.word() + " already";
+            String outcome = before == target ? sameStore : " was moved from " + before.word() + " to " + target.word();
             spec.commandLine().getOut().println("The log of " + directory + outcome + ".");
             return ExitCode.CLEAN;
         } catch (StoreException e) {

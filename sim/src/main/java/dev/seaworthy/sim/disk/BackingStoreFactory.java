@@ -19,9 +19,21 @@ public interface BackingStoreFactory {
         return (node, disk) -> new SegmentBackingStore(new DrawSequence(draws, RandomStream.SEGMENTS, node, disk));
     }
 
-    /** Segments for every fourth seed, and none for the others, which run faster. The run is the same either way. */
+    /** Every disk is also a packed store, with packs of 64 bytes to 8 KiB, depending on the seed. */
+    static BackingStoreFactory packed(long seed) {
+        return (node, disk) -> new PackedBackingStore(64 << Math.floorMod(seed / 4, 8));
+    }
+
+    /**
+     * Segments and packs for a quarter of the seeds each, and none for the others, which run faster. The run is the
+     * same either way.
+     */
     static BackingStoreFactory ofSeed(long seed) {
-        return seed % 4 == 0 ? segments(seed) : NONE;
+        return switch (Math.floorMod(seed, 4)) {
+            case 0 -> segments(seed);
+            case 2 -> packed(seed);
+            default -> NONE;
+        };
     }
 
     /**
