@@ -10,15 +10,19 @@ import dev.seaworthy.client.UnaryCall;
 import dev.seaworthy.etcd.WatchCreateRequest;
 import dev.seaworthy.etcd.WatchResponse;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.Sockets;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.retry.RetryPolicy;
 import dev.seaworthy.service.net.GrpcEndpoints;
+import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -37,6 +41,12 @@ import java.util.function.Predicate;
  */
 public final class KvClient implements AutoCloseable {
     private static final long SEND_SECONDS = 6;
+
+    private static final long CLOSE_SECONDS = 1;
+
+    /** Not gRPC's shared threads, which outlast the client: a JVM's exit waits 0.3 s for a thread in a system call. */
+    private final EventLoopGroup network =
+            new MultiThreadIoEventLoopGroup(1, DaemonThreads.factory("seaworthy-kv-client"), Sockets.handlers());
 
     private final Map<HostPort, ManagedChannel> channels = new LinkedHashMap<>();
     private final List<HostPort> endpoints;
@@ -60,8 +70,13 @@ public final class KvClient implements AutoCloseable {
         Optional<LoginInterceptor> login = credentials.map(LoginInterceptor::new);
         this.endpoints = endpoints.stream().distinct().toList();
         this.timeout = timeout;
-        for (HostPort endpoint : this.endpoints) {
-            channels.put(endpoint, GrpcEndpoints.connect(endpoint, tls, login));
+        try {
+            for (HostPort endpoint : this.endpoints) {
+                channels.put(endpoint, GrpcEndpoints.connect(endpoint, tls, login, network));
+            }
+        } catch (IOException | RuntimeException e) {
+            closeNetwork();
+            throw e;
         }
         loop = loopFor(List.copyOf(channels.entrySet()));
     }
@@ -171,6 +186,19 @@ public final class KvClient implements AutoCloseable {
     @Override
     public void close() {
         loop.close().join();
+        closeNetwork();
+    }
+
+    private void closeNetwork() {
         channels.values().forEach(ManagedChannel::shutdownNow);
+        try {
+            for (ManagedChannel channel : channels.values()) {
+                channel.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        network.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -49,9 +49,24 @@ public final class GrpcEndpoints {
     /** The same for a user. */
     public static ManagedChannel connect(HostPort address, Optional<TlsFiles> tls, Optional<LoginInterceptor> login)
             throws IOException {
+        return builderFor(address, tls, login).build();
+    }
+
+    /** The same on the given threads, instead of those that gRPC shares. */
+    public static ManagedChannel connect(
+            HostPort address, Optional<TlsFiles> tls, Optional<LoginInterceptor> login, EventLoopGroup threads)
+            throws IOException {
+        return builderFor(address, tls, login)
+                .eventLoopGroup(threads)
+                .channelType(Sockets.client())
+                .build();
+    }
+
+    private static NettyChannelBuilder builderFor(
+            HostPort address, Optional<TlsFiles> tls, Optional<LoginInterceptor> login) throws IOException {
         NettyChannelBuilder builder = channelTo(address, tls.isPresent() ? ClientTls.client(tls.get()) : null);
         login.ifPresent(builder::intercept);
-        return builder.build();
+        return builder;
     }
 
     /** A channel from member to member. Its callbacks run on the threads of this group and must not block. */
