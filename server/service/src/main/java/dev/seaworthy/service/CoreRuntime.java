@@ -84,7 +84,7 @@ final class CoreRuntime implements AutoCloseable {
                 new ServerPorts(workers, relay, new Passwords(), MemberUrls::canonical, events));
         channel = new ServiceChannel(core);
         // What the core itself admits of reads and of writes.
-        calls = new CoreCalls(core, channel, 2 * limits.calls().waitingBytesMax());
+        calls = new CoreCalls(core, channel, 2 * limits.calls().waitingBytesMax(), threads::returnToCaller);
         channel.serveJoins(new PeerJoins(calls, clusterId, options.tls().isPresent()));
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -49,12 +50,36 @@ final class ServerThreads {
 
     /** The thread of {@link #clients} that calls this, or any of them if called by another thread. */
     ScheduledExecutorService currentClientThread() {
+        EventExecutor current = callingClientThread();
+        return current == null ? clients.next() : current;
+    }
+
+    private EventExecutor callingClientThread() {
         for (EventExecutor thread : clients) {
             if (thread.inEventLoop()) {
                 return thread;
             }
         }
-        return clients.next();
+        return null;
+    }
+
+    /**
+     * Returns an executor for the thread of {@link #clients} that calls this. It runs a task directly if it is on that
+     * thread already, if that has stopped, or if this is called by another thread.
+     */
+    Executor returnToCaller() {
+        EventExecutor caller = callingClientThread();
+        return task -> {
+            if (caller == null || caller.inEventLoop()) {
+                task.run();
+                return;
+            }
+            try {
+                caller.execute(task);
+            } catch (RejectedExecutionException stopped) {
+                task.run();
+            }
+        };
     }
 
     /** Runs queries that take long. */

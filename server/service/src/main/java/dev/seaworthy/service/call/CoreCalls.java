@@ -15,7 +15,9 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.RetryPolicy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The hand-off between gRPC's threads and the {@link ServerCore}, which runs on the replica's thread. Every call gets
@@ -37,8 +39,16 @@ public final class CoreCalls {
     /** The calls that the core has not seen yet, and so cannot count: the replica's thread may be busy for long. */
     private final Backlog handOff;
 
-    /** Creates a hand-off that rejects calls while so many bytes wait for the replica's thread. */
-    public CoreCalls(ServerCore core, ServiceChannel channel, long handOffBytesMax) {
+    private final Supplier<Executor> returnToCaller;
+
+    /**
+     * Creates a hand-off that rejects calls while so many bytes wait for the replica's thread.
+     *
+     * @param returnToCaller called by the thread that submits a call; yields what runs that call's listener. The node
+     *     runs its callbacks one at a time, so responses that were built there would be limited to one processor
+     */
+    public CoreCalls(ServerCore core, ServiceChannel channel, long handOffBytesMax, Supplier<Executor> returnToCaller) {
+        this.returnToCaller = returnToCaller;
         this.core = core;
         this.channel = channel;
         handOff = new Backlog(Integer.MAX_VALUE, handOffBytesMax);
@@ -103,6 +113,7 @@ public final class CoreCalls {
     private final class InFlightCall<R> implements Submitted, CallListener<R> {
         private final Call<R> call;
         private final CallListener<R> listener;
+        private final Executor caller = returnToCaller.get();
         private final long submittedNanos = System.nanoTime();
 
         /** Used only on the core's thread; null if the call has timed out on its way there. */
@@ -129,13 +140,13 @@ public final class CoreCalls {
         }
 
         @Override
-        public void onStreamOpened(Credentials.Verified caller) {
-            channel.callback(() -> listener.onStreamOpened(caller));
+        public void onStreamOpened(Credentials.Verified verified) {
+            channel.callback(() -> caller.execute(() -> listener.onStreamOpened(verified)));
         }
 
         @Override
         public void onOutcome(Outcome<R> outcome, boolean reserved) {
-            channel.callback(() -> deliver(outcome, reserved));
+            channel.callback(() -> caller.execute(() -> deliver(outcome, reserved)));
         }
 
         void deliver(Outcome<R> outcome, boolean reserved) {

@@ -62,7 +62,7 @@ class CoreCallsTest {
                 new CompositeStateMachine(records -> {}),
                 new ServerPorts(null, null, null, url -> url, new ServerObserver() {}));
         channel = new ServiceChannel(core);
-        calls = new CoreCalls(core, channel, HAND_OFF_BYTES);
+        calls = new CoreCalls(core, channel, HAND_OFF_BYTES, () -> Runnable::run);
         Member self = new Member(1, 1);
         RaftNode.format(data, 1, self, Configuration.ofVoters(List.of(self)));
         node = RaftNode.builder()
