@@ -24,6 +24,8 @@ RUN groupadd --system --gid 10001 seaworthy \
     && useradd --system --uid 10001 --gid 10001 --home-dir /var/lib/seaworthy --shell /usr/sbin/nologin seaworthy \
     && install -d -o seaworthy -g seaworthy -m 0700 /var/lib/seaworthy
 COPY --from=build /opt/seaworthy /opt/seaworthy
+# The cache that shortens every start; the user below may not write it.
+RUN SEAWORTHY_CLASS_CACHE=wait /opt/seaworthy/seaworthy --version
 USER 10001:10001
 WORKDIR /var/lib/seaworthy
 VOLUME /var/lib/seaworthy

@@ -65,12 +65,14 @@ version=$("$work/$name/seaworthy" --version | head -n 1) && [ -n "$version" ] ||
 
 # Nodes may be running from an existing folder, so its files are never changed.
 if [ -e "$prefix/$name" ]; then
-    diff -rq "$work/$name" "$prefix/$name" >/dev/null \
+    diff -rq -x cache "$work/$name" "$prefix/$name" >/dev/null \
         || fail "$prefix/$name exists and contains a different build; stop the processes that use it, remove it, and install again"
 else
     chmod 0755 "$work/$name"
     mv "$work/$name" "$prefix/$name"
 fi
+# A service's account may not write here, so the cache that shortens every start is created now.
+SEAWORTHY_CLASS_CACHE=${SEAWORTHY_CLASS_CACHE:-wait} "$prefix/$name/seaworthy" --version >/dev/null
 ln -sfn "$name" "$prefix/seaworthy"
 ln -sfn "$prefix/seaworthy/seaworthy" "$bin/seaworthy"
 echo "installed $version in $prefix/$name; the command is $bin/seaworthy"

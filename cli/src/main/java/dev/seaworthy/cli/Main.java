@@ -1,22 +1,5 @@
 package dev.seaworthy.cli;
 
-import dev.seaworthy.cli.client.AuthCommand;
-import dev.seaworthy.cli.client.DeleteCommand;
-import dev.seaworthy.cli.client.ElectCommand;
-import dev.seaworthy.cli.client.GetCommand;
-import dev.seaworthy.cli.client.GroupCommand;
-import dev.seaworthy.cli.client.ImportCommand;
-import dev.seaworthy.cli.client.LeaseCommand;
-import dev.seaworthy.cli.client.LockCommand;
-import dev.seaworthy.cli.client.MemberCommand;
-import dev.seaworthy.cli.client.PutCommand;
-import dev.seaworthy.cli.client.RoleCommand;
-import dev.seaworthy.cli.client.SnapshotCommand;
-import dev.seaworthy.cli.client.StatusCommand;
-import dev.seaworthy.cli.client.TransferCommand;
-import dev.seaworthy.cli.client.TxnCommand;
-import dev.seaworthy.cli.client.UserCommand;
-import dev.seaworthy.cli.client.WatchCommand;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.ExitCode;
@@ -26,13 +9,8 @@ import dev.seaworthy.cli.common.TerminalEscaper;
 import dev.seaworthy.cli.common.Terminals;
 import dev.seaworthy.cli.common.TlsOptions;
 import dev.seaworthy.cli.common.Version;
-import dev.seaworthy.cli.node.ClusterCommand;
-import dev.seaworthy.cli.node.InitCommand;
 import dev.seaworthy.cli.node.NodeCommand;
 import dev.seaworthy.cli.node.NodeDefaults;
-import dev.seaworthy.cli.node.OptionsCommand;
-import dev.seaworthy.cli.node.RecoverCommand;
-import dev.seaworthy.cli.node.StorageCommand;
 import dev.seaworthy.node.transport.PemText;
 import java.io.BufferedWriter;
 import java.io.FileDescriptor;
@@ -47,7 +25,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -73,6 +50,11 @@ public final class Main implements Runnable {
 
     /** Runs the command and ends the JVM. */
     public static void main(String[] arguments) {
+        System.exit(execute(arguments));
+    }
+
+    /** Runs the command on the standard streams, and returns its exit code. */
+    static int execute(String[] arguments) {
         // Before any class of the engine is loaded: its assertions are part of what the simulator looks for.
         Main.class.getClassLoader().setPackageAssertionStatus("dev.seaworthy", true);
         boolean colours = Terminals.isTerminal(Terminals.OUTPUT) && System.getenv("NO_COLOR") == null;
@@ -108,7 +90,7 @@ public final class Main implements Runnable {
                 err.close();
             }
         }
-        System.exit(code);
+        return code;
     }
 
     private static boolean isNode(String[] arguments) {
@@ -126,58 +108,29 @@ public final class Main implements Runnable {
         return commandLine(context, new String[0]);
     }
 
-    /** Leaves out the test tools if the arguments name an operator's command, so that the simulator is not loaded. */
+    /** If the arguments name an operator's command, builds only that one: all of them take half a second. */
     private static CommandLine commandLine(CommandContext context, String[] arguments) {
         CommandLine main = new CommandLine(new Main());
-        // Building the other commands would delay every start of a node.
-        List<CommandLine> operatorCommands =
-                isNode(arguments) ? List.of(new CommandLine(new NodeCommand())) : operatorCommands(context);
-        if (arguments.length == 0
-                || operatorCommands.stream().map(CommandLine::getCommandName).noneMatch(arguments[0]::equals)) {
+        boolean named = arguments.length > 0 && OperatorCommands.NAMES.contains(arguments[0]);
+        if (!named) {
             ToolCommands.addTo(main, context, Main.class);
         }
-        operatorCommands.forEach(main::addSubcommand);
+        for (String name : named ? List.of(arguments[0]) : OperatorCommands.NAMES) {
+            main.addSubcommand(OperatorCommands.create(name, context));
+        }
         addHelp(main);
         main.setColorScheme(CommandLine.Help.defaultColorScheme(context.colours() ? Ansi.ON : Ansi.OFF));
         main.setUsageHelpAutoWidth(false);
         Map<String, String> environment = System.getenv();
         main.setDefaultValueProvider(
                 new OptionDefaults(option -> TlsOptions.fromEnvironment(environment, option.longestName())));
-        main.getSubcommands()
-                .get(NodeCommand.NAME)
-                .setDefaultValueProvider(new OptionDefaults(new NodeDefaults(environment)::of));
+        CommandLine node = main.getSubcommands().get(NodeCommand.NAME);
+        if (node != null) {
+            node.setDefaultValueProvider(new OptionDefaults(new NodeDefaults(environment)::of));
+        }
         main.setParameterExceptionHandler(Main::onBadArguments);
         main.setExecutionExceptionHandler(Main::onFailure);
         return main;
-    }
-
-    private static List<CommandLine> operatorCommands(CommandContext context) {
-        return Stream.<Object>of(
-                        new ClusterCommand(),
-                        new InitCommand(),
-                        new NodeCommand(),
-                        new PutCommand(),
-                        new GetCommand(),
-                        new DeleteCommand(),
-                        new TxnCommand(),
-                        new WatchCommand(),
-                        new LeaseCommand(),
-                        new LockCommand(),
-                        new ElectCommand(),
-                        new AuthCommand(),
-                        new UserCommand(),
-                        new RoleCommand(),
-                        new StatusCommand(),
-                        new MemberCommand(),
-                        new TransferCommand(),
-                        new GroupCommand(),
-                        new SnapshotCommand(),
-                        new ImportCommand(context),
-                        new RecoverCommand(),
-                        new StorageCommand(),
-                        new OptionsCommand())
-                .map(CommandLine::new)
-                .toList();
     }
 
     /** Every command can be asked what it does, and which version it is. */

@@ -15,8 +15,10 @@ import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +38,10 @@ class InstallTest {
     Path home;
 
     private Path archive;
+
+    /** Creating the cache takes seconds. */
+    private final Map<String, String> environment =
+            new HashMap<>(Map.of("SEAWORTHY_CLASS_CACHE", "off", "JAVA_HOME", System.getProperty("java.home")));
 
     @BeforeAll
     static void packTheClassesOfThisBuild() throws IOException {
@@ -65,6 +71,24 @@ class InstallTest {
         Path command = home.resolve("bin/seaworthy");
         assertTrue(run(0, command, "sim", "--seeds", "1..2").contains("No violation."));
         assertTrue(run(2, command, "zoo").contains("needs the sources of Seaworthy"));
+    }
+
+    @Test
+    void installedCommandLoadsItsClassesFromTheCacheAndIgnoresADamagedOne() throws Exception {
+        environment.remove("SEAWORTHY_CLASS_CACHE");
+        install(0, archive);
+        Path command = home.resolve("bin/seaworthy");
+        String plain = run(2, command, "get");
+        environment.put("SEAWORTHY_JAVA_OPTS", "-Xlog:class+load");
+        assertTrue(run(2, command, "get").contains("cli.client.GetCommand source: shared objects file"));
+
+        environment.remove("SEAWORTHY_JAVA_OPTS");
+        Path cache = home.resolve("opt/seaworthy/cache");
+        Path file = cache.resolve(names(cache).get(0));
+        Files.delete(file);
+        Files.write(file, new byte[1 << 16]);
+        assertEquals(plain, run(2, command, "get"));
+        install(0, archive);
     }
 
     @Test
@@ -157,12 +181,14 @@ class InstallTest {
     }
 
     /** What it says on both its outputs. */
-    private static String run(int exit, Object... command) throws Exception {
+    private String run(int exit, Object... command) throws Exception {
         List<String> words = new ArrayList<>();
         for (Object word : command) {
             words.add(word.toString());
         }
-        Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        Process process = builder.start();
         process.getOutputStream().close();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(exit, process.waitFor(), said);

@@ -10,13 +10,15 @@ public final class NodeJvm {
     /**
      * LevelDB uses JNI, and Protobuf and Netty use {@code sun.misc.Unsafe}; JDK 24 and newer warn about both. The C2
      * thresholds are raised because, with the defaults, compiling costs more than it saves in the first minutes. With
-     * the default {@code MetaspaceSize}, loading classes triggers a collection of the whole restored state.
+     * the default {@code MetaspaceSize}, loading classes triggers a collection of the whole restored state. Netty's
+     * leak detector would take a stack trace of every 128th buffer.
      */
     public static final List<String> OPTIONS = List.of(
             "-XX:+IgnoreUnrecognizedVMOptions",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
             "-XX:MetaspaceSize=128m",
+            "-Dio.netty.leakDetection.level=disabled",
             "-XX:Tier4InvocationThreshold=50000",
             "-XX:Tier4MinInvocationThreshold=6000",
             "-XX:Tier4CompileThreshold=150000",

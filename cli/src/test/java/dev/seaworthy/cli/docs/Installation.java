@@ -76,6 +76,8 @@ record Installation(Path home, boolean offline) {
         environment.put("PATH", home.resolve("bin") + ":" + java + "/bin:" + environment.get("PATH"));
         environment.put("MAVEN_OPTS", SHORT_LIVED);
         environment.put("SEAWORTHY_JAVA_OPTS", SHORT_LIVED);
+        // Its creation would outlast the test's folder.
+        environment.put("SEAWORTHY_CLASS_CACHE", "off");
     }
 
     /** Skips the test if this output of Maven asks for a download that an offline build cannot make. */
