@@ -2,11 +2,13 @@ package dev.seaworthy.bench;
 
 import dev.seaworthy.bench.checker.CheckerBench;
 import dev.seaworthy.bench.engine.EngineBench;
+import dev.seaworthy.bench.groups.EmbeddedBench;
 import dev.seaworthy.bench.groups.GroupsBench;
 import dev.seaworthy.bench.node.DurableBench;
 import dev.seaworthy.bench.node.FootprintBench;
 import dev.seaworthy.bench.node.ListsBench;
 import dev.seaworthy.bench.node.NodeBench;
+import dev.seaworthy.bench.node.StartBench;
 import dev.seaworthy.bench.node.StoreBench;
 import dev.seaworthy.bench.node.WatchBench;
 import dev.seaworthy.bench.storage.StorageBench;
@@ -26,11 +28,13 @@ import picocli.CommandLine.Spec;
                 "Benchmarks of Seaworthy. 'bench jmh' runs the microbenchmarks; 'bench jmh -h' lists its options.",
         subcommands = {
             CheckerBench.class,
+            EmbeddedBench.class,
             EngineBench.class,
             FootprintBench.class,
             GroupsBench.class,
             ListsBench.class,
             NodeBench.class,
+            StartBench.class,
             StorageBench.class,
             StoreBench.class,
             DurableBench.class,

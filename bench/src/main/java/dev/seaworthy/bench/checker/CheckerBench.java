@@ -19,8 +19,9 @@ import picocli.CommandLine.Option;
         description =
                 "How fast the checker reads and decides histories, beside Porcupine if a command for it is given.")
 public final class CheckerBench implements Callable<Integer> {
-    private static final String SKIPPED = "Porcupine: skipped, because --porcupine is not set; the class Rival"
-            + " describes the input and output of that command.";
+    private static final String SKIPPED =
+            "Porcupine: skipped, because --porcupine is not set; the class ExternalChecker"
+                    + " describes the input and output of that command.";
     private static final double BYTES_PER_MEGABYTE = 1 << 20;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final long COUNTED_FROM_NANOS = 1_000_000;

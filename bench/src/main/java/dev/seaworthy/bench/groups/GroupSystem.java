@@ -8,6 +8,7 @@ import java.util.List;
 enum GroupSystem {
     HOST(SeaworthyHost.class.getName(), Integer.MAX_VALUE),
     NODE(SeaworthyNode.class.getName(), 1),
+    SEGMENTS(SeaworthyNode.class.getName(), 1),
     // Both give each group threads and a log of its own, which a small machine cannot afford by the thousand.
     JRAFT("dev.seaworthy.peers.JRaftHost", 200),
     RATIS("dev.seaworthy.peers.RatisHost", 200);
@@ -24,8 +25,9 @@ enum GroupSystem {
 
     /** The arguments of {@code java} that start a host. */
     List<String> javaArguments() {
-        if (this == HOST || this == NODE) {
-            return List.of("-cp", System.getProperty("java.class.path"), mainClass);
+        if (this != JRAFT && this != RATIS) {
+            String logStore = "-D" + SeaworthyNode.LOG_STORE + "=" + (this == SEGMENTS ? "segments" : "leveldb");
+            return List.of(logStore, "-cp", System.getProperty("java.class.path"), mainClass);
         }
         Path target = Path.of(System.getProperty("seaworthy.home", "."), "bench", "peers", "target");
         if (!Files.isDirectory(target.resolve("lib"))) {

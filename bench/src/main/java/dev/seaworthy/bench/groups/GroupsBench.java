@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
         description = "Many groups on three host processes: the cost of idle groups, durable puts of 16 bytes, and the"
                 + " time until all groups serve again after a host is killed.")
 public final class GroupsBench implements Callable<Integer> {
-    private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final int FAILOVER_ROUNDS = 3;
 
     @Option(names = "--dir", paramLabel = "DIR", description = "Where to write; default: the current directory.")
@@ -84,7 +83,7 @@ public final class GroupsBench implements Callable<Integer> {
     private void measureIdle() throws Exception {
         try (HostProcesses hosts = new HostProcesses(GroupSystem.HOST, directory, jvmOptions)) {
             long[] emptyHeap = hosts.numbers("heap");
-            double createSeconds = create(hosts, idleGroups);
+            double createSeconds = hosts.createGroups(idleGroups);
             awaitBalance(hosts, idleGroups);
             TimeUnit.SECONDS.sleep(warmUpSeconds);
             List<Long> pids = hosts.pids();
@@ -111,11 +110,11 @@ public final class GroupsBench implements Callable<Integer> {
     /** @param baseline the rate of the first system; 0 if this is the first */
     private double measureBusy(GroupSystem system, int groups, double baseline) throws Exception {
         try (HostProcesses hosts = new HostProcesses(system, directory, jvmOptions)) {
-            create(hosts, groups);
+            hosts.createGroups(groups);
             int perGroup = Math.max(1, Math.round((float) inFlight / groups));
             hosts.ask("load " + perGroup);
             TimeUnit.SECONDS.sleep(warmUpSeconds);
-            long failedBefore = Arrays.stream(hosts.numbers("failures")).sum();
+            long failedBefore = hosts.sum("failures");
             ResourceUsage usageBefore = ResourceUsage.of(hosts.pids());
             long[] before = hosts.committed();
             long begun = System.nanoTime();
@@ -139,14 +138,14 @@ public final class GroupsBench implements Callable<Integer> {
                     1e6 * usage.cpuSeconds() / total,
                     100 * usage.compilingSeconds() / usage.cpuSeconds(),
                     (double) Arrays.stream(puts).min().orElseThrow() * groups / total,
-                    Arrays.stream(hosts.numbers("failures")).sum() - failedBefore);
+                    hosts.sum("failures") - failedBefore);
             return rate;
         }
     }
 
     private void measureFailover() throws Exception {
         try (HostProcesses hosts = new HostProcesses(GroupSystem.HOST, directory, jvmOptions)) {
-            create(hosts, failoverGroups);
+            hosts.createGroups(failoverGroups);
             awaitBalance(hosts, failoverGroups);
             // The groups go quiet, which is the harder case.
             TimeUnit.NANOSECONDS.sleep(2 * HostOptions.DEFAULT.limits().electionTimeoutMaxNanos());
@@ -154,39 +153,20 @@ public final class GroupsBench implements Callable<Integer> {
             long begun = System.nanoTime();
             hosts.killFirst();
             hosts.ask("once");
-            await("a put in every group", () -> Arrays.stream(hosts.committed()).allMatch(count -> count > 0));
+            HostProcesses.await(
+                    "a put in every group",
+                    () -> Arrays.stream(hosts.committed()).allMatch(count -> count > 0));
             print(
                     "%,d groups had each committed a put %.2f s after the leader of %,d was killed",
                     failoverGroups, (System.nanoTime() - begun) / 1e9, led);
         }
     }
 
-    /** Returns the seconds until every group had a leader. */
-    private static double create(HostProcesses hosts, int groups) throws Exception {
-        hosts.ask("leaders");
-        long begun = System.nanoTime();
-        hosts.ask("create " + groups);
-        await(
-                "a leader in every group",
-                () -> Arrays.stream(hosts.numbers("leaders")).sum() == groups);
-        return (System.nanoTime() - begun) / 1e9;
-    }
-
     private static void awaitBalance(HostProcesses hosts, int groups) throws Exception {
-        await("evenly spread leaders", () -> {
+        HostProcesses.await("evenly spread leaders", () -> {
             var leaders = Arrays.stream(hosts.numbers("leaders")).summaryStatistics();
             return leaders.getSum() == groups && leaders.getMax() - leaders.getMin() <= 1;
         });
-    }
-
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        long begun = System.nanoTime();
-        while (!condition.call()) {
-            if (System.nanoTime() - begun > TIMEOUT_NANOS) {
-                throw new IOException("timed out waiting for " + what);
-            }
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
     }
 
     private static double[] cpuSeconds(List<Long> pids) throws IOException {

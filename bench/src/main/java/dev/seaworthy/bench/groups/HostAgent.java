@@ -27,6 +27,8 @@ public final class HostAgent {
     private AtomicIntegerArray inFlight;
     private AtomicLongArray committed;
     private volatile int inFlightPerGroup;
+    private volatile int valueBytes = PutState.VALUE_BYTES;
+    private Thread scanner;
 
     /** Whether a group gets no more puts once one has been committed. */
     private volatile boolean once;
@@ -52,6 +54,7 @@ public final class HostAgent {
             case "leaders" -> Integer.toString(leaders());
             case "load" -> load(number, false);
             case "once" -> load(1, true);
+            case "value" -> setValueBytes(number);
             case "committed" -> committed();
             case "failures" -> failures.toString();
             case "heap" -> heap();
@@ -92,9 +95,16 @@ public final class HostAgent {
     private String load(int perGroup, boolean onlyOnce) {
         once = onlyOnce;
         inFlightPerGroup = perGroup;
-        Thread scanner = new Thread(this::scan, "load");
-        scanner.setDaemon(true);
-        scanner.start();
+        if (scanner == null) {
+            scanner = new Thread(this::scan, "load");
+            scanner.setDaemon(true);
+            scanner.start();
+        }
+        return "";
+    }
+
+    private String setValueBytes(int bytes) {
+        valueBytes = bytes;
         return "";
     }
 
@@ -114,13 +124,13 @@ public final class HostAgent {
     }
 
     private void put(int group) {
-        engine.put(group, PutState.command(numbers.incrementAndGet()), succeeded -> {
+        engine.put(group, PutState.command(numbers.incrementAndGet(), valueBytes), succeeded -> {
             if (succeeded) {
                 committed.incrementAndGet(group);
             } else {
                 failures.incrementAndGet();
             }
-            if (succeeded && !once) {
+            if (succeeded && !once && inFlight.get(group) <= inFlightPerGroup) {
                 put(group);
             } else {
                 inFlight.decrementAndGet(group);

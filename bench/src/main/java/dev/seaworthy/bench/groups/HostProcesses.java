@@ -11,10 +11,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 
 /** Three processes of a system, each with a {@link HostAgent}. They end with this one. */
 final class HostProcesses implements AutoCloseable {
     private static final int HOSTS = 3;
+    private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private record Host(Process process, Path log) {}
 
@@ -70,6 +73,29 @@ final class HostProcesses implements AutoCloseable {
     /** The answers to a command that yields a number. */
     long[] numbers(String command) throws IOException {
         return ask(command).stream().mapToLong(Long::parseLong).toArray();
+    }
+
+    long sum(String command) throws IOException {
+        return Arrays.stream(numbers(command)).sum();
+    }
+
+    /** Returns the seconds until every group had a leader. */
+    double createGroups(int groups) throws Exception {
+        ask("leaders");
+        long begun = System.nanoTime();
+        ask("create " + groups);
+        await("a leader in every group", () -> sum("leaders") == groups);
+        return (System.nanoTime() - begun) / 1e9;
+    }
+
+    static void await(String what, Callable<Boolean> condition) throws Exception {
+        long begun = System.nanoTime();
+        while (!condition.call()) {
+            if (System.nanoTime() - begun > TIMEOUT_NANOS) {
+                throw new IOException("timed out waiting for " + what);
+            }
+            TimeUnit.MILLISECONDS.sleep(20);
+        }
     }
 
     /** How many puts each group has committed, at whichever host. */

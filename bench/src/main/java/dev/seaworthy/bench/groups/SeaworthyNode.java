@@ -4,18 +4,26 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.node.RaftNode;
+import dev.seaworthy.storage.LogStoreKind;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A {@link RaftNode} with its default options, as the baseline for a host with one group. */
 public final class SeaworthyNode implements GroupEngine {
+    /** The system property that names its kind of log store. */
+    static final String LOG_STORE = "seaworthy.bench.logStore";
+
     private final RaftNode node;
 
     private SeaworthyNode(Place place) throws IOException {
         Member self = SeaworthyHost.MEMBERS.get(place.index());
         RaftNode.format(
-                place.directory(), SeaworthyHost.CLUSTER_ID, self, Configuration.ofVoters(SeaworthyHost.MEMBERS));
+                place.directory(),
+                SeaworthyHost.CLUSTER_ID,
+                self,
+                Configuration.ofVoters(SeaworthyHost.MEMBERS),
+                LogStoreKind.of(System.getProperty(LOG_STORE)));
         node = RaftNode.builder()
                 .directory(place.directory())
                 .identity(SeaworthyHost.CLUSTER_ID, self)

@@ -101,6 +101,9 @@ public final class NodeBench implements Callable<Integer> {
     @Option(names = "--json", paramLabel = "FILE", description = "Write the figures there, too.")
     private Path json;
 
+    @Option(names = "--chart", paramLabel = "FILE", description = "Draw the requests per second there, as SVG.")
+    private Path chart;
+
     @Mixin
     private LogStoreOption logStore;
 
@@ -145,6 +148,7 @@ public final class NodeBench implements Callable<Integer> {
         }
         LoadTable table = new LoadTable();
         LoadJson file = new LoadJson();
+        LoadChart bars = new LoadChart();
         table.printHeader();
         for (int value : values) {
             for (ServerCluster servers : systems) {
@@ -156,6 +160,7 @@ public final class NodeBench implements Callable<Integer> {
                     List<BenchCaseResult> figures = figures(cell, systems);
                     table.print(cell, figures);
                     file.add(cell, figures);
+                    bars.add(cell, figures);
                 }
             }
         }
@@ -166,6 +171,9 @@ public final class NodeBench implements Callable<Integer> {
         table.printVerdict();
         if (json != null) {
             file.write(json, table.wasQuiet());
+        }
+        if (chart != null) {
+            bars.write(chart);
         }
     }
 

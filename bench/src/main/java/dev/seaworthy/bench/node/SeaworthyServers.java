@@ -73,7 +73,7 @@ record SeaworthyServers(Path folder, Build build, List<String> jvm, int[] client
         return ServerCluster.of(build.name(), processes);
     }
 
-    private static String addresses(int[] ports, int from, int count) {
+    static String addresses(int[] ports, int from, int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> (i + 1) + "=127.0.0.1:" + ports[from + i])
                 .collect(Collectors.joining(","));
