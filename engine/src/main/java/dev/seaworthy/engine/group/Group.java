@@ -42,6 +42,7 @@ final class Group implements Transport {
     // Owned by GroupScheduler.
     boolean queued;
     long timerNanos = Long.MAX_VALUE;
+    long postponedUntilNanos = Long.MIN_VALUE;
 
     /** The bytes of its pending requests. Owned by {@link GroupRequests}. */
     long requestBytes;

@@ -8,7 +8,7 @@ final class HostContext {
     final Member self;
     final HostOptions options;
     final HostPorts ports;
-    final GroupScheduler groups = new GroupScheduler();
+    final GroupScheduler groups;
     final Peers peers;
     final SnapshotThrottle throttle;
     final FairShare requestMemory;
@@ -30,6 +30,7 @@ final class HostContext {
         this.seed = seed;
         this.options = options;
         this.ports = ports;
+        groups = new GroupScheduler(options.limits(), this::probe);
         peers = new Peers(this);
         throttle = new SnapshotThrottle(options);
         requestMemory = new FairShare(options.memoryPartBytes());
