@@ -76,8 +76,8 @@ class ReleasedDataTest {
         assertTrue(said.contains("now has the faster format"), said);
         TreeMap<String, String> expected = written();
         try (LocalCluster cluster = unpacked) {
-            cluster.start(2);
-            cluster.start(3);
+            cluster.startAll();
+            cluster.kill(1);
             for (int i = 0; i < 3; i++) {
                 Shell.run("put", "after", "put " + i, "--endpoints", endpoint(cluster))
                         .expect(0);
