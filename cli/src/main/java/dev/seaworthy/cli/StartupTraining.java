@@ -30,7 +30,8 @@ public final class StartupTraining {
         LoggerFactory.getILoggerFactory();
         DaemonThreads.daemon("node", () -> run("node", "--config=" + config)).start();
         for (String command : CLIENT_COMMANDS) {
-            run((command + " --endpoints=" + ports.get(0)).split(" "));
+            // The launcher runs this at a low priority, possibly beside a busy node.
+            run((command + " --timeout=5m --endpoints=" + ports.get(0)).split(" "));
         }
         System.exit(ExitCode.CLEAN);
     }
