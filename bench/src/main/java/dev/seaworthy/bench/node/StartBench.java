@@ -51,7 +51,7 @@ public final class StartBench implements Callable<Integer> {
             Path root = Files.createTempDirectory(directory.toAbsolutePath(), "start-bench");
             try {
                 run("env", "SEAWORTHY_CLASS_CACHE=wait", launcher.toString(), "--version");
-                System.out.println(launcher == own ? "seaworthy" : "baseline");
+                System.out.println(launcher.equals(own) ? "seaworthy" : "baseline");
                 measureStarts(launcher.toString(), root.resolve("one"));
                 if (seconds >= FINAL_WINDOWS * WINDOW_SECONDS) {
                     measureWarmUp(launcher.toString(), root.resolve("three"));
