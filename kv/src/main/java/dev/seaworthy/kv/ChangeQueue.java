@@ -11,10 +11,13 @@ import java.util.function.Predicate;
  * made from it by appending. Thread-safe.
  */
 final class ChangeQueue {
-    /** @param endedBefore the running totals of ended pairs before this chunk's first change */
-    private record Chunk(Change[] changes, Totals endedBefore) {
+    /**
+     * @param firstRevision the revision of the first slot, even if that change has been dropped
+     * @param endedBefore the running totals of ended pairs before this chunk's first change
+     */
+    private record Chunk(Change[] changes, long firstRevision, Totals endedBefore) {
         Chunk copy() {
-            return new Chunk(changes.clone(), endedBefore);
+            return new Chunk(changes.clone(), firstRevision, endedBefore);
         }
     }
 
@@ -53,7 +56,7 @@ final class ChangeQueue {
         RunningTotals sum = new RunningTotals(ended);
         for (Change change : appended) {
             if (index % chunkLength == 0) {
-                grown[index / chunkLength] = new Chunk(new Change[chunkLength], sum.value());
+                grown[index / chunkLength] = new Chunk(new Change[chunkLength], change.revision(), sum.value());
             }
             grown[index / chunkLength].changes[index++ % chunkLength] = change;
             addEnded.accept(change, sum);
@@ -111,6 +114,37 @@ final class ChangeQueue {
     /** The index of the first change at this revision or a later one; {@link #end} if there is none. */
     int indexOf(long revision) {
         return search(start, end, change -> change.revision() < revision);
+    }
+
+    /** Returns the change that wrote a pair, which must be in the queue. */
+    Change thatWrote(StoredPair pair) {
+        long revision = pair.modRevision();
+        int chunk = lastChunkStartingBy(revision);
+        int chunkStart = chunk * chunkLength;
+        int to = Math.min(end, chunkStart + chunkLength);
+        // Each comparison is a cache miss. Where revisions change one key each, this one is enough.
+        long guess = chunkStart + (revision - chunks[chunk].firstRevision);
+        if (guess >= start && guess < to && Change.ORDER.compare(get((int) guess), pair) == 0) {
+            return get((int) guess);
+        }
+        int from = chunks[chunk].firstRevision == revision ? start : Math.max(start, chunkStart);
+        Change found = get(search(from, to, change -> Change.ORDER.compare(change, pair) < 0));
+        assert Change.ORDER.compare(found, pair) == 0 : pair.pair();
+        return found;
+    }
+
+    private int lastChunkStartingBy(long revision) {
+        int low = 0;
+        int high = (end - 1) / chunkLength;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (chunks[middle].firstRevision <= revision) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
     }
 
     /** Returns a view of the changes of some keys among those at these indexes, which must be of one revision. */

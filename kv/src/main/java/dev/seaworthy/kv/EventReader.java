@@ -21,7 +21,7 @@ record EventReader(Versions versions, int changesMax) {
         // Only the queue has the changes of the compacted revision itself.
         if (from > versions.compacted()) {
             CountedTree.Slice<StoredPair> live = LivePairs.slice(versions.live(), keys);
-            CountedTree.Slice<HistoricalVersion> past = versions.past(keys);
+            CountedTree.Slice<HistoricalVersion> past = versions.past().indexed(keys);
             if ((long) live.size() + past.size() < Math.min(count, changesMax)) {
                 List<Change> found = changesOf(live, past, from);
                 return batch(keys, from, bytesMax, found::get, found.size());
@@ -30,15 +30,15 @@ record EventReader(Versions versions, int changesMax) {
         return batch(keys, from, bytesMax, i -> changes.get(first + i), count);
     }
 
-    /** Returns the changes from a revision on that made or ended these pairs, by revision and key. */
-    private static List<Change> changesOf(Iterable<StoredPair> live, Iterable<HistoricalVersion> past, long from) {
+    /** Returns the changes from a revision on of the keys of these pairs, by revision and key. */
+    private List<Change> changesOf(Iterable<StoredPair> live, Iterable<HistoricalVersion> indexed, long from) {
         List<Change> candidates = new ArrayList<>();
-        past.forEach(candidates::add);
-        past.forEach(version -> candidates.add(version.before()));
-        live.forEach(candidates::add);
+        indexed.forEach(candidates::add);
+        indexed.forEach(version -> addWithPredecessors(version.before(), from, candidates));
+        live.forEach(pair -> addWithPredecessors(pair, from, candidates));
         candidates.removeIf(change -> change.revision() < from);
         candidates.sort(Change.ORDER);
-        // A pair that replaced another one is no creation. The sort is stable, so it follows that replacement.
+        // A pair that replaced an indexed one is no creation. The sort is stable, so it follows that replacement.
         List<Change> changes = new ArrayList<>(candidates.size());
         for (Change change : candidates) {
             if (changes.isEmpty() || Change.ORDER.compare(changes.get(changes.size() - 1), change) != 0) {
@@ -46,6 +46,16 @@ record EventReader(Versions versions, int changesMax) {
             }
         }
         return changes;
+    }
+
+    /** Adds the unindexed changes that led to a pair, and the pair before the first of them. */
+    private void addWithPredecessors(StoredPair newest, long from, List<Change> candidates) {
+        StoredPair pair = newest;
+        while (pair != null && pair.modRevision() >= from) {
+            HistoricalVersion replaced = versions.past().unindexedBefore(pair);
+            candidates.add(replaced == null ? pair : replaced);
+            pair = replaced == null ? null : replaced.before();
+        }
     }
 
     private EventBatch batch(KeyRange keys, long from, long bytesMax, IntFunction<Change> changes, int count) {

@@ -31,7 +31,7 @@ final class History {
     private long eventsSince = 1;
     private CountedTree<StoredPair> live;
     private Totals liveTotals = Totals.ZERO;
-    private CountedTree<HistoricalVersion> past;
+    private CountedTree<HistoricalVersion> pastIndex;
     private Totals pastTotals = Totals.ZERO;
     private ChangeQueue changes;
     private LeaseTable leases = LeaseTable.DISABLED;
@@ -46,7 +46,7 @@ final class History {
     History(StoreLimits limits) {
         this.limits = limits;
         live = LivePairs.empty(limits);
-        past = CountedTree.empty(HistoricalVersion.BY_KEY, limits.nodeCapacity());
+        pastIndex = CountedTree.empty(HistoricalVersion.BY_KEY, limits.nodeCapacity());
         changes = ChangeQueue.empty(limits.changesPerChunk());
     }
 
@@ -68,7 +68,7 @@ final class History {
         this.compacted = compacted;
         eventsSince = compacted + 1;
         this.live = live;
-        this.past = this.past.withAll(past);
+        pastIndex = pastIndex.withAll(indexedAmong(past));
         changes = changes.withAll(known);
         pastTotals = changes.ended();
         for (StoredPair pair : live) {
@@ -79,7 +79,8 @@ final class History {
     /** Returns the current state. */
     StoreView view() {
         assert isRecorded() : "revision " + revision + " is incomplete";
-        Versions versions = new Versions(revision, compacted, eventsSince, live, liveTotals, past, pastTotals, changes);
+        PastVersions past = new PastVersions(pastIndex, changes, compacted, limits.indexStride());
+        Versions versions = new Versions(revision, compacted, eventsSince, live, liveTotals, past, pastTotals);
         return new StoreView(versions, leases, auth, limits);
     }
 
@@ -157,18 +158,22 @@ final class History {
     }
 
     private void record(List<Change> batch) {
-        List<HistoricalVersion> ended = new ArrayList<>(batch.size());
-        for (Change change : batch) {
-            if (change instanceof HistoricalVersion version) {
-                ended.add(version);
-            }
-        }
-        past = past.withAll(ended);
+        pastIndex = pastIndex.withAll(indexedAmong(batch));
         RunningTotals totals = new RunningTotals(liveTotals);
         ChangeQueue appended = changes.withAll(batch, totals::apply);
         liveTotals = totals.value();
         pastTotals = pastTotals.plus(appended.ended().minus(changes.ended()));
         changes = appended;
+    }
+
+    private List<HistoricalVersion> indexedAmong(List<? extends Change> candidates) {
+        List<HistoricalVersion> indexed = new ArrayList<>();
+        for (Change change : candidates) {
+            if (change instanceof HistoricalVersion version && PastVersions.isIndexed(version, limits.indexStride())) {
+                indexed.add(version);
+            }
+        }
+        return indexed;
     }
 
     /** Discards the pairs that ended at or before this revision, in logarithmic time. */
@@ -188,18 +193,14 @@ final class History {
     /** Releases the next compacted pairs. The changes of the compacted revision stay, because it can be watched. */
     void sweepBatch() {
         int end = sweepStart + Math.min(sweepEnd - sweepStart, limits.changesPerBatch());
-        List<HistoricalVersion> ended = new ArrayList<>(end - sweepStart);
-        for (int i = sweepStart; i < end; i++) {
-            if (changes.get(i) instanceof HistoricalVersion version) {
-                ended.add(version);
-            }
-        }
+        List<HistoricalVersion> ended =
+                indexedAmong(new ComputedList<>(end - sweepStart, i -> changes.get(sweepStart + i)));
         // The changes of one revision are in order of keys already.
         if (!ended.isEmpty()
                 && ended.get(0).revision() != ended.get(ended.size() - 1).revision()) {
             ended.sort(HistoricalVersion.BY_KEY);
         }
-        past = past.withoutAll(ended);
+        pastIndex = pastIndex.withoutAll(ended);
 
         int firstKept = Math.min(end, changes.indexOf(compacted));
         ChangeQueue swept = changes.withoutPreviousValues(Math.max(sweepStart, firstKept), end)

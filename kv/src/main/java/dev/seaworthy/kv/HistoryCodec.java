@@ -25,11 +25,10 @@ final class HistoryCodec {
             write(out, pair);
         }
         out.writeInt(store.pastSize());
-        for (HistoricalVersion version : store.versions().past()) {
-            if (version.revision() > store.compacted()) {
-                write(out, version.before());
-                out.writeLong(version.revision());
-            }
+        Iterable<HistoricalVersion> past = () -> store.versions().past().inKeyOrder(store.live());
+        for (HistoricalVersion version : past) {
+            write(out, version.before());
+            out.writeLong(version.revision());
         }
     }
 

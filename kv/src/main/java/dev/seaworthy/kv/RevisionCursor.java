@@ -1,6 +1,5 @@
 package dev.seaworthy.kv;
 
-import dev.seaworthy.kv.tree.CountedTree;
 import java.util.Iterator;
 
 /**
@@ -10,7 +9,7 @@ import java.util.Iterator;
  */
 final class RevisionCursor {
     private final Iterator<StoredPair> live;
-    private final CountedTree<HistoricalVersion> past;
+    private final PastVersions past;
     private final KeyRange keys;
     private final long at;
     private StoredPair nextLive;
@@ -22,7 +21,7 @@ final class RevisionCursor {
         live = LivePairs.iterator(versions.live(), keys);
         past = versions.past();
         nextLive = Iterators.nextOrNull(live);
-        nextPast = inRange(past.ceiling(version -> version.before().compareKey(keys.first())));
+        nextPast = inRange(past.index().ceiling(version -> version.before().compareKey(keys.first())));
     }
 
     /** Returns the next pair, or null if there is none. */
@@ -38,18 +37,32 @@ final class RevisionCursor {
             } else {
                 candidate = nextPast.before();
                 seekPast(Long.MAX_VALUE);
+                if (nextLive != null && nextLive.compareKey(candidate) == 0) {
+                    nextLive = Iterators.nextOrNull(live);
+                }
             }
-            if (candidate.modRevision() <= at) {
-                return candidate;
+            StoredPair present = walkBack(candidate);
+            if (present != null) {
+                return present;
             }
         }
         return null;
     }
 
+    /** Returns the pair that a key had, or null, given its first indexed or current pair that had not yet ended. */
+    private StoredPair walkBack(StoredPair newest) {
+        StoredPair pair = newest;
+        while (pair != null && pair.modRevision() > at) {
+            HistoricalVersion replaced = past.unindexedBefore(pair);
+            pair = replaced == null ? null : replaced.before();
+        }
+        return pair;
+    }
+
     /** Skips the versions of the current key that ended before a revision, however many they are. */
     private void seekPast(long end) {
         StoredPair keyHolder = nextPast.before();
-        nextPast = inRange(past.ceiling(version -> version.compareTo(keyHolder, end)));
+        nextPast = inRange(past.index().ceiling(version -> version.compareTo(keyHolder, end)));
     }
 
     private HistoricalVersion inRange(HistoricalVersion version) {

@@ -33,7 +33,9 @@ final class ScanCost {
         if (range.keys().isSingle() || isPlain && range.revision() == 0) {
             return 0;
         }
-        long past = range.revision() == 0 ? 0 : versions.past(range.keys()).size();
+        long past = range.revision() == 0
+                ? 0
+                : versions.past().indexed(range.keys()).size();
         return LivePairs.count(versions.live(), range.keys()) + past;
     }
 }

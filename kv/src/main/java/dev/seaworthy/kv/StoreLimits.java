@@ -35,4 +35,9 @@ public record StoreLimits(long replyBytesMax, int expiriesMax, int changesPerChu
     int nodeCapacity() {
         return Math.max(3, Math.min(32, changesPerChunk));
     }
+
+    /** One in this many updates of a key is in the {@link PastVersions} index. It follows the length of chunks, too. */
+    int indexStride() {
+        return Math.min(8, changesPerChunk);
+    }
 }

@@ -55,7 +55,7 @@ public final class StoreView {
 
     StoreView withoutPairs() {
         Versions totals = new Versions(
-                revision(), compacted(), eventsSince(), null, versions.liveTotals(), null, versions.pastTotals(), null);
+                revision(), compacted(), eventsSince(), null, versions.liveTotals(), null, versions.pastTotals());
         return new StoreView(
                 totals, new LeaseTable(hasLeases(), leases.byId(), leases.byDeadline(), null), auth, limits);
     }

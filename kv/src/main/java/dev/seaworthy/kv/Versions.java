@@ -9,15 +9,14 @@ import java.util.Iterator;
  * All versions of all keys at one moment. A read at revision r sees the pairs with modRevision &lt;= r &lt; end.
  * Immutable.
  *
- * <p>A compaction is swept in the background. Until then, {@code past} and {@code changes} still have entries from
- * before it, which every reader must ignore. The totals never include them.
+ * <p>A compaction is swept in the background. Until then, {@code past} still has entries from before it, which every
+ * reader must ignore. The totals never include them.
  *
  * @param revision the newest revision
  * @param compacted the revision of the last compaction; 0 if there was none
  * @param eventsSince all changes from this revision on are known
  * @param live the current pairs, by key
- * @param past the past pairs, by key and end
- * @param changes the changes, by revision and key
+ * @param past the past pairs
  */
 record Versions(
         long revision,
@@ -25,9 +24,13 @@ record Versions(
         long eventsSince,
         CountedTree<StoredPair> live,
         Totals liveTotals,
-        CountedTree<HistoricalVersion> past,
-        Totals pastTotals,
-        ChangeQueue changes) {
+        PastVersions past,
+        Totals pastTotals) {
+
+    /** The changes, by revision and key. */
+    ChangeQueue changes() {
+        return past.changes();
+    }
 
     /** Returns the pairs that were present at a revision, not before the compacted one, in order of keys. */
     Iterator<StoredPair> pairs(KeyRange keys, long at) {
@@ -36,19 +39,15 @@ record Versions(
                 : Iterators.untilNull(new RevisionCursor(this, keys, at)::next);
     }
 
-    /** Returns the past pairs of these keys, including those that wait to be swept. */
-    CountedTree.Slice<HistoricalVersion> past(KeyRange keys) {
-        return past.slice(it -> it.before().compareKey(keys.first()), it -> keys.endsAfter(it.before()) ? -1 : 1);
-    }
-
     /**
      * Counts the keys that were present at a revision. Takes logarithmic time, plus the smaller of two numbers: the
      * changes since that revision, and the keys in the range.
      */
     long count(KeyRange keys, long at) {
+        ChangeQueue changes = changes();
         long count = LivePairs.count(live, keys);
         int first = changes.indexOf(at + 1);
-        if (changes.end() - first > count + past(keys).size()) {
+        if (changes.end() - first > count + past.indexed(keys).size()) {
             count = 0;
             for (Iterator<StoredPair> pairs = pairs(keys, at); pairs.hasNext(); pairs.next()) {
                 count++;
@@ -75,6 +74,7 @@ record Versions(
      * time proportional to the changes since that revision.
      */
     StateDigest digestAt(long at) {
+        ChangeQueue changes = changes();
         Totals present = liveTotals;
         int first = changes.indexOf(at + 1);
         for (int i = first; i < changes.end(); i++) {

@@ -13,11 +13,11 @@
  * answered with {@link dev.seaworthy.kv.KvReply.Reason#MALFORMED}. Repeated commands are applied again; wrap the state
  * machine in a {@link dev.seaworthy.engine.session.SessionedStateMachine} to apply each command once.
  *
- * <p>The state consists of two persistent B-trees with subtree counts: the current pairs, and the past pairs, each with
- * the revision that ended it. A {@link dev.seaworthy.kv.StoreView} captures the state in constant time by keeping
- * references to them. Other threads can write it to a snapshot, or answer queries from it, while commands continue to
- * be applied. Replaced pairs stay in memory until they are compacted and all views that include them have been
- * released.
+ * <p>The state consists of two persistent B-trees with subtree counts: the current pairs, and a sparse index of the
+ * past pairs ({@code PastVersions}). A {@link dev.seaworthy.kv.StoreView} captures the state in constant time by
+ * keeping references to them. Other threads can write it to a snapshot, or answer queries from it, while commands
+ * continue to be applied. Replaced pairs stay in memory until they are compacted and all views that include them have
+ * been released.
  *
  * <p>The changes since the compaction are also kept as a queue in order of revisions, with running sums of digests and
  * sizes. A compaction therefore takes effect in logarithmic time, and its pairs are released in the background.

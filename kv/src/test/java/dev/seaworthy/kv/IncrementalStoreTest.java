@@ -152,14 +152,14 @@ class IncrementalStoreTest {
         steps(new DeleteRange(KeyRange.all(), false));
         assertEquals(1, steps(new Compact(sliced.revision())));
         assertEquals(0, sliced.view().footprint());
-        assertEquals(100, sliced.view().versions().past().size());
+        assertEquals(100, sliced.view().versions().past().index().size());
         for (int i = 0; i < 20; i++) {
             assertTrue(sliced.needsCleanup());
             sliced.cleanUp();
         }
         assertFalse(sliced.needsCleanup());
         Versions versions = sliced.view().versions();
-        assertEquals(0, versions.past().size());
+        assertEquals(0, versions.past().index().size());
         ChangeQueue changes = versions.changes();
         assertEquals(100, changes.end() - changes.indexOf(0), "the deletions can still be watched");
         for (int i = changes.indexOf(0); i < changes.end(); i++) {
