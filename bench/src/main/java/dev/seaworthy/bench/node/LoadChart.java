@@ -15,7 +15,7 @@ final class LoadChart {
     private static final int BAR_HEIGHT = 14;
     private static final int GAP = 10;
     private static final int TOP = 36;
-    private static final List<String> COLORS = List.of("#1f6fb2", "#9aa3ab");
+    private static final List<String> COLORS = List.of("#1f6fb2", "#9aa3ab", "#dde1e5");
 
     private record Line(BenchCase cell, List<BenchCaseResult> figures) {}
 

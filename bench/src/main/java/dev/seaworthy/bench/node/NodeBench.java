@@ -84,6 +84,9 @@ public final class NodeBench implements Callable<Integer> {
     @Option(names = "--alone", description = "Without etcd.")
     private boolean withoutEtcd;
 
+    @Option(names = "--bare", description = "Also a gRPC server with only a hash map, as the upper bound.")
+    private boolean withBareServer;
+
     @Option(
             names = "--baseline",
             paramLabel = "JAR",
@@ -95,7 +98,7 @@ public final class NodeBench implements Callable<Integer> {
             split = " ",
             paramLabel = "OPTIONS",
             description = "Options of the nodes' JVMs; default: ${DEFAULT-VALUE}.",
-            defaultValue = "-XX:+UseSerialGC -Xmx2g")
+            defaultValue = "-XX:+UseG1GC -XX:MaxGCPauseMillis=25 -Xmx2g")
     private List<String> jvm;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the figures there, too.")
@@ -131,6 +134,9 @@ public final class NodeBench implements Callable<Integer> {
                 System.out.println("There is no etcd on the PATH, so there is nothing to compare with (on Debian:"
                         + " apt-get install etcd-server).");
                 System.out.println();
+            }
+            if (withBareServer) {
+                systems.add(BareGrpcServer.start(root.resolve("bare"), jvm));
             }
             measure(systems);
             return 0;
