@@ -67,13 +67,14 @@ class ReleasedDataTest {
     }
 
     @Test
-    void releasedLogKeepsItsFormatUntilItIsMigrated() throws Exception {
+    void releasedLogKeepsItsFormatUntilItIsUpgraded() throws Exception {
         LocalCluster unpacked = unpacked(FILES);
         Path first = home.resolve("node-1/data");
-        String said = Shell.run("storage", "migrate", first.toString(), "--to", "leveldb")
-                .expect(0)
-                .out();
+        String said =
+                Shell.run("storage", "upgrade", first.toString()).expect(0).out();
         assertTrue(said.contains("now has the faster format"), said);
+        Shell.run("storage", "migrate", home.resolve("node-2/data").toString(), "--to", "leveldb")
+                .expect(0);
         TreeMap<String, String> expected = written();
         try (LocalCluster cluster = unpacked) {
             cluster.startAll();

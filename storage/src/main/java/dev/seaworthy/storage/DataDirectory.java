@@ -282,8 +282,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Whether the log is in the slower format of releases before 0.3.0, which {@link LogMigration} replaces. Throws
-     * what {@link #identityOf} does.
+     * Whether the log is in the slower format of releases before 0.3.0, which {@link LogMigration#upgradeFormat}
+     * replaces. Throws what {@link #identityOf} does.
      */
     public static boolean hasUnpackedLog(Path path) {
         return StoreIdentity.isUnpacked(readIdentity(path));

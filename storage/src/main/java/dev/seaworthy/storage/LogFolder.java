@@ -32,9 +32,14 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
         return existing(data, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
     }
 
+    /** A log in the oldest format of its kind. */
+    static LogFolder unpacked(Path data, LogStoreKind kind) {
+        return new LogFolder(data, kind, false, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+    }
+
     /** The store that the groups of a host share. */
     static LogFolder ofHost(Path data) {
-        return new LogFolder(data, LogStoreKind.LEVELDB, false, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+        return unpacked(data, LogStoreKind.LEVELDB);
     }
 
     private OrderedStore inFormat(LevelDbStore store) {
@@ -113,6 +118,6 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
 
     @Override
     public byte[] encode(StoreIdentity identity) {
-        return identity.encode(kind);
+        return kind == LogStoreKind.LEVELDB && !packs ? identity.encodeUnpacked() : identity.encode(kind);
     }
 }

@@ -8,13 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Moves the log of a data directory to another {@linkplain LogStoreKind kind of store}. The records are copied as they
- * are, so marks, hard state and snapshots stay valid. Migrating from LevelDB to LevelDB copies nothing: it allows packs
- * ({@link PackedStore}) in a log of a release before 0.3.0, which can then no longer open it.
+ * are, so marks, hard state and snapshots stay valid. A copy has the oldest format of its kind, so that a migration
+ * never prevents a rollback to an earlier release; only {@link #upgradeFormat} does.
  *
  * <p>The format in the file {@code identity} says which store counts. That file is replaced in one atomic step, after
  * the copy is durable and has been read back, and before the original is deleted. After a crash at any moment, a node
@@ -35,40 +36,54 @@ public final class LogMigration {
      * @throws StoreException if it is no data directory, its log is damaged, or the disk fails or is full
      */
     public static LogStoreKind migrate(Path data, LogStoreKind target) {
-        return migrate(() -> builtIn(data), new LogFolder(data, target)).kind();
+        return migrate(data, () -> LogFolder.existing(data), from -> builtIn(from, target))
+                .kind();
+    }
+
+    /**
+     * Gives a log in LevelDB the faster format of new directories, which releases before 0.3.0 refuse. Copies nothing.
+     * Throws what {@link #migrate(Path, LogStoreKind)} does.
+     *
+     * @return false if the log has the newest format of its kind already
+     */
+    public static boolean upgradeFormat(Path data) {
+        return !migrate(data, () -> LogFolder.existing(data), from -> new LogFolder(data, from.kind()))
+                .packs();
     }
 
     /** Moves the log from a built-in store to a custom one; otherwise like {@link #migrate(Path, LogStoreKind)}. */
     public static void migrate(Path data, LogStoreProvider target) {
-        migrate(() -> current(data, target), new CustomLogFolder(data, target));
+        migrate(data, () -> current(data, target), from -> new CustomLogFolder(data, target));
     }
 
     /** Moves the log from a custom store to a built-in one; otherwise like {@link #migrate(Path, LogStoreKind)}. */
     public static void migrate(Path data, LogStoreProvider source, LogStoreKind target) {
-        migrate(() -> current(data, source), new LogFolder(data, target));
+        migrate(data, () -> current(data, source), from -> builtIn(from, target));
     }
 
     /** A migration that is repeated may find the log in either store. */
     private static LogLocation current(Path data, LogStoreProvider custom) {
         return DataDirectory.customLogStoreOf(data).isPresent()
                 ? CustomLogFolder.existing(data, custom)
-                : builtIn(data);
+                : LogFolder.existing(data);
     }
 
-    private static LogFolder builtIn(Path data) {
-        return LogFolder.existing(data);
+    /** A log that is in the target's store already keeps its format. */
+    private static LogLocation builtIn(LogLocation from, LogStoreKind target) {
+        return from instanceof LogFolder folder && folder.kind() == target
+                ? from
+                : LogFolder.unpacked(from.data(), target);
     }
 
     /** Returns the source, which is determined under the directory's lock. */
-    private static <L extends LogLocation> L migrate(Supplier<L> source, LogLocation to) {
-        Path data = to.data();
+    private static <L extends LogLocation> L migrate(Path data, Supplier<L> source, Function<L, LogLocation> target) {
         StoreIdentity identity = DataDirectory.identityOf(data);
         DirectoryLock lock = DirectoryLock.acquire(data);
         try {
             FileOwner owner = FileOwner.of(data.resolve(DataDirectory.IDENTITY));
             try {
                 L from = source.get();
-                migrate(from, to, identity, owner);
+                migrate(from, target.apply(from), identity, owner);
                 return from;
             } finally {
                 // Even opening a store creates files.

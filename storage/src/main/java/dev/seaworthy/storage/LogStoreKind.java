@@ -10,7 +10,7 @@ import java.util.Locale;
 public enum LogStoreKind {
     /**
      * A {@link LevelDbStore}: the default. A log that a release before 0.3.0 has made stays readable for that release
-     * until it is migrated, which also makes it faster.
+     * until {@link LogMigration#upgradeFormat} makes it faster.
      */
     LEVELDB(StoreIdentity.PACKED_FORMAT, DataDirectory.LOG),
 

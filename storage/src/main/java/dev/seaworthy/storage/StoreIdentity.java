@@ -39,6 +39,10 @@ public record StoreIdentity(long clusterId, Member member) {
         return encode(logStore.format(), "");
     }
 
+    byte[] encodeUnpacked() {
+        return encode(FORMAT, "");
+    }
+
     byte[] encodeCustom(String store) {
         return encode(CUSTOM_FORMAT, "store " + store + "\n");
     }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy storage}: looks into a node's data directory, or moves its log to another store. */
 @Command(
         name = "storage",
-        description = "Examine the data directory of a node that is not running, or migrate its log.",
+        description = "Examine the data directory of a node that is not running, or migrate or upgrade its log.",
         footerHeading = "%nExit codes: ",
         footer = "0 clean or torn, 1 damaged or amnesia, 2 bad usage, not a data directory, or in use.")
 public final class StorageCommand implements Runnable {
@@ -35,7 +35,7 @@ public final class StorageCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "expected inspect, verify or migrate");
+        throw new ParameterException(spec.commandLine(), "expected inspect, verify, migrate or upgrade");
     }
 
     @Command(
@@ -80,13 +80,34 @@ public final class StorageCommand implements Runnable {
                             description = "leveldb or segments.")
                     LogStoreKind target) {
         try {
-            boolean wasUnpacked = DataDirectory.hasUnpackedLog(directory);
             LogStoreKind before = LogMigration.migrate(directory, target);
-            String sameStore = wasUnpacked
-                    ? " now has the faster format of " + target.word() + ", which releases before 0.3.0 refuse"
-                    : " is in " + target.word() + " already";
-            String outcome = before == target ? sameStore : " was moved from " + before.word() + " to " + target.word();
-            spec.commandLine().getOut().println("The log of " + directory + outcome + ".");
+            String outcome = before == target
+                    ? " is in " + target.word() + " already"
+                    : " was moved from " + before.word() + " to " + target.word();
+            PrintWriter out = spec.commandLine().getOut();
+            out.println("The log of " + directory + outcome + ".");
+            if (DataDirectory.hasUnpackedLog(directory)) {
+                out.println("Once you need no rollback to 0.2.0, `seaworthy storage upgrade` makes it faster.");
+            }
+            return ExitCode.CLEAN;
+        } catch (StoreException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+    }
+
+    @Command(
+            name = "upgrade",
+            mixinStandardHelpOptions = true,
+            description = "Give a log in LevelDB the faster format of new nodes, which releases before 0.3.0 refuse.",
+            footerHeading = "%nExit codes: ",
+            footer = "0 the log has the newest format, 2 bad usage, or the data is in use, is damaged or cannot be "
+                    + "written.")
+    int upgrade(@Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
+        try {
+            String outcome = LogMigration.upgradeFormat(directory)
+                    ? " now has the faster format, which releases before 0.3.0 refuse."
+                    : " has the newest format already.";
+            spec.commandLine().getOut().println("The log of " + directory + outcome);
             return ExitCode.CLEAN;
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);

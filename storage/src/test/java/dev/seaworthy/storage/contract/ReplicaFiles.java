@@ -54,10 +54,13 @@ final class ReplicaFiles implements AutoCloseable {
         return new ReplicaFiles(DataDirectory.open(directory, IDENTITY, run.markSync(), options, SEGMENTS));
     }
 
-    /** Moves the log to the other kind of store. */
+    /** Moves the log to the other kind of store, in its newest format. */
     static void migrate(Path directory) {
         boolean inLevelDb = DataDirectory.logStoreOf(directory) == LogStoreKind.LEVELDB;
         LogMigration.migrate(directory, inLevelDb ? LogStoreKind.SEGMENTS : LogStoreKind.LEVELDB);
+        if (!inLevelDb) {
+            LogMigration.upgradeFormat(directory);
+        }
     }
 
     /** The verdict of opening the directory. */
