@@ -2,6 +2,7 @@ package dev.seaworthy.node;
 
 import dev.seaworthy.engine.group.FairShare;
 import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.engine.group.GroupMemory;
 import dev.seaworthy.node.runtime.CallbackExecutor;
 import dev.seaworthy.node.runtime.Inbox;
 import java.util.concurrent.CompletableFuture;

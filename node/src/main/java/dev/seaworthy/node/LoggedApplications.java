@@ -2,31 +2,12 @@ package dev.seaworthy.node;
 
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.ReplicaId;
-import dev.seaworthy.engine.host.ReplicaExtension;
-import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.node.transport.Complaints;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Gives every group of a host a {@link LoggedStateMachine}. All groups share one rate limit for their warnings. */
 final class LoggedApplications implements GroupApplication.Factory {
-    private record Logged(GroupApplication inner, StateMachine stateMachine) implements GroupApplication {
-        @Override
-        public List<ReplicaExtension> extensions() {
-            return inner.extensions();
-        }
-
-        @Override
-        public int capabilities() {
-            return inner.capabilities();
-        }
-
-        @Override
-        public void close() {
-            inner.close();
-        }
-    }
-
     private final long nodeId;
     private final GroupApplication.Factory inner;
     private final long slowThresholdNanos;
@@ -42,7 +23,8 @@ final class LoggedApplications implements GroupApplication.Factory {
     public GroupApplication open(ReplicaId replica, Consumer<Runnable> tasks) {
         GroupApplication opened = inner.open(replica, tasks);
         String name = "host " + nodeId + ", group " + replica.groupId();
-        return new Logged(opened, new LoggedStateMachine(name, opened.stateMachine(), slowThresholdNanos, warnings));
+        return opened.withStateMachine(
+                new LoggedStateMachine(name, opened.stateMachine(), slowThresholdNanos, warnings));
     }
 
     @Override

@@ -59,4 +59,25 @@ public interface GroupApplication {
 
     /** The replica will not run again. Called once; must not block. */
     default void close() {}
+
+    /** The same application with another state machine, which usually wraps this one's. */
+    default GroupApplication withStateMachine(StateMachine machine) {
+        record Wrapped(GroupApplication inner, StateMachine stateMachine) implements GroupApplication {
+            @Override
+            public List<ReplicaExtension> extensions() {
+                return inner.extensions();
+            }
+
+            @Override
+            public int capabilities() {
+                return inner.capabilities();
+            }
+
+            @Override
+            public void close() {
+                inner.close();
+            }
+        }
+        return new Wrapped(this, machine);
+    }
 }

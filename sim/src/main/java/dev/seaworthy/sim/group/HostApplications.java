@@ -42,11 +42,11 @@ final class HostApplications implements GroupApplication.Factory {
         if (group.hasSessions) {
             ApplicationStateMachine application = new ApplicationStateMachine(own, group.limits);
             replica.state = application;
-            return new FaultyApplication(
+            return FaultyStateMachine.installIn(
                     machine.process.applications.add(id.groupId(), application, () -> {}), replica);
         }
         replica.state = own instanceof Digested digested ? digested : () -> digestOf(own);
-        return new FaultyApplication(GroupApplication.of(own), replica);
+        return FaultyStateMachine.installIn(GroupApplication.of(own), replica);
     }
 
     private static StateDigest digestOf(StateMachine machine) {

@@ -10,9 +10,9 @@ import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
 import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.server.group.GroupResponseBudget;
 import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.server.group.HostMembership;
-import dev.seaworthy.server.group.ResponseBudget;
 import dev.seaworthy.service.ops.HostMetrics;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -30,7 +30,7 @@ import java.util.function.Function;
  * Carries calls from the client port to the host's thread, and their replies back. Thread-safe.
  *
  * <p>The host charges a request to its group's share of the memory until it has ended. Its response is charged to a
- * {@link ResponseBudget} until it has left the process.
+ * {@link GroupResponseBudget} until it has left the process.
  */
 public final class HostCalls {
     private static final int UNCHARGED_RESPONSE_BYTES_MAX = 1 << 10;
@@ -49,7 +49,7 @@ public final class HostCalls {
     private final HostMetrics metrics;
 
     /** Guarded by its own lock. */
-    private final ResponseBudget responses;
+    private final GroupResponseBudget responses;
 
     /** Used only on the host's thread. */
     private GroupServerCore core;
@@ -68,7 +68,7 @@ public final class HostCalls {
         this.host = host;
         this.clusterId = clusterId;
         this.metrics = metrics;
-        responses = new ResponseBudget(responseBytesMax, UNCHARGED_RESPONSE_BYTES_MAX);
+        responses = new GroupResponseBudget(responseBytesMax, UNCHARGED_RESPONSE_BYTES_MAX);
         host.onHostThread(it -> core = newCore.apply(it));
         host.serveJoins(this::onJoin);
     }

@@ -11,9 +11,9 @@ import dev.seaworthy.server.api.ApplicationRequest.Query;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
 import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.server.group.GroupResponseBudget;
 import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.server.group.RequestObserver;
-import dev.seaworthy.server.group.ResponseBudget;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
@@ -54,7 +54,7 @@ public final class ClientPort {
     private final ClientNetwork network;
     private final Owner process;
     private final GroupServerCore core;
-    private final ResponseBudget responses;
+    private final GroupResponseBudget responses;
     private final List<Monitored> monitored = new ArrayList<>();
 
     /** For each call without a reply, by its number, what breaks its connection. */
@@ -70,7 +70,7 @@ public final class ClientPort {
         core = new GroupServerCore(
                 process.host(), ClientNetwork.CLUSTER_ID, process.running(), this::onAddress, new Observer());
         DrawSequence draws = world.draws(RandomStream.SERVER, process.node(), 0);
-        responses = new ResponseBudget(
+        responses = new GroupResponseBudget(
                 draws.percent(20) ? draws.logUniform(1, 500) : 1 << 20, draws.below(UNCHARGED_BYTES_MAX));
     }
 

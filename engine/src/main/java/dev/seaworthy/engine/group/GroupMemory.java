@@ -1,13 +1,11 @@
-package dev.seaworthy.node;
+package dev.seaworthy.engine.group;
 
-import dev.seaworthy.engine.group.FairShare;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.TreeMap;
 
 /** The bytes that each group holds of a {@link FairShare}. Thread-safe. Internal: not part of the supported API. */
 public final class GroupMemory {
     private final FairShare memory;
-    private final Map<Long, Long> heldBytes = new HashMap<>();
+    private final TreeMap<Long, Long> heldBytes = new TreeMap<>();
 
     /** Creates a budget of which nothing is taken. */
     public GroupMemory(long bytes) {

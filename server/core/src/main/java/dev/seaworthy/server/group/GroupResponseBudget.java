@@ -1,20 +1,19 @@
 package dev.seaworthy.server.group;
 
 import dev.seaworthy.engine.group.FairShare;
-import java.util.TreeMap;
+import dev.seaworthy.engine.group.GroupMemory;
 
 /**
  * Bounds the memory of responses that have not left the process, so that a client that does not read cannot fill the
- * heap. Each group has a {@link FairShare}. Not thread-safe, and independent of the host's thread.
+ * heap. Each group has a {@link FairShare}. Thread-safe, and independent of the host's thread.
  */
-public final class ResponseBudget {
-    private final FairShare memory;
+public final class GroupResponseBudget {
+    private final GroupMemory memory;
     private final int unchargedBytesMax;
-    private final TreeMap<Long, Long> heldBytes = new TreeMap<>();
 
     /** @param unchargedBytesMax responses up to this size are free; the numbers of connections and calls bound them */
-    public ResponseBudget(long bytesMax, int unchargedBytesMax) {
-        memory = new FairShare(bytesMax);
+    public GroupResponseBudget(long bytesMax, int unchargedBytesMax) {
+        memory = new GroupMemory(bytesMax);
         this.unchargedBytesMax = unchargedBytesMax;
     }
 
@@ -25,25 +24,19 @@ public final class ResponseBudget {
      * @param writes whether the call may have changed the state
      */
     public <T> GroupReply<T> charge(long groupId, boolean writes, T response, int bytes) {
-        if (bytes > unchargedBytesMax && !memory.admits(heldBytes.getOrDefault(groupId, 0L))) {
+        if (bytes > unchargedBytesMax && !memory.tryTake(groupId, bytes)) {
             // The session keeps the result of a command for the client's next attempt.
             return new GroupReply.Failed<>(
                     writes ? GroupReply.Failure.UNKNOWN : GroupReply.Failure.OVERLOADED,
                     "group " + groupId + ": too many responses are waiting for their clients");
         }
-        account(groupId, bytes);
         return new GroupReply.Done<>(response);
     }
 
     /** A response has been written, or its client has gone. */
     public void release(long groupId, int bytes) {
-        account(groupId, -bytes);
-    }
-
-    private void account(long groupId, long bytes) {
-        if (Math.abs(bytes) > unchargedBytesMax) {
-            memory.take(bytes);
-            heldBytes.merge(groupId, bytes, (held, added) -> held + added == 0 ? null : held + added);
+        if (bytes > unchargedBytesMax) {
+            memory.release(groupId, bytes);
         }
     }
 }
