@@ -629,6 +629,8 @@
                             <source>${maven.compiler.release}</source>
                             <detectJavaApiLink>false</detectJavaApiLink>
                             <detectOfflineLinks>false</detectOfflineLinks>
+                            <!-- The jars only have module names, and some dependencies cannot be on a module path. -->
+                            <legacyMode>true</legacyMode>
                         </configuration>
                         <executions>
                             <execution>
