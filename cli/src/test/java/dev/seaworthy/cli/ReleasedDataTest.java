@@ -10,6 +10,8 @@ import dev.seaworthy.cli.node.Nodes;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.storage.KeyLayout;
+import dev.seaworthy.storage.LevelDbStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystem;
@@ -22,12 +24,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What an earlier release has written opens with this build, whole. The README beside the files says how it was made.
@@ -38,6 +43,7 @@ class ReleasedDataTest {
     private static final Path FILES =
             Path.of(System.getProperty("seaworthy.home"), "cli/src/test/resources/released/0.1.0");
     private static final Path SECOND = FILES.resolveSibling("0.2.0");
+    static final Path THIRD = FILES.resolveSibling("0.3.0");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int NODES = 3;
 
@@ -124,22 +130,49 @@ class ReleasedDataTest {
         String backup = FILES.resolve("backup").toString();
         String said = Shell.run("snapshot", "verify", backup).expect(0).out();
         assertTrue(said.contains("valid; 49 keys at revision 53"), said);
-        List<String> free = Nodes.freeAddresses(2);
-        String folder = home.resolve("new").toString();
-        Shell.run(
-                        "snapshot",
-                        "restore",
-                        backup,
-                        "--dir",
-                        folder,
-                        "--peers",
-                        "1=" + free.get(0),
-                        "--clients",
-                        "1=" + free.get(1))
-                .expect(0);
+        restore(FILES.resolve("backup"), home.resolve("new"));
         try (LocalCluster cluster = LocalCluster.in(home.resolve("new"), 1)) {
             cluster.startAll();
             assertEquals(written(), content(cluster, 53));
+        }
+    }
+
+    @Test
+    void packedLogKeepsHistoryLeasesUsersAndLargeTransactions() throws Exception {
+        try (LocalCluster cluster = unpacked(THIRD)) {
+            Path packed = home.resolve("node-3/data");
+            assertTrue(Files.readString(packed.resolve("identity")).contains("format 5"));
+            String found =
+                    Shell.run("storage", "verify", packed.toString()).expect(0).out();
+            assertTrue(found.startsWith("CLEAN\n"), found);
+            assertTrue(found.contains("log of 78 entries, 2 to 79"), found);
+            assertTrue(hasPack(packed.resolve("log")), "the recorded log has no pack");
+
+            TreeMap<String, String> expected = writtenByThird("second");
+            expected.put("after", "the snapshot");
+            cluster.startAll();
+            for (HostPort member : cluster.clients().values()) {
+                assertEquals(expected, content(member.toString(), 59, "--user=root:secret", "--timeout=60s"));
+            }
+            assertHistoryUsersAndLease(cluster, expected, 59);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"backup", "backup-etcd.gz"})
+    void backupInEitherFormatKeepsHistoryLeasesAndUsers(String name) throws Exception {
+        Path backup = home.resolve("backup");
+        try (InputStream in = Files.newInputStream(THIRD.resolve(name))) {
+            Files.copy(name.endsWith(".gz") ? new GZIPInputStream(in) : in, backup);
+        }
+        String said =
+                Shell.run("snapshot", "verify", backup.toString()).expect(0).out();
+        assertTrue(said.contains("valid; 250 keys at revision 55"), said);
+        restore(backup, home.resolve("new"));
+        try (LocalCluster cluster = LocalCluster.in(home.resolve("new"), 1)) {
+            cluster.startAll();
+            assertEquals(writtenByThird("first"), content(cluster, 55, "--user=root:secret"));
+            assertHistoryUsersAndLease(cluster, writtenByThird("first"), 55);
         }
     }
 
@@ -187,9 +220,75 @@ class ReleasedDataTest {
         return pairs;
     }
 
+    /** The keys in the backups of 0.3.0, with the value that its large transaction has put. */
+    private static TreeMap<String, String> writtenByThird(String large) {
+        TreeMap<String, String> pairs = written();
+        pairs.put("leased", "for a year");
+        for (int i = 0; i < 200; i++) {
+            pairs.put(String.format(Locale.ROOT, "large-%03d", i), large);
+        }
+        return pairs;
+    }
+
+    /** Revokes the lease in the files of 0.3.0. */
+    private static void assertHistoryUsersAndLease(LocalCluster cluster, Map<String, String> pairs, long revision)
+            throws Exception {
+        String at = "--endpoints=" + endpoint(cluster);
+        String reader = "--user=reader:secret";
+        assertEquals(
+                "changed\n", Shell.run("get", "key-07", reader, at).expect(0).out());
+        assertEquals(
+                "value-07\n",
+                Shell.run("get", "key-07", "--rev=10", reader, at).expect(0).out());
+        assertEquals(
+                "value-09\n",
+                Shell.run("get", "key-09", "--rev=51", reader, at).expect(0).out());
+        String refusal =
+                Shell.run("get", "key-07", "--rev=9", reader, at).expect(2).err();
+        assertTrue(refusal.contains("compacted"), refusal);
+        Shell.run("get", "leased", reader, at).expect(2);
+
+        Shell.run("lease", "revoke", "1ce9f2ccc6a3df5b", "--user=root:secret", at)
+                .expect(0);
+        TreeMap<String, String> left = new TreeMap<>(pairs);
+        left.remove("leased");
+        assertEquals(left, content(cluster, revision + 1, "--user=root:secret"));
+    }
+
+    /** Whether any value in LevelDB has the version of a pack. */
+    private static boolean hasPack(Path log) {
+        AtomicBoolean found = new AtomicBoolean();
+        try (LevelDbStore store = LevelDbStore.open(log)) {
+            store.scan(KeyLayout.entryKey(0), KeyLayout.entryKey(Long.MAX_VALUE), (key, value) -> {
+                if (value[0] == 2) {
+                    found.set(true);
+                }
+            });
+        }
+        return found.get();
+    }
+
+    /** Creates a cluster of one member, and returns the address at which it listens for other members. */
+    static String restore(Path backup, Path folder) throws IOException {
+        List<String> free = Nodes.freeAddresses(2);
+        Shell.run(
+                        "snapshot",
+                        "restore",
+                        backup.toString(),
+                        "--dir=" + folder,
+                        "--peers=1=" + free.get(0),
+                        "--clients=1=" + free.get(1))
+                .expect(0);
+        return free.get(0);
+    }
+
     private static TreeMap<String, String> content(LocalCluster cluster, long revision, String... options)
             throws Exception {
-        Stream<String> get = Stream.of("get", "", "--prefix", "--json", "--endpoints", endpoint(cluster));
+        return content(endpoint(cluster), revision, options);
+    }
+
+    private static TreeMap<String, String> content(String endpoint, long revision, String... options) {
+        Stream<String> get = Stream.of("get", "", "--prefix", "--json", "--endpoints", endpoint);
         JsonNode answer = Shell.run(Stream.concat(get, Stream.of(options)).toArray(String[]::new))
                 .expect(0)
                 .json();
@@ -211,16 +310,7 @@ class ReleasedDataTest {
      * by routes: their data has the old addresses, which stay true.
      */
     private LocalCluster unpacked(Path release) throws IOException {
-        try (FileSystem archive = FileSystems.newFileSystem(release.resolve("cluster.zip"))) {
-            Path root = archive.getPath("/");
-            try (Stream<Path> files = Files.walk(root)) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    Path to = home.resolve(root.relativize(file).toString());
-                    Files.createDirectories(to.getParent());
-                    Files.copy(file, to);
-                }
-            }
-        }
+        unzip(release.resolve("cluster.zip"), home);
         List<String> free = Nodes.freeAddresses(2 * NODES);
         TreeMap<Long, HostPort> clients = new TreeMap<>();
         StringBuilder routes = new StringBuilder();
@@ -240,5 +330,18 @@ class ReleasedDataTest {
             Files.writeString(file, text + routes + "\n");
         }
         return new LocalCluster(home, clients, LocalCluster.Launch.PLAIN);
+    }
+
+    static void unzip(Path zip, Path folder) throws IOException {
+        try (FileSystem archive = FileSystems.newFileSystem(zip)) {
+            Path root = archive.getPath("/");
+            try (Stream<Path> files = Files.walk(root)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    Path to = folder.resolve(root.relativize(file).toString());
+                    Files.createDirectories(to.getParent());
+                    Files.copy(file, to);
+                }
+            }
+        }
     }
 }
