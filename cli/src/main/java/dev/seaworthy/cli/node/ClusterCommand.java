@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         description = "Run a cluster on this machine, with one process for each node, until SIGTERM or " + "SIGINT.",
         footerHeading = "%nExit codes: ",
         footer = "0 stopped by a signal, or the demonstration succeeded; 1 a node has ended, there is "
-                + "no leader, or something was lost; 2 bad usage.")
+                + "no leader, or something was lost; 2 bad usage; 130 or 143 a signal ended the demonstration.")
 public final class ClusterCommand implements Callable<Integer> {
     private static final int NODES_MAX = 9;
     private static final int DEMO_NODES_MIN = 3;
@@ -83,11 +83,13 @@ public final class ClusterCommand implements Callable<Integer> {
         }
     }
 
-    /** In a hook the JVM ends with the code of the signal; an orderly stop is a success. */
+    /** In a hook the JVM ends with the code of the signal; an orderly stop is a success, except of a demonstration. */
     private void stopOnSignal(LocalCluster cluster, Path folder, CountDownLatch over) {
         signalled.set(true);
         stop(cluster, folder, over);
-        Runtime.getRuntime().halt(ExitCode.CLEAN);
+        if (!demo) {
+            Runtime.getRuntime().halt(ExitCode.CLEAN);
+        }
     }
 
     /** Runs once, on the signal or on the normal exit, whichever comes first. */

@@ -45,6 +45,32 @@ class ClusterCommandTest {
     }
 
     @Test
+    void interruptedDemonstrationIsNoSuccess() throws Exception {
+        Path output = home.resolve("output");
+        Process demo = new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElse("java"),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName(),
+                        "cluster",
+                        "--demo",
+                        "--data",
+                        home.resolve("c").toString())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            while (demo.isAlive() && !Files.readString(output).contains("writes acknowledged")) {
+                TimeUnit.MILLISECONDS.sleep(20);
+            }
+        } finally {
+            demo.destroy();
+        }
+        int terminated = 128 + 15;
+        assertEquals(terminated, demo.waitFor(), Files.readString(output));
+    }
+
+    @Test
     void nodeIsAlsoConfiguredByItsEnvironment() throws Exception {
         try (LocalCluster cluster = LocalCluster.in(home.resolve("c"), 1)) {
             assertEquals(1, cluster.clients().size());
