@@ -115,6 +115,11 @@
             <directory>../docs</directory>
             <outputDirectory>docs</outputDirectory>
         </fileSet>
+        <!-- For clients in other languages. The manual links to these files. -->
+        <fileSet>
+            <directory>../client/etcd/src/main/proto</directory>
+            <outputDirectory>client/etcd/src/main/proto</outputDirectory>
+        </fileSet>
         <fileSet>
             <directory>../deploy</directory>
             <outputDirectory>deploy</outputDirectory>

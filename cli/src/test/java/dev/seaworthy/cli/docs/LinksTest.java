@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class LinksTest {
     private static final Path ROOT = Path.of(System.getProperty("seaworthy.home"));
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
+    private static final Pattern PACKED = Pattern.compile("<(?:source|directory)>\\.\\./([^<]+)<");
 
     @Test
     void everyLinkLeadsToAFileAndAHeadingThatExist() throws IOException {
@@ -35,6 +36,29 @@ class LinksTest {
         }
         assertEquals(List.of(), dead);
         assertTrue(links > 100, "only " + links + " links were found");
+    }
+
+    /** The archive has the pages, but only some of the other files of a checkout. */
+    @Test
+    void everyLinkLeadsToAFileOfTheReleaseArchive() throws IOException {
+        List<Path> packed = PACKED.matcher(Files.readString(ROOT.resolve("cli/src/assembly/archive.xml")))
+                .results()
+                .map(source -> ROOT.resolve(source.group(1)).normalize())
+                .toList();
+        List<String> dead = new ArrayList<>();
+        for (String page : Pages.all(ROOT)) {
+            Path here = ROOT.resolve(page).normalize();
+            if (packed.stream().anyMatch(here::startsWith)) {
+                LINK.matcher(Block.textBetween(ROOT, page))
+                        .results()
+                        .filter(link -> !link.group(1).isEmpty())
+                        .map(link -> here.resolveSibling(link.group(1)).normalize())
+                        .filter(target -> packed.stream().noneMatch(target::startsWith))
+                        .forEach(target -> dead.add(page + ": " + target));
+            }
+        }
+        assertEquals(List.of(), dead);
+        assertTrue(packed.contains(ROOT.resolve("docs").normalize()), packed::toString);
     }
 
     /** As GitHub derives them from headings. */
