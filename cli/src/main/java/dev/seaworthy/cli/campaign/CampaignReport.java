@@ -71,7 +71,11 @@ record CampaignReport(List<TaskResult> results, Path folder) {
     }
 
     ObjectNode toJson() {
-        ObjectNode json = CampaignJson.of(seeds(), this::replay);
+        List<String> missing = results.stream()
+                .filter(result -> !result.isFinal())
+                .map(TaskResult::task)
+                .toList();
+        ObjectNode json = CampaignJson.of(seeds(), missing, this::replay);
         elements(TaskKind.ZOO, "bugs").forEach(json.putArray("bugs")::add);
         elements(TaskKind.MUTANTS, "mutants").forEach(json.putArray("mutants")::add);
         ObjectNode bounds = json.putObject("bounds");

@@ -6,6 +6,7 @@ import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.Totals;
+import java.util.List;
 import java.util.function.LongFunction;
 
 /** A campaign's result for programs. The names of fields are a promise; {@code docs/testers/cli.md} lists them. */
@@ -14,6 +15,13 @@ public final class CampaignJson {
     private static final double TENTHS = 10;
 
     private CampaignJson() {}
+
+    /** The fields of a result, and the requested work that it lacks, in words. */
+    public static ObjectNode of(CampaignResult result, List<String> missing, LongFunction<String> replay) {
+        ObjectNode json = of(result, replay);
+        missing.forEach(json.putArray("missing")::add);
+        return json;
+    }
 
     /** The fields of a result; {@code replay} gives the command that shows a seed's run again. */
     public static ObjectNode of(CampaignResult result, LongFunction<String> replay) {

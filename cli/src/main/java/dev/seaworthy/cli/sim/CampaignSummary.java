@@ -99,6 +99,18 @@ public final class CampaignSummary {
         columns.row(INDENT + "opened after a kill", counts.kills());
     }
 
+    /** Prints the findings of the seeds that have run, if any have, and then what is missing. */
+    void printVerdict(CampaignResult result, List<String> missing, LongFunction<String> replay) {
+        if (result.totals().seeds() > 0 || missing.isEmpty()) {
+            printFindings(result, replay);
+        }
+        if (!missing.isEmpty()) {
+            out.println();
+            out.println(style.bold("Not complete:"));
+            missing.forEach(line -> out.println(INDENT + line));
+        }
+    }
+
     /** Prints the first findings, and how each is seen again. */
     public void printFindings(CampaignResult result, LongFunction<String> replay) {
         if (result.isClean()) {

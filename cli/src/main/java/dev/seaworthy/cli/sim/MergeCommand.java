@@ -1,6 +1,5 @@
 package dev.seaworthy.cli.sim;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.campaign.shard.CodeIdentity;
 import dev.seaworthy.campaign.shard.ShardException;
@@ -9,7 +8,6 @@ import dev.seaworthy.cli.common.AnsiStyle;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.DurationConverter;
-import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.sim.campaign.CampaignResult;
@@ -86,18 +84,13 @@ public final class MergeCommand implements Callable<Integer> {
         LongFunction<String> replay = seed -> "./seaworthy replay " + seed + merge.options();
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            ObjectNode object = CampaignJson.of(merge.result(), replay);
+            ObjectNode object = CampaignJson.of(merge.result(), merge.missing(), replay);
             object.put("code", merge.code());
-            ArrayNode missing = object.putArray("missing");
-            merge.missing().forEach(missing::add);
             Json.print(out, object);
         } else {
             print(out, merge, replay);
         }
-        if (!merge.result().isClean()) {
-            return violationCode.value();
-        }
-        return merge.missing().isEmpty() ? ExitCode.CLEAN : ExitCode.UNKNOWN;
+        return violationCode.exitCode(merge.result(), merge.missing());
     }
 
     /** Polls, because file systems that machines share do not announce changes. */
@@ -116,11 +109,6 @@ public final class MergeCommand implements Callable<Integer> {
                 + (merge.options().isEmpty() ? "" : "," + merge.options()) + ":");
         CampaignSummary summary = new CampaignSummary(out, paint);
         summary.printSum(result);
-        summary.printFindings(result, replay);
-        if (!merge.missing().isEmpty()) {
-            out.println();
-            out.println(paint.bold("Not complete:"));
-            merge.missing().forEach(line -> out.println("  " + line));
-        }
+        summary.printVerdict(result, merge.missing(), replay);
     }
 }

@@ -15,6 +15,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.LongFunction;
 
 /** The folder into which a campaign writes what it found. */
@@ -41,8 +42,13 @@ final class OutputFolder {
      *
      * @throws BadInputException if the files cannot be written
      */
-    void write(CampaignResult result, Simulator simulator, Portfolio portfolio, LongFunction<String> replay) {
-        writeFile("summary.json", Json.text(CampaignJson.of(result, replay)) + "\n");
+    void write(
+            CampaignResult result,
+            List<String> missing,
+            Simulator simulator,
+            Portfolio portfolio,
+            LongFunction<String> replay) {
+        writeFile("summary.json", Json.text(CampaignJson.of(result, missing, replay)) + "\n");
         writeFindings(result, simulator, portfolio);
     }
 

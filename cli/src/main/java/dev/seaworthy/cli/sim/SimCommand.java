@@ -11,7 +11,6 @@ import dev.seaworthy.cli.common.AnsiStyle;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.DurationConverter;
-import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.cli.disk.DirectoryCounts;
@@ -45,7 +44,8 @@ import picocli.CommandLine.Spec;
         description = "Run many seeded simulations of a whole cluster under faults, and check each of them.",
         footerHeading = "%nExit codes: ",
         footer = {
-            "0 no violation, 1 a property was violated, 2 bad usage.",
+            "0 no violation, 1 a property was violated, 2 bad usage, 3 no violation, but --time was up before the "
+                    + "last seed, or before the first.",
             "",
             "Events per second and core are events divided by the CPU time of the threads that "
                     + "ran them, including generating and checking scenarios, but not other work of the "
@@ -54,6 +54,7 @@ import picocli.CommandLine.Spec;
 public final class SimCommand implements Callable<Integer> {
     private static final long TIMED_SEED_MAX = Long.MAX_VALUE - 1;
     private static final int CHUNK_SEEDS = 256;
+    private static final String NO_SEED = "the time was up before the first seed";
 
     private final CommandContext commandContext;
 
@@ -154,11 +155,12 @@ public final class SimCommand implements Callable<Integer> {
                 scenarios.save(result, disks.simulator(), plan.portfolio());
             }
             LongFunction<String> replay = this::replay;
+            List<String> missing = missing(plan, result);
             if (folder != null) {
-                folder.write(result, disks.simulator(), plan.portfolio(), replay);
+                folder.write(result, missing, disks.simulator(), plan.portfolio(), replay);
             }
             if (json) {
-                ObjectNode object = CampaignJson.of(result, replay);
+                ObjectNode object = CampaignJson.of(result, missing, replay);
                 disks.addTo(object, counts);
                 Json.print(spec.commandLine().getOut(), object);
             } else {
@@ -169,8 +171,31 @@ public final class SimCommand implements Callable<Integer> {
                 spec.commandLine().getOut().println();
                 cost.print(spec.commandLine().getOut());
             }
-            return result.isClean() ? ExitCode.CLEAN : violationCode.value();
+            return violationCode.exitCode(result, missing);
         }
+    }
+
+    /** The requested work that was not done, in words. Without a last seed, the request is to run for some time. */
+    private static List<String> missing(CampaignPlan plan, CampaignResult result) {
+        long done = result.totals().seeds();
+        if (plan.toSeed() == TIMED_SEED_MAX) {
+            return done == 0 ? List.of(NO_SEED) : List.of();
+        }
+        long next = plan.fromSeed() + done;
+        return next > plan.toSeed()
+                ? List.of()
+                : List.of("the time was up before seeds " + new SeedRange(next, plan.toSeed()));
+    }
+
+    private static List<String> missing(ShardPlan part, int chunksDone) {
+        if (part.toSeed() == TIMED_SEED_MAX) {
+            return chunksDone == 0 ? List.of(NO_SEED) : List.of();
+        }
+        long left = part.ownChunks() - chunksDone;
+        return left == 0
+                ? List.of()
+                : List.of("the time was up with " + NumberFormats.count(left, "chunk")
+                        + " left; the same command continues");
     }
 
     private String replay(long seed) {
@@ -193,12 +218,13 @@ public final class SimCommand implements Callable<Integer> {
                         commandContext.threadNanos(),
                         progress));
         LongFunction<String> replay = seed -> "./seaworthy replay --groups " + seed;
+        List<String> missing = missing(plan, result);
         if (json) {
-            Json.print(spec.commandLine().getOut(), CampaignJson.of(result, replay));
+            Json.print(spec.commandLine().getOut(), CampaignJson.of(result, missing, replay));
         } else {
             print(plan, result, Optional.empty(), replay);
         }
-        return result.isClean() ? ExitCode.CLEAN : violationCode.value();
+        return violationCode.exitCode(result, missing);
     }
 
     private int runShard(CampaignPlan plan) throws InterruptedException {
@@ -244,13 +270,14 @@ public final class SimCommand implements Callable<Integer> {
         CampaignResult result =
                 CampaignResult.sum(done.stream().map(ChunkResult::result).toList());
         print(part, done.size(), result);
-        return result.isClean() ? ExitCode.CLEAN : violationCode.value();
+        return violationCode.exitCode(result, missing(part, done.size()));
     }
 
     private void print(ShardPlan part, int chunksDone, CampaignResult result) {
         PrintWriter lines = spec.commandLine().getOut();
+        List<String> missing = missing(part, chunksDone);
         if (json) {
-            ObjectNode object = CampaignJson.of(result, this::replay);
+            ObjectNode object = CampaignJson.of(result, missing, this::replay);
             object.put("chunks", part.ownChunks());
             object.put("chunksDone", chunksDone);
             Json.print(lines, object);
@@ -262,7 +289,7 @@ public final class SimCommand implements Callable<Integer> {
                 + ".." + part.toSeed() + ", " + NumberFormats.count(chunksDone) + " of "
                 + NumberFormats.count(part.ownChunks(), "chunk") + " done:");
         summary.printSum(result);
-        summary.printFindings(result, this::replay);
+        summary.printVerdict(result, missing, this::replay);
         lines.println();
         lines.println("Written to " + out.resolve(part.fileName()) + ".");
     }
@@ -311,13 +338,13 @@ public final class SimCommand implements Callable<Integer> {
         AnsiStyle paint = new AnsiStyle(commandContext.colours());
         CampaignSummary summary = new CampaignSummary(spec.commandLine().getOut(), paint);
         long last = plan.fromSeed() + result.totals().seeds() - 1;
+        String range = last < plan.fromSeed() ? "No seeds" : "Seeds " + plan.fromSeed() + ".." + last;
         spec.commandLine()
                 .getOut()
-                .println(paint.bold("Seeds " + plan.fromSeed() + ".." + last) + " on "
-                        + NumberFormats.count(plan.jobs(), "thread") + ":");
+                .println(paint.bold(range) + " on " + NumberFormats.count(plan.jobs(), "thread") + ":");
         summary.printTotals(result, counts);
         summary.hash(result.totals().hash());
-        summary.printFindings(result, replay);
+        summary.printVerdict(result, missing(plan, result), replay);
         if (out != null) {
             spec.commandLine().getOut().println();
             spec.commandLine().getOut().println("Written to " + out + ".");

@@ -1,6 +1,8 @@
 package dev.seaworthy.cli.sim;
 
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.sim.campaign.CampaignResult;
+import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -15,8 +17,12 @@ final class ViolationCode {
                     + "too, if it lacks native memory.")
     private int code = ExitCode.FOUND;
 
-    int value() {
-        return code;
+    /** The exit code of a campaign. A violation is an answer even if results are missing. */
+    int exitCode(CampaignResult result, List<String> missing) {
+        if (!result.isClean()) {
+            return code;
+        }
+        return missing.isEmpty() ? ExitCode.CLEAN : ExitCode.UNKNOWN;
     }
 
     static final class Converter implements ITypeConverter<Integer> {

@@ -115,7 +115,9 @@ class CampaignCommandTest {
             try (ResultStore results = new ResultStore(folder, "code")) {
                 assertEquals(List.of(result.task()), results.open(List.of(result.task())));
             }
-            assertEquals(ExitCode.UNKNOWN, new CampaignReport(List.of(result), folder).exitCode());
+            CampaignReport report = new CampaignReport(List.of(result), folder);
+            assertEquals(ExitCode.UNKNOWN, report.exitCode());
+            assertEquals(result.task(), report.toJson().at("/missing/0").asText());
         }
     }
 

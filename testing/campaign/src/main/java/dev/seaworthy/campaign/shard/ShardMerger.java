@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,10 +35,12 @@ public record ShardMerger(String code, String options, int files, CampaignResult
      */
     public static ShardMerger of(List<Path> folders) throws ShardException {
         List<ShardContent> contents = new ArrayList<>();
+        TreeSet<Path> begun = new TreeSet<>();
         for (Path file : files(folders)) {
             ShardContent content = ShardContent.read(file);
             if (content != null) {
                 contents.add(content);
+                begun.add(file);
             }
         }
         if (contents.isEmpty()) {
@@ -48,8 +51,14 @@ public record ShardMerger(String code, String options, int files, CampaignResult
         List<CampaignResult> results = new ArrayList<>();
         contents.forEach(content -> content.chunks().forEach(chunk -> results.add(chunk.result())));
         ShardPlan first = contents.get(0).plan();
-        return new ShardMerger(
-                first.code(), first.options(), contents.size(), CampaignResult.sum(results), missing(contents));
+        List<String> missing = missing(contents);
+        // Such a folder may be meant for other seeds, of which the files in the others know nothing.
+        for (Path folder : folders) {
+            if (Collections.disjoint(begun, files(List.of(folder)))) {
+                missing.add("the folder " + folder + " has no results");
+            }
+        }
+        return new ShardMerger(first.code(), first.options(), contents.size(), CampaignResult.sum(results), missing);
     }
 
     /**
