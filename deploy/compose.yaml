@@ -1,4 +1,5 @@
 # A store of three members on one Docker host. See docs/operators/containers.md.
+# The image is built from the sources, so run this in a checkout; a release archive has neither them nor the Dockerfile:
 #
 #   docker compose -f deploy/compose.yaml up --build --wait
 #
