@@ -148,6 +148,11 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public long countInDatabases() {
+        return databases == null ? 0 : databases.count();
+    }
+
+    @Override
     public long committedIndex() {
         return world.oracles().committedIndex();
     }

@@ -44,6 +44,7 @@ public final class SimNetwork {
     private final LongCounter occurrences = new LongCounter();
     private final long[] lastDeliveryNanos;
     private final long healNanos;
+    private final long tailEndNanos;
     private final BandwidthLimits bandwidthLimits;
     private final Connections connections;
     private final long[] deliveryNanos = new long[DELIVERIES_MAX];
@@ -64,6 +65,9 @@ public final class SimNetwork {
         this.cuts = new CutLinks(endpoints);
         this.lastDeliveryNanos = new long[(endpoints + 1) * (endpoints + 1)];
         this.healNanos = scenario.healNanos();
+        // On an ordered link, such a delay also holds up all heartbeats: it is a partition, and ends like one.
+        long toleratedNanos = scenario.limits().electionTimeoutMinNanos() - scenario.limits().heartbeatNanos();
+        this.tailEndNanos = spec.inOrder() && spec.tailNanos() > toleratedNanos ? healNanos : Long.MAX_VALUE;
         this.bandwidthLimits = new BandwidthLimits(endpoints);
         this.connections = new Connections(endpoints);
     }
@@ -248,7 +252,7 @@ public final class SimNetwork {
         long key = occurrence << OCCURRENCE_SHIFT | (long) copy << COPY_SHIFT;
         long delay = spec.delayMinNanos()
                 + draws.exponential(spec.delayMeanNanos(), RandomStream.NETWORK_DELAY, link, identity, key | BASE);
-        if (draws.chance(spec.tailPpm(), RandomStream.NETWORK_DELAY, link, identity, key | TAIL)) {
+        if (nowNanos < tailEndNanos && draws.chance(spec.tailPpm(), RandomStream.NETWORK_DELAY, link, identity, key | TAIL)) {
             delay += spec.tailNanos();
         }
         for (int i = 0; i < storms.size(); i++) {

@@ -47,6 +47,9 @@ public final class OutcomeOracle {
         private long sinceNanos;
         private boolean answered;
 
+        /** For a read, the end of the committed entries that it may wait for; 0 until it has waited for one. */
+        private long backlogEndIndex;
+
         private Request(int node, String what, long sinceNanos) {
             this.node = node;
             this.what = what;
@@ -122,6 +125,20 @@ public final class OutcomeOracle {
     /** The node's process resumes after a pause, during which no progress is expected of it. */
     public void resumed(int node, long now) {
         runsSince[node] = Math.max(runsSince[node], now);
+    }
+
+    /**
+     * The node's database has applied an entry. A read may wait while it works through the entries that were committed
+     * before, however many they are, but not for later ones.
+     */
+    public void appliedOnDisk(int node, long index, long committedIndex, long now) {
+        Request oldest = oldest(reads[node]);
+        if (oldest != null) {
+            oldest.backlogEndIndex = oldest.backlogEndIndex == 0 ? committedIndex : oldest.backlogEndIndex;
+            if (index <= oldest.backlogEndIndex) {
+                resumed(node, now);
+            }
+        }
     }
 
     /** The node's process, which is not paused, has handled an event. */

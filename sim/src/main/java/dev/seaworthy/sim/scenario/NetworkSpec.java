@@ -6,7 +6,8 @@ package dev.seaworthy.sim.scenario;
  * @param delayMinNanos the shortest delay of a message
  * @param delayMeanNanos mean of the exponentially distributed delay added to it
  * @param tailPpm probability that a message takes {@code tailNanos} longer
- * @param tailNanos the additional delay of those messages
+ * @param tailNanos the additional delay of those messages. If that would cause an election on ordered links, it ends at
+ *     the heal
  * @param lossPpm probability that a message is lost
  * @param duplicationPpm probability that a message arrives twice
  * @param inOrder whether each link preserves the order of its messages, as a TCP connection does

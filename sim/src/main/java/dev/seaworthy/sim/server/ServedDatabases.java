@@ -11,6 +11,7 @@ import dev.seaworthy.sim.scenario.ApplicationSpec;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
@@ -60,6 +61,11 @@ public final class ServedDatabases {
         }
         byte[] count = ((DurableCounter) database.machine()).query(new byte[0]);
         return Arrays.equals(states.get(database.lastCommand()), stateOf(database.application(), count));
+    }
+
+    /** The count after the last committed command that any database has had. */
+    public long count() {
+        return ByteBuffer.wrap(counter.query(new byte[0])).getLong();
     }
 
     private void execute(LogEntry entry) {

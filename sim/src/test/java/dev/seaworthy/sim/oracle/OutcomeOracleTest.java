@@ -38,6 +38,18 @@ class OutcomeOracleTest {
     }
 
     @Test
+    void readMayWaitForTheBacklogOfADatabaseButNotForLaterEntries() {
+        oracle.read(1, 0);
+        oracle.appliedOnDisk(1, 5, 6, BOUND);
+        oracle.appliedOnDisk(1, 6, 8, 2 * BOUND);
+        oracle.appliedOnDisk(1, 7, 9, 3 * BOUND);
+        oracle.ran(1, 3 * BOUND);
+        assertEquals(List.of(), violations);
+        oracle.ran(1, 3 * BOUND + 1);
+        assertEquals(1, violations.size());
+    }
+
+    @Test
     void nothingIsExpectedOfAPausedOrEndedProcess() {
         oracle.read(1, 0);
         oracle.resumed(1, BOUND);

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * different. Not thread safe.
  */
 final class ApplicationOracle {
-    private final ViolationSink sink;
+    private final ClusterFacts cluster;
     /** By command, the count after it. */
     private final TreeMap<ByteBuffer, Long> counts = new TreeMap<>();
     /** By index, the count after it. */
@@ -27,8 +27,8 @@ final class ApplicationOracle {
 
     private final TreeSet<ByteBuffer> notExecuted = new TreeSet<>();
 
-    ApplicationOracle(ViolationSink sink) {
-        this.sink = sink;
+    ApplicationOracle(ClusterFacts cluster) {
+        this.cluster = cluster;
         countAt.put(0L, 0L);
     }
 
@@ -57,7 +57,7 @@ final class ApplicationOracle {
     }
 
     private void report(String code, ByteBuffer command, String what) {
-        sink.report(WriteOracle.EXACTLY_ONCE, code, "the command ", new String(command.array(), US_ASCII), " ", what);
+        cluster.report(WriteOracle.EXACTLY_ONCE, code, "the command ", new String(command.array(), US_ASCII), " ", what);
     }
 
     void ended(CallRecord<?> call) {
@@ -66,8 +66,11 @@ final class ApplicationOracle {
             long count = ByteBuffer.wrap((byte[]) done.value()).getLong();
             long least = countAt.floorEntry(query.serializable() ? call.localIndex : call.committedIndex)
                     .getValue();
-            if (count < least || count > counts.size()) {
-                call.report(sink, HistoryRecorder.LINEARIZABILITY, "STALE_READ", "counted ", count, ", not ", least);
+            // A database has a committed command before any replica has applied it.
+            long most = Math.max(counts.size(), cluster.countInDatabases());
+            if (count < least || count > most) {
+                String range = ", not " + least + " to " + most;
+                call.report(cluster, HistoryRecorder.LINEARIZABILITY, "STALE_READ", "counted ", count, range);
             }
         } else if (done != null
                 && call.request() instanceof ApplicationRequest.Submit submit
@@ -77,7 +80,7 @@ final class ApplicationOracle {
             if (reply != null
                     && reply.isAnswered()
                     && !Objects.equals(count, ByteBuffer.wrap(reply.result()).getLong())) {
-                call.report(sink, Specification.AS_SPECIFIED, "WRONG_ANSWER", "did not get the count ", count);
+                call.report(cluster, Specification.AS_SPECIFIED, "WRONG_ANSWER", "did not get the count ", count);
             }
         }
     }

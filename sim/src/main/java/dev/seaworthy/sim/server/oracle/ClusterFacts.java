@@ -19,6 +19,9 @@ public interface ClusterFacts extends ViolationSink {
     /** The highest index that any replica has committed. */
     long committedIndex();
 
+    /** The highest count of the durable application that any database has had; 0 without such an application. */
+    long countInDatabases();
+
     /** The index of the last entry that a node has applied; 0 while it is down. */
     long appliedIndex(int node);
 
