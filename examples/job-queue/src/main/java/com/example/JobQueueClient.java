@@ -6,6 +6,7 @@ import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.Subscription;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 
 /** Adds a job, or works on the jobs that the queue pushes. */
@@ -24,6 +25,9 @@ public final class JobQueueClient {
             } else {
                 work(client, JobQueueClient::print).end().join();
             }
+        } catch (CompletionException e) {
+            System.err.println(e.getCause().getMessage());
+            System.exit(1);
         }
     }
 
