@@ -313,7 +313,8 @@ final class NodeMonitor implements ReplicaObserver {
         boolean first = world.oracles().onApplied(node.id(), entry, known, state.high(), state.low());
         world.emit(() -> new ProtocolEvent.Applied(node.id(), entry.index()));
         if (node.hasDatabase()) {
-            world.outcomes().appliedOnDisk(node.id(), entry.index(), world.oracles().committedIndex(), world.now());
+            world.outcomes()
+                    .appliedOnDisk(node.id(), entry.index(), world.oracles().committedIndex(), world.now());
         }
         reportSessions();
         if (snapshotSchedule != null) {

@@ -30,11 +30,7 @@ final class HoldingOptions {
      * @return the program's exit code; {@link ExitCode#UNAVAILABLE} if it is held no longer, in which case the program
      *     is killed
      */
-    int hold(
-            KvClient client,
-            Function<KvSession, KvSession.Ownership> take,
-            List<String> program,
-            ClientOptions options) {
+    int hold(KvClient client, Function<KvSession, KvSession.Held> take, List<String> program, ClientOptions options) {
         KvSession session = client.session(ttl);
         SupervisedProcess running = new SupervisedProcess(program);
         Thread release = new Thread(() -> {
@@ -43,7 +39,7 @@ final class HoldingOptions {
         });
         Runtime.getRuntime().addShutdownHook(release);
         try {
-            KvSession.Ownership held = take.apply(session);
+            KvSession.Held held = take.apply(session);
             if (program.isEmpty()) {
                 String key = held.key().toStringUtf8();
                 options.print(Json.object().put("key", key).put("revision", held.revision()), key);

@@ -29,7 +29,7 @@ final class SupervisedProcess {
      *
      * @throws BadInputException if it cannot be started
      */
-    synchronized boolean start(KvSession.Ownership held) {
+    synchronized boolean start(KvSession.Held held) {
         if (stopped) {
             return false;
         }

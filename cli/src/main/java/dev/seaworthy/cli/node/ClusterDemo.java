@@ -119,7 +119,8 @@ final class ClusterDemo {
                 .filter(it -> !acknowledged.containsKey(it) && !unknown.contains(it))
                 .count();
         // Each key is put once, so a higher version is a write that was executed twice.
-        strange += response.getKvsList().stream().filter(it -> it.getVersion() > 1).count();
+        strange +=
+                response.getKvsList().stream().filter(it -> it.getVersion() > 1).count();
         printMessage((lost + strange == 0 ? "Node " : "FAILED: node ") + node + " has " + found.size() + " of them; "
                 + lost + " lost, " + strange + " unexpected.");
         return lost + strange == 0;

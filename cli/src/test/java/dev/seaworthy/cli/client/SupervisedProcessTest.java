@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A shell whose child does the work, as in {@code sh -c 'job; cleanup'}. */
 @Timeout(20)
 class SupervisedProcessTest {
-    private static final KvSession.Ownership HELD = new KvSession.Ownership(ByteString.EMPTY, ByteString.EMPTY, 1);
+    private static final KvSession.Held HELD = new KvSession.Held(ByteString.EMPTY, ByteString.EMPTY, 1);
 
     @TempDir
     Path home;

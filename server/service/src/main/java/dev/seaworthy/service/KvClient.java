@@ -106,6 +106,18 @@ public final class KvClient implements AutoCloseable {
         return submit(Rpc.unary(method, request), RetryPolicy.WRITE, timeout).awaitResponse(method, request, false);
     }
 
+    /** @deprecated Use {@link #callIdempotent}. */
+    @Deprecated(since = "0.3.0")
+    public <Q extends Message, R extends Message> R ask(MethodDescriptor<Q, R> method, Q request) {
+        return callIdempotent(method, request);
+    }
+
+    /** @deprecated Use {@link #callMutating}. */
+    @Deprecated(since = "0.3.0")
+    public <Q extends Message, R extends Message> R change(MethodDescriptor<Q, R> method, Q request) {
+        return callMutating(method, request);
+    }
+
     BlockingRequest submit(Rpc<?, ?> rpc, RetryPolicy policy, Duration limit) {
         return new BlockingRequest(
                 loop, endpoints, (core, now, deadline) -> core.call(now, rpc, policy, deadline), limit);

@@ -91,7 +91,7 @@ public final class KvSession implements AutoCloseable {
      * @throws KvClientException if the session ends before that, or the thread is interrupted. It may have been its
      *     turn just then: close the session, or call again and release
      */
-    public Ownership lock(ByteString name) {
+    public Held lock(ByteString name) {
         LockRequest request =
                 LockRequest.newBuilder().setName(name).setLease(lease()).build();
         ByteString key = await(LockGrpc.getLockMethod(), request).getKey();
@@ -99,7 +99,7 @@ public final class KvSession implements AutoCloseable {
         if (own.getKvsCount() == 0) {
             throw KvClientException.lost("the lock was lost again at once");
         }
-        return new Ownership(name, key, own.getKvs(0).getCreateRevision());
+        return new Held(name, key, own.getKvs(0).getCreateRevision());
     }
 
     /**
@@ -124,14 +124,14 @@ public final class KvSession implements AutoCloseable {
      * @throws KvClientException if the session ends before that, or the thread is interrupted. It may have been its
      *     turn just then: close the session, or call again and release
      */
-    public Ownership campaign(ByteString name, ByteString value) {
+    public Held campaign(ByteString name, ByteString value) {
         CampaignRequest request = CampaignRequest.newBuilder()
                 .setName(name)
                 .setLease(lease())
                 .setValue(value)
                 .build();
         LeaderKey leader = await(ElectionGrpc.getCampaignMethod(), request).getLeader();
-        return new Ownership(name, leader.getKey(), leader.getRev());
+        return new Held(name, leader.getKey(), leader.getRev());
     }
 
     private <Q extends Message, R extends Message> R await(MethodDescriptor<Q, R> method, Q request) {
@@ -161,10 +161,10 @@ public final class KvSession implements AutoCloseable {
      * @param revision larger than that of every earlier holder: a fencing token that distinguishes late writes from
      *     current ones
      */
-    public record Ownership(ByteString name, ByteString key, long revision) {}
+    public record Held(ByteString name, ByteString key, long revision) {}
 
     /** Releases a lock or a leadership. Does nothing if it is no longer held. */
-    public void release(Ownership held) {
+    public void release(Held held) {
         LeaderKey place = LeaderKey.newBuilder()
                 .setName(held.name)
                 .setKey(held.key)

@@ -250,7 +250,7 @@ class AuthTest {
                             .getTTLs(0)
                     > 0);
 
-            KvSession.Ownership held = roots.campaign(other, other);
+            KvSession.Held held = roots.campaign(other, other);
             LeaderRequest who = LeaderRequest.newBuilder().setName(other).build();
             ProclaimRequest proclamation = ProclaimRequest.newBuilder()
                     .setLeader(LeaderKey.newBuilder().setKey(held.key()).setRev(held.revision()))

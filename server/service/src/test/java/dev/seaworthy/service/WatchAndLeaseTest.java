@@ -250,7 +250,7 @@ class WatchAndLeaseTest {
         for (int i = 0; i < 4; i++) {
             holders.add(CompletableFuture.runAsync(() -> {
                 try (KvSession session = client.session(Duration.ofSeconds(10))) {
-                    KvSession.Ownership held = session.lock(text("one"));
+                    KvSession.Held held = session.lock(text("one"));
                     synchronized (revisions) {
                         revisions.add(held.revision());
                     }
@@ -467,8 +467,8 @@ class WatchAndLeaseTest {
     @Test
     void aLeadershipEndsWithItsSession() throws Exception {
         KvSession first = client.session(Duration.ofSeconds(10));
-        KvSession.Ownership held = first.campaign(text("chair"), text("first"));
-        CompletableFuture<KvSession.Ownership> next = CompletableFuture.supplyAsync(() -> {
+        KvSession.Held held = first.campaign(text("chair"), text("first"));
+        CompletableFuture<KvSession.Held> next = CompletableFuture.supplyAsync(() -> {
             KvSession second = client.session(Duration.ofSeconds(10));
             return second.campaign(text("chair"), text("second"));
         });

@@ -66,7 +66,8 @@ public final class SimNetwork {
         this.lastDeliveryNanos = new long[(endpoints + 1) * (endpoints + 1)];
         this.healNanos = scenario.healNanos();
         // On an ordered link, such a delay also holds up all heartbeats: it is a partition, and ends like one.
-        long toleratedNanos = scenario.limits().electionTimeoutMinNanos() - scenario.limits().heartbeatNanos();
+        long toleratedNanos =
+                scenario.limits().electionTimeoutMinNanos() - scenario.limits().heartbeatNanos();
         this.tailEndNanos = spec.inOrder() && spec.tailNanos() > toleratedNanos ? healNanos : Long.MAX_VALUE;
         this.bandwidthLimits = new BandwidthLimits(endpoints);
         this.connections = new Connections(endpoints);
@@ -252,7 +253,8 @@ public final class SimNetwork {
         long key = occurrence << OCCURRENCE_SHIFT | (long) copy << COPY_SHIFT;
         long delay = spec.delayMinNanos()
                 + draws.exponential(spec.delayMeanNanos(), RandomStream.NETWORK_DELAY, link, identity, key | BASE);
-        if (nowNanos < tailEndNanos && draws.chance(spec.tailPpm(), RandomStream.NETWORK_DELAY, link, identity, key | TAIL)) {
+        if (nowNanos < tailEndNanos
+                && draws.chance(spec.tailPpm(), RandomStream.NETWORK_DELAY, link, identity, key | TAIL)) {
             delay += spec.tailNanos();
         }
         for (int i = 0; i < storms.size(); i++) {

@@ -8,7 +8,6 @@ import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.sim.client.HistoryRecorder;
 import dev.seaworthy.sim.client.Specification;
-import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -57,7 +56,8 @@ final class ApplicationOracle {
     }
 
     private void report(String code, ByteBuffer command, String what) {
-        cluster.report(WriteOracle.EXACTLY_ONCE, code, "the command ", new String(command.array(), US_ASCII), " ", what);
+        cluster.report(
+                WriteOracle.EXACTLY_ONCE, code, "the command ", new String(command.array(), US_ASCII), " ", what);
     }
 
     void ended(CallRecord<?> call) {
