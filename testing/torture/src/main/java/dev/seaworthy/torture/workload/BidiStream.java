@@ -36,5 +36,10 @@ record BidiStream<Q, R>(int node, BlockingClientCall<Q, R> call) implements Auto
     @Override
     public void close() {
         call.cancel("closed", null);
+        // The call's callbacks run only while it is read. Until they have, unread responses hold pooled buffers.
+        R unread;
+        do {
+            unread = receive();
+        } while (unread != null);
     }
 }
