@@ -38,6 +38,11 @@ record PastVersions(CountedTree<HistoricalVersion> index, ChangeQueue changes, l
         return changes.thatWrote(pair) instanceof HistoricalVersion version ? version : null;
     }
 
+    /** Bounds the steps that the walks from so many pairs take to reach a revision. Takes logarithmic time. */
+    long walkStepsMax(long pairs, long at) {
+        return Math.min(pairs * (stride - 1), changes.end() - changes.indexOf(at + 1));
+    }
+
     /** Returns all versions since the compaction by key and end, given all current pairs. */
     Iterator<HistoricalVersion> inKeyOrder(Iterable<StoredPair> live) {
         return Iterators.untilNull(new KeyOrderCursor(live.iterator())::next);

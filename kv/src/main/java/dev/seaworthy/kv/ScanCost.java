@@ -33,9 +33,11 @@ final class ScanCost {
         if (range.keys().isSingle() || isPlain && range.revision() == 0) {
             return 0;
         }
-        long past = range.revision() == 0
-                ? 0
-                : versions.past().indexed(range.keys()).size();
-        return LivePairs.count(versions.live(), range.keys()) + past;
+        long pairs = LivePairs.count(versions.live(), range.keys());
+        if (range.revision() == 0) {
+            return pairs;
+        }
+        pairs += versions.past().indexed(range.keys()).size();
+        return pairs + versions.past().walkStepsMax(pairs, range.revision());
     }
 }

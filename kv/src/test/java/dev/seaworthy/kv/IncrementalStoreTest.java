@@ -196,6 +196,18 @@ class IncrementalStoreTest {
         assertTrue(exceedsScanLimit(ten, new Range(ten, 0, 1, Range.Form.KEYS, recent, Range.Order.BY_KEY)));
     }
 
+    @Test
+    void unindexedUpdatesCountAgainstTheScanLimit() {
+        sliced = new KvStateMachine(new StoreLimits(10 * 256, 1, 8, 10));
+        for (int i = 0; i < 4 * 8; i++) {
+            steps(put(i % 4, new byte[1], 0));
+        }
+        KeyRange single = KeyRange.single(key(0));
+        assertFalse(exceedsScanLimit(single, Range.at(KeyRange.all(), sliced.revision() - 6)));
+        assertTrue(exceedsScanLimit(single, Range.at(KeyRange.all(), sliced.revision() - 7)));
+        assertFalse(exceedsScanLimit(single, Range.at(KeyRange.from(key(3)), 2)));
+    }
+
     private boolean exceedsScanLimit(KeyRange compared, KvOperation otherwise) {
         Compare exists = Compare.number(compared, Compare.Target.VERSION, Compare.Relation.GREATER, 0);
         return sliced.view().exceedsScanLimit(new Transaction(List.of(exists), List.of(), List.of(otherwise)));
