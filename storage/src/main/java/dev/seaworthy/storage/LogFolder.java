@@ -42,6 +42,11 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
         return unpacked(data, LogStoreKind.LEVELDB);
     }
 
+    /** Whether the log is in LevelDB, in the format of releases before 0.3.0. */
+    boolean isUnpacked() {
+        return kind == LogStoreKind.LEVELDB && !packs;
+    }
+
     private OrderedStore inFormat(LevelDbStore store) {
         return packs ? new PackedStore(store) : store;
     }
@@ -118,6 +123,6 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
 
     @Override
     public byte[] encode(StoreIdentity identity) {
-        return kind == LogStoreKind.LEVELDB && !packs ? identity.encodeUnpacked() : identity.encode(kind);
+        return isUnpacked() ? identity.encodeUnpacked() : identity.encode(kind);
     }
 }

@@ -47,8 +47,8 @@ public final class LogMigration {
      * @return false if the log has the newest format of its kind already
      */
     public static boolean upgradeFormat(Path data) {
-        return !migrate(data, () -> LogFolder.existing(data), from -> new LogFolder(data, from.kind()))
-                .packs();
+        return migrate(data, () -> LogFolder.existing(data), from -> new LogFolder(data, from.kind()))
+                .isUnpacked();
     }
 
     /** Moves the log from a built-in store to a custom one; otherwise like {@link #migrate(Path, LogStoreKind)}. */

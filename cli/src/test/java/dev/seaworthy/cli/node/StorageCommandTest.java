@@ -187,12 +187,13 @@ class StorageCommandTest {
                 "segments", run(0, "inspect", "--json").json().get("logStore").asText());
         assertTrue(Files.readString(data.resolve("identity")).contains("format 2"), "older releases refuse it by this");
         assertFalse(Files.exists(data.resolve("log")));
+        String[] upgrade = {"storage", "upgrade", data.toString()};
+        assertTrue(Shell.run(upgrade).expect(0).out().contains("has the newest format already"));
 
         assertTrue(migrate("leveldb", 0).out().contains("storage upgrade"));
         assertEquals(before, run(0, "verify").out());
         assertTrue(Files.readString(data.resolve("identity")).contains("format 1"), "every release opens it");
 
-        String[] upgrade = {"storage", "upgrade", data.toString()};
         assertTrue(Shell.run(upgrade).expect(0).out().contains("now has the faster format"));
         assertTrue(Shell.run(upgrade).expect(0).out().contains("has the newest format already"));
         assertTrue(migrate("leveldb", 0).out().contains("is in leveldb already"));
