@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Check that seeds give the same runs in other JVMs.",
             "The JVMs differ in compilers, garbage collectors, identity hashes, locales and "
-                    + "releases. All runs must be the same, event for event."
+                    + "releases. All runs must be the same, event for event. The JVM without a compiler takes seconds per seed."
         },
         footerHeading = "%nExit codes: ",
         footer = "0 all runs are the same, 1 they are not, 2 bad usage, or a JVM does not start.")
@@ -48,8 +48,8 @@ public final class DoctorCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "FROM..TO",
             converter = SeedRange.Converter.class,
-            description = "The seeds to run, inclusive; default 1..200.")
-    private SeedRange seeds = new SeedRange(1, 200);
+            description = "The seeds to run, inclusive; default 1..20.")
+    private SeedRange seeds = new SeedRange(1, 20);
 
     @Mixin
     private PortfolioOptions options;
@@ -99,15 +99,20 @@ public final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    /** Of each configuration the hash of each seed, and of all. */
+    /** Returns for each configuration the hash of each seed, followed by the hash of all. */
     private List<List<String>> hashes(List<JvmConfiguration> matrix) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("hash", "--seeds", seeds.toString(), "--each"));
         command.addAll(portfolio());
         ExecutorService threads = Executors.newFixedThreadPool(jobs == null ? commandContext.cores() : jobs);
         try {
             List<Future<List<String>>> futures = new ArrayList<>();
-            for (JvmConfiguration configuration : matrix) {
-                futures.add(threads.submit(() -> jvm.lines(configuration, command)));
+            for (int i = 0; i < matrix.size(); i++) {
+                JvmConfiguration configuration = matrix.get(i);
+                String progress = "Starting JVM " + (i + 1) + " of " + matrix.size() + ": " + configuration.name();
+                futures.add(threads.submit(() -> {
+                    printProgress(progress);
+                    return jvm.lines(configuration, command);
+                }));
             }
             List<List<String>> hashes = new ArrayList<>();
             for (Future<List<String>> future : futures) {
@@ -118,10 +123,15 @@ public final class DoctorCommand implements Callable<Integer> {
             if (failure.getCause() instanceof IOException known) {
                 throw known;
             }
-            throw new IllegalStateException("a JVM could not be asked", failure.getCause());
+            throw new IllegalStateException("running the seeds in another JVM failed", failure.getCause());
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    private synchronized void printProgress(String line) {
+        spec.commandLine().getErr().println(line);
+        spec.commandLine().getErr().flush();
     }
 
     private List<String> portfolio() {
@@ -132,25 +142,25 @@ public final class DoctorCommand implements Callable<Integer> {
     private int examine(List<JvmConfiguration> matrix, List<List<String>> hashes)
             throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
-        AnsiStyle paint = new AnsiStyle(commandContext.colours());
-        out.println(paint.bold("Seeds " + seeds + " in " + matrix.size() + " JVMs") + ":");
+        AnsiStyle style = new AnsiStyle(commandContext.colours());
+        out.println(style.bold("Seeds " + seeds + " in " + matrix.size() + " JVMs") + ":");
         List<String> expected = hashes.get(0);
-        int ill = 0;
+        int differing = 0;
         for (int i = 0; i < matrix.size(); i++) {
             boolean same = hashes.get(i).equals(expected);
-            ill = ill == 0 && !same ? i : ill;
+            differing = differing == 0 && !same ? i : differing;
             String hash = hashes.get(i).get(hashes.get(i).size() - 1);
-            out.println("  " + (same ? hash : paint.red(hash)) + "  "
+            out.println("  " + (same ? hash : style.red(hash)) + "  "
                     + matrix.get(i).name());
         }
         out.println();
-        if (ill == 0) {
-            out.println(paint.green("All runs are the same."));
+        if (differing == 0) {
+            out.println(style.green("All runs are the same."));
             return ExitCode.CLEAN;
         }
         long firstSeed = seeds.from()
-                + Arrays.mismatch(expected.toArray(), hashes.get(ill).toArray());
-        printDivergence(out, matrix.get(0), matrix.get(ill), firstSeed);
+                + Arrays.mismatch(expected.toArray(), hashes.get(differing).toArray());
+        printDivergence(out, matrix.get(0), matrix.get(differing), firstSeed);
         return ExitCode.FOUND;
     }
 

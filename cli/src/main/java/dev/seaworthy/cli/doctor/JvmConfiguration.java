@@ -34,14 +34,14 @@ public record JvmConfiguration(String name, Path home, List<String> flags) {
     }
 
     /**
-     * This process's JVM as it comes, then with other compilers, collectors and surroundings, then every other JDK.
+     * This process's JVM with default options, then with other compilers, collectors and locales, then every other JDK.
      *
      * @param jdks homes of further JDKs
      */
     public static List<JvmConfiguration> matrix(List<Path> jdks) {
         Path own = Path.of(System.getProperty("java.home"));
         List<JvmConfiguration> matrix = new ArrayList<>();
-        matrix.add(new JvmConfiguration("as it comes, JDK " + release(own), own, List.of()));
+        matrix.add(new JvmConfiguration("default options, JDK " + release(own), own, List.of()));
         for (String flags : FLAGS) {
             matrix.add(new JvmConfiguration(flags, own, List.of(flags.split(" "))));
         }

@@ -67,10 +67,12 @@ class DeterminismTest {
         assertEquals(1, out.split("event 2999, ", -1).length - 1, out);
     }
 
-    /** The JVM as it comes, one that computes identity hashes in another way, and one that differs in neither. */
+    /**
+     * The JVM with default options, one that computes identity hashes in another way, and one that differs in neither.
+     */
     private static List<JvmConfiguration> threeOf(List<Path> jdks) {
         return JvmConfiguration.matrix(jdks).stream()
-                .filter(it -> it.name().matches("as it comes.*|.*hashCode=2|.*TieredStopAtLevel=1"))
+                .filter(it -> it.name().matches("default options.*|.*hashCode=2|.*TieredStopAtLevel=1"))
                 .toList();
     }
 
@@ -84,6 +86,7 @@ class DeterminismTest {
                 .setErr(new PrintWriter(err, true))
                 .execute("--seeds", "1..3");
         assertEquals(expected, code, () -> out + "\n" + err);
+        assertTrue(err.toString().contains("Starting JVM 3 of 3: "), err::toString);
         return out.toString();
     }
 }
