@@ -12,6 +12,8 @@ import dev.seaworthy.sim.campaign.Simulator;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import picocli.CommandLine;
@@ -40,6 +42,15 @@ public final class Shell {
                 throw new AssertionError("not one JSON value: " + out, notJson);
             }
         }
+    }
+
+    /** Prepares a command in a new JVM, for tests of signals and the environment. */
+    public static ProcessBuilder process(String... arguments) {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        List<String> command =
+                new ArrayList<>(List.of(java, "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
     }
 
     /** Runs a command over the real simulator. */

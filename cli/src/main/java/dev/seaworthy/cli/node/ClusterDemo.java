@@ -7,7 +7,6 @@ import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.PutRequest;
 import dev.seaworthy.etcd.RangeRequest;
-import dev.seaworthy.etcd.RangeResponse;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
@@ -25,7 +24,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Writes to a cluster, kills its leader in between, and looks whether everything acknowledged is there. One thread. */
+/** Writes to a cluster, kills its leader in between, and checks that no acknowledged write is lost. One thread. */
 final class ClusterDemo {
     private static final int WRITES = 200;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -69,7 +68,7 @@ final class ClusterDemo {
             boolean sound = true;
             for (Map.Entry<Long, HostPort> entry : cluster.clients().entrySet()) {
                 if (entry.getKey() != leader) {
-                    sound &= allIsThere(client, entry.getKey(), entry.getValue());
+                    sound &= hasAllWrites(client, entry.getKey(), entry.getValue());
                 }
             }
             cluster.start(leader);
@@ -102,28 +101,17 @@ final class ClusterDemo {
         }
     }
 
-    private boolean allIsThere(KvClient client, long node, HostPort endpoint) {
+    private boolean hasAllWrites(KvClient client, long node, HostPort endpoint) {
         RangeRequest all = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("demo/"))
                 .setRangeEnd(ByteString.copyFromUtf8("demo0"))
                 .build();
-        RangeResponse response = client.askAt(endpoint, KVGrpc.getRangeMethod(), all);
-        TreeMap<String, String> found = new TreeMap<>();
-        for (KeyValue pair : response.getKvsList()) {
-            found.put(pair.getKey().toStringUtf8(), pair.getValue().toStringUtf8());
-        }
-        long lost = acknowledged.entrySet().stream()
-                .filter(it -> !it.getValue().equals(found.get(it.getKey())))
-                .count();
-        long strange = found.keySet().stream()
-                .filter(it -> !acknowledged.containsKey(it) && !unknown.contains(it))
-                .count();
-        // Each key is put once, so a higher version is a write that was executed twice.
-        strange +=
-                response.getKvsList().stream().filter(it -> it.getVersion() > 1).count();
-        printMessage((lost + strange == 0 ? "Node " : "FAILED: node ") + node + " has " + found.size() + " of them; "
-                + lost + " lost, " + strange + " unexpected.");
-        return lost + strange == 0;
+        List<KeyValue> found =
+                client.askAt(endpoint, KVGrpc.getRangeMethod(), all).getKvsList();
+        WriteCheck check = WriteCheck.of(found, acknowledged, unknown);
+        printMessage((check.passed() ? "Node " : "FAILED: node ") + node + " has " + found.size() + " of them; "
+                + check.summary() + ".");
+        return check.passed();
     }
 
     /** Whether all replicas, the one that was killed among them, come to have the same history. */

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
-import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.node.LocalCluster;
@@ -16,7 +15,6 @@ import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -35,14 +33,6 @@ class LockCommandTest {
     @TempDir
     Path home;
 
-    private static ProcessBuilder seaworthy(String... arguments) {
-        String java = ProcessHandle.current().info().command().orElse("java");
-        List<String> command =
-                new ArrayList<>(List.of(java, "-cp", System.getProperty("java.class.path"), Main.class.getName()));
-        command.addAll(List.of(arguments));
-        return new ProcessBuilder(command);
-    }
-
     @Test
     void observerReportsEveryLeaderInJsonEvenOneThatWaitedLong() throws Exception {
         try (LocalCluster cluster = LocalCluster.in(home.resolve("c"), 1);
@@ -53,9 +43,10 @@ class LockCommandTest {
             ByteString chair = ByteString.copyFromUtf8("chair");
             first.campaign(chair, ByteString.EMPTY);
             String endpoints = "--endpoints=" + cluster.clients().get(1L);
-            Process second =
-                    seaworthy("elect", endpoints, "--json", "chair", "second").start();
-            Process observer = seaworthy("elect", endpoints, "--json", "chair").start();
+            Process second = Shell.process("elect", endpoints, "--json", "chair", "second")
+                    .start();
+            Process observer =
+                    Shell.process("elect", endpoints, "--json", "chair").start();
             try {
                 BufferedReader seen = observer.inputReader();
                 assertEquals("", Json.parse(seen.readLine()).get("value").asText());
@@ -118,7 +109,7 @@ class LockCommandTest {
             cluster.startAll();
             cluster.awaitLeader(Duration.ofSeconds(60));
             String endpoints = cluster.clients().get(1L).toString();
-            Process holder = seaworthy("lock", "--endpoints", endpoints, "mine", "sh", "-c", program)
+            Process holder = Shell.process("lock", "--endpoints", endpoints, "mine", "sh", "-c", program)
                     .redirectErrorStream(true)
                     .redirectOutput(home.resolve("holder.log").toFile())
                     .start();

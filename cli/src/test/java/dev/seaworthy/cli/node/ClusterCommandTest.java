@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.seaworthy.cli.Main;
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.UnusedAddress;
 import dev.seaworthy.cli.common.ExitCode;
@@ -47,15 +46,8 @@ class ClusterCommandTest {
     @Test
     void interruptedDemonstrationIsNoSuccess() throws Exception {
         Path output = home.resolve("output");
-        Process demo = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Main.class.getName(),
-                        "cluster",
-                        "--demo",
-                        "--data",
-                        home.resolve("c").toString())
+        Process demo = Shell.process(
+                        "cluster", "--demo", "--data", home.resolve("c").toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -75,13 +67,7 @@ class ClusterCommandTest {
         try (LocalCluster cluster = LocalCluster.in(home.resolve("c"), 1)) {
             assertEquals(1, cluster.clients().size());
             Path file = home.resolve("c/node-1/node.properties");
-            ProcessBuilder builder = new ProcessBuilder(
-                    ProcessHandle.current().info().command().orElse("java"),
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    Main.class.getName(),
-                    "node",
-                    "--stop-at-end-of-input");
+            ProcessBuilder builder = Shell.process("node", "--stop-at-end-of-input");
             builder.environment().put("SEAWORTHY_NODE_CONFIG", file.toString());
             builder.environment().put("SEAWORTHY_NODE_METRICS", "127.0.0.1:0");
             Process node = builder.start();
@@ -105,15 +91,7 @@ class ClusterCommandTest {
 
     @Test
     void theEnvironmentNamesTheClusterOnceForAllCommands() throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "get",
-                "k",
-                "--timeout",
-                "200ms");
+        ProcessBuilder builder = Shell.process("get", "k", "--timeout", "200ms");
         try (UnusedAddress nobody = new UnusedAddress()) {
             builder.environment().put("SEAWORTHY_ENDPOINTS", nobody.toString());
             assertTrue(complaintOf(builder).contains("no member answers at " + nobody + ": "));
