@@ -47,8 +47,6 @@ public final class HostCalls {
     private final RaftHost host;
     private final long clusterId;
     private final HostMetrics metrics;
-
-    /** Guarded by its own lock. */
     private final GroupResponseBudget responses;
 
     /** Used only on the host's thread. */
@@ -131,16 +129,9 @@ public final class HostCalls {
 
     private <R extends Message> GroupReply<R> charge(Call<?> call, R response, CompletableFuture<Void> ended) {
         int bytes = response.getSerializedSize();
-        GroupReply<R> reply;
-        synchronized (responses) {
-            reply = responses.charge(call.groupId(), call.writes(), response, bytes);
-        }
+        GroupReply<R> reply = responses.charge(call.groupId(), call.writes(), response, bytes);
         if (reply instanceof GroupReply.Done) {
-            CompletableFuture<Void> unused = ended.thenRun(() -> {
-                synchronized (responses) {
-                    responses.release(call.groupId(), bytes);
-                }
-            });
+            CompletableFuture<Void> unused = ended.thenRun(() -> responses.release(call.groupId(), bytes));
         }
         return reply;
     }
