@@ -49,7 +49,8 @@ final class LogDevice {
         return acknowledgedIndex;
     }
 
-    void traceSubmitted(StorageBatch batch) {
+    void onSubmitted(StorageBatch batch) {
+        reads.written(node.core().configuration().members());
         if (world.isTraced()) {
             world.emit(StoredEntries.submitted(node.id(), batch, world.history()::describe));
         }

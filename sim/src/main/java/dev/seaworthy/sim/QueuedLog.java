@@ -51,7 +51,7 @@ final class QueuedLog implements NodeLog {
 
     @Override
     public void submit(StorageBatch batch) {
-        device.traceSubmitted(batch);
+        device.onSubmitted(batch);
         scheduler.submit(batch, node.localNow());
         startNext();
         if (scheduler.updateCondition(node.localNow())) {

@@ -34,7 +34,7 @@ final class UnqueuedLog implements NodeLog {
 
     @Override
     public void submit(StorageBatch batch) {
-        device.traceSubmitted(batch);
+        device.onSubmitted(batch);
         waiting.add(new Submitted(batch, node.localNow()));
         writeWaiting();
     }

@@ -63,6 +63,7 @@ final class TurnMonitor implements TurnObserver {
             @Override
             public void submit(StorageBatch batch) {
                 writes.add(new Write(batch.ioSeq(), process.localNanos()));
+                reads.written(replica.core().configuration().members());
                 log.submit(batch);
             }
 

@@ -28,6 +28,11 @@ public final class LogReadOracle {
         this.sink = sink;
     }
 
+    /** The replica writes while its configuration has these members. It may send to them after their removal. */
+    public void written(List<Member> configuration) {
+        members.addAll(configuration);
+    }
+
     /** The replica asks for entries, while its configuration has these members. */
     public void requested(long term, long firstIndex, List<Member> configuration) {
         Read read = new Read(term, firstIndex);
