@@ -81,7 +81,9 @@ public final class ProcessOracle {
         admission.ended(call);
         admission.checkOverloadAtStartup(call, () -> Stream.concat(open.stream(), arrived.stream()));
         changed.add(call);
-        if (!call.call.relayed()) {
+        if (call.call.relayed()) {
+            oracles.relayedCallEnded(call);
+        } else {
             localIndex = Math.max(localIndex, oracles.ended(call));
         }
     }

@@ -11,14 +11,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A write is rejected for examining too many pairs only if it would, and is executed only if it would not. */
+/**
+ * A write is rejected for examining too many pairs only if it would, and is executed only if it would not. Not thread
+ * safe.
+ */
 final class ScanLimitOracle {
-    private ScanLimitOracle() {}
+    private final ClusterFacts cluster;
+    private final CommittedLog log;
+
+    /** The operations that a leader has rejected for a relaying member, whose own state can be newer. */
+    private final List<KvOperation> rejectedByLeaders = new ArrayList<>();
+
+    ScanLimitOracle(ClusterFacts cluster, CommittedLog log) {
+        this.cluster = cluster;
+        this.log = log;
+    }
 
     /** Checks a call that has ended against every state that its member can have had meanwhile. */
-    static void check(CallRecord<?> call, CommittedLog log, ClusterFacts cluster) {
+    void ended(CallRecord<?> call) {
         boolean rejected = call.rejection() == Cause.SCAN_TOO_LARGE;
         if (!(call.request() instanceof KvRequest.Write write) || !rejected && call.done() == null) {
+            return;
+        }
+        if (rejected && call.call.relayed()) {
+            rejectedByLeaders.add(write.operation());
+        } else if (rejected && rejectedByLeaders.remove(write.operation())) {
             return;
         }
         List<KeyRange> scanned = new ArrayList<>();

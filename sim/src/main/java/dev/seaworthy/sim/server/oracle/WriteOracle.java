@@ -159,7 +159,6 @@ final class WriteOracle {
     State ended(CallRecord<?> call) {
         KvCommand command = command(call.request());
         checkQuota(call, command);
-        ScanLimitOracle.check(call, log, cluster);
         if (command == null || call.outcome instanceof Outcome.Unknown) {
             return null;
         } else if (call.done() != null) {
