@@ -54,6 +54,11 @@ final class ClusterSnapshot implements LivenessOracle.Snapshot {
     }
 
     @Override
+    public boolean halted(int node) {
+        return world.node(node).isUp() && world.node(node).core().isHalted();
+    }
+
+    @Override
     public boolean recovering(int node) {
         return world.oracles().isRecovering(node);
     }

@@ -114,6 +114,9 @@ public final class LivenessOracle {
         /** A request whose outcome the node has not reported yet; null if there is none. */
         String pendingRequest(int node);
 
+        /** Whether the machine's process runs, but its replica has halted. */
+        boolean halted(int node);
+
         /** Whether the machine has not yet recovered what its disk lost. */
         boolean recovering(int node);
 
@@ -147,6 +150,7 @@ public final class LivenessOracle {
         checkAnswers(nowNanos, cluster);
         if (!cluster.clientsDone() || !cluster.operatorDone()) {
             busyAt = nowNanos;
+            checkHalted(nowNanos, cluster);
             return false;
         }
         int laggard = laggard(cluster);
@@ -159,6 +163,22 @@ public final class LivenessOracle {
     /** The cluster was at rest and is given new work: the time for equal states counts from now. */
     public void restartConvergence(long nowNanos) {
         busyAt = nowNanos;
+    }
+
+    /** Clients can wait for every member, so the time for equal states might never begin. */
+    private void checkHalted(long now, Snapshot cluster) {
+        for (int node = 1; node <= cluster.nodes() && now - healNanos > convergenceWithinNanos; node++) {
+            if (cluster.mustRest(node) && cluster.halted(node)) {
+                sink.report(
+                        LIVENESS,
+                        "HALTED_MEMBER",
+                        "n",
+                        node,
+                        " is halted ",
+                        millis(now - healNanos),
+                        " ms after the heal");
+            }
+        }
     }
 
     private void checkLeader(long now, Snapshot cluster) {

@@ -99,6 +99,16 @@ class LivenessOracleTest {
     }
 
     @Test
+    void haltedMemberIsReportedWhileClientsAreStillBusy() {
+        cluster.clientsDone = false;
+        cluster.halted = 2;
+        oracle.isSettled(HEAL + CONVERGENCE_BOUND, cluster);
+        assertEquals(List.of(), violations);
+        oracle.isSettled(HEAL + CONVERGENCE_BOUND + 1, cluster);
+        assertEquals(List.of("Liveness: n2 is halted 5000 ms after the heal"), violations);
+    }
+
+    @Test
     void convergenceIsAwaitedFromTheLastAnswerOn() {
         cluster.clientsDone = false;
         oracle.isSettled(HEAL + CONVERGENCE_BOUND, cluster);
@@ -186,6 +196,7 @@ class LivenessOracleTest {
 
     private static final class HandMadeCluster implements LivenessOracle.Snapshot {
         private int leader = 1;
+        private int halted;
         private long waitsSince = -1;
         private boolean clientsDone = true;
         private long operatorWaitsSince = -1;
@@ -246,6 +257,11 @@ class LivenessOracleTest {
         @Override
         public int snapshots(int node) {
             return snapshots[node];
+        }
+
+        @Override
+        public boolean halted(int node) {
+            return node == halted;
         }
 
         @Override
