@@ -233,6 +233,11 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public boolean runsNewestRelease(int node) {
+        return world.node(node).isNewest();
+    }
+
+    @Override
     public long localNow(int node) {
         return world.node(node).localNow();
     }

@@ -51,6 +51,8 @@ public interface Environment extends ClusterFacts {
 
     boolean isPaused(int node);
 
+    boolean runsNewestRelease(int node);
+
     /** The reading of a machine's clock. */
     long localNow(int node);
 

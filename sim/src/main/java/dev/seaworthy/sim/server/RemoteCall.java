@@ -1,9 +1,11 @@
 package dev.seaworthy.sim.server;
 
 import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.CallHandle;
 import dev.seaworthy.server.api.CallListener;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
@@ -101,6 +103,12 @@ public final class RemoteCall<R> {
                 origin.attempt(),
                 at.node(),
                 call.request() instanceof KvRequest.Read<?> read && !read.serializable()));
+        if (call.request() instanceof ApplicationRequest.Submit && !world.runsNewestRelease(at.node())) {
+            // An older release has no application. The core that stands for it would check only the other members.
+            endAtServer();
+            respond(new Outcome.Rejected<>(Cause.MEMBER_LACKS_STATE_MACHINE, at.node()), false);
+            return;
+        }
         if (call.request() instanceof MaintenanceRequest.MoveLeader) {
             world.disturb();
         }
