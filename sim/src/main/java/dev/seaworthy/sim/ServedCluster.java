@@ -168,6 +168,11 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public boolean missesHeartbeats(int node) {
+        return leaderKnownTo(node) == 0 && world.network().mayStallHeartbeats(now());
+    }
+
+    @Override
     public ServerUsage usage(int node) {
         return server(node).core().usage();
     }

@@ -73,6 +73,11 @@ public final class SimNetwork {
         this.connections = new Connections(endpoints);
     }
 
+    /** Whether a delayed message can hold up the heartbeats behind it for an election timeout, without any fault. */
+    public boolean mayStallHeartbeats(long nowNanos) {
+        return tailEndNanos != Long.MAX_VALUE && spec.tailPpm() > 0 && nowNanos - spec.tailNanos() < tailEndNanos;
+    }
+
     /** Whether the network handles faults of this kind. */
     public static boolean handles(FaultKind kind) {
         return switch (kind) {

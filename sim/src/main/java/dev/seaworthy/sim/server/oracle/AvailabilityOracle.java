@@ -60,6 +60,10 @@ final class AvailabilityOracle {
     }
 
     private boolean isAvoidable(CallRecord<?> call, Cause cause) {
+        // The calm is checked periodically, so it may have ended since.
+        if (cause == Cause.NO_LEADER && cluster.missesHeartbeats(call.node)) {
+            return false;
+        }
         ServerSpec spec = cluster.spec();
         boolean ample = spec.hasAmpleCapacity()
                 && cluster.scenario().disk().queueBatchesMax() == null

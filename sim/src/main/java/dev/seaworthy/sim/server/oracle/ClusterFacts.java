@@ -22,6 +22,9 @@ public interface ClusterFacts extends ViolationSink {
     /** The highest count of the durable application that any database has had; 0 without such an application. */
     long countInDatabases();
 
+    /** Whether a node has no leader while the network may be holding up its heartbeats. */
+    boolean missesHeartbeats(int node);
+
     /** The index of the last entry that a node has applied; 0 while it is down. */
     long appliedIndex(int node);
 
