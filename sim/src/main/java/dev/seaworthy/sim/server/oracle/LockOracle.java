@@ -10,6 +10,7 @@ import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.nio.ByteBuffer;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -48,6 +50,9 @@ final class LockOracle {
 
     /** By their value, the calls that have arrived and are not known to have learned of their entry. */
     private final TreeMap<ByteBuffer, CallRecord<?>> joining = new TreeMap<>();
+
+    /** The keys of the entries whose deletion a leader has rejected. */
+    private final TreeSet<ByteBuffer> notDeleted = new TreeSet<>();
 
     private record Abandoned(CallRecord<?> call, byte[] name, long sinceNanos) {}
 
@@ -95,6 +100,19 @@ final class LockOracle {
                     call.appliedIndex,
                     await.name(),
                     head -> leader.equals(head) && leader.modRevision() != await.seenRevision());
+        }
+    }
+
+    /**
+     * A relayed deletion compares the whole queue, and counts as a client's transaction. It is rejected if the queue
+     * exceeds the scan limit, which the simulator lowers to as little as one pair.
+     */
+    void relayedCallEnded(CallRecord<?> call) {
+        if (call.rejection() == Cause.SCAN_TOO_LARGE
+                && call.request() instanceof KvRequest.Write write
+                && write.operation() instanceof Transaction transaction
+                && isQueueing(transaction)) {
+            notDeleted.add(ByteBuffer.wrap(transaction.conditions().get(0).keys().first()));
         }
     }
 
@@ -179,7 +197,8 @@ final class LockOracle {
      */
     private boolean mayStay(Abandoned owner, KeyValue pair) {
         CallRecord<?> call = owner.call();
-        if (pair.version() > 1 && pair.equals(head(log.latest(), owner.name()))) {
+        if (notDeleted.contains(ByteBuffer.wrap(pair.key()))
+                || pair.version() > 1 && pair.equals(head(log.latest(), owner.name()))) {
             return true;
         }
         return log.since(call.authenticatedIndex).stream()

@@ -211,6 +211,7 @@ public final class ServerOracles {
     /** A leader has ended a call that another member has relayed to it. */
     void relayedCallEnded(CallRecord<?> call) {
         scans.ended(call);
+        locks.relayedCallEnded(call);
     }
 
     /** The core has ended a call in the run in which it first saw it. */
