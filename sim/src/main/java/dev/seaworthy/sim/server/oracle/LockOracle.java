@@ -112,7 +112,8 @@ final class LockOracle {
                 && call.request() instanceof KvRequest.Write write
                 && write.operation() instanceof Transaction transaction
                 && isQueueing(transaction)) {
-            notDeleted.add(ByteBuffer.wrap(transaction.conditions().get(0).keys().first()));
+            notDeleted.add(
+                    ByteBuffer.wrap(transaction.conditions().get(0).keys().first()));
         }
     }
 
