@@ -32,7 +32,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Check that seeds give the same runs in other JVMs.",
             "The JVMs differ in compilers, garbage collectors, identity hashes, locales and "
-                    + "releases. All runs must be the same, event for event. The JVM without a compiler takes seconds per seed."
+                    + "releases. All runs must be the same, event for event.",
+            "The JVM without a compiler takes several seconds per seed."
         },
         footerHeading = "%nExit codes: ",
         footer = "0 all runs are the same, 1 they are not, 2 bad usage, or a JVM does not start.")
