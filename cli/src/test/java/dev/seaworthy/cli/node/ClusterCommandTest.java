@@ -110,7 +110,7 @@ class ClusterCommandTest {
     @Test
     void commandReportsAnUnreachableCluster() throws Exception {
         try (UnusedAddress nobody = new UnusedAddress()) {
-            Shell.Outcome outcome = Shell.run("put", "k", "v", "--endpoints", nobody.toString(), "--timeout", "200ms")
+            Shell.Outcome outcome = Shell.run("put", "k", "v", "--endpoints", nobody.toString(), "--timeout", "3s")
                     .expect(ExitCode.UNAVAILABLE);
             assertTrue(outcome.err().contains("no member answers at " + nobody), outcome::err);
             assertFalse(outcome.err().contains("\tat "), outcome::err);
