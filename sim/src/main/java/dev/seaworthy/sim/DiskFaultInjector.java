@@ -47,11 +47,9 @@ final class DiskFaultInjector {
         node.storage().blobs().failAfter(-1);
     }
 
-    /** Whether the replica has halted because a snapshot read failed. Returns true once per failure. */
+    /** Whether an injected error has kept the running process from restoring a snapshot. */
     boolean lostRead() {
-        boolean lost = lostRead;
-        lostRead = false;
-        return lost;
+        return lostRead;
     }
 
     /** The process has met an error, which must have been injected. */
@@ -76,14 +74,16 @@ final class DiskFaultInjector {
         return fails;
     }
 
-    /** An injected error has kept the replica from restoring a snapshot. */
-    void loseRead() {
-        lostRead = true;
+    /** Notes whether an error in restoring a snapshot was injected, and returns it. */
+    <E extends Exception> E onRestoreError(E error) {
+        lostRead |= InjectedErrorException.isCauseOf(error);
+        return error;
     }
 
     /** The process has ended. */
     void onProcessEnded() {
         errorHit = false;
+        lostRead = false;
         disarm();
     }
 }

@@ -290,7 +290,7 @@ final class NodeProcess {
             noteLease();
 
             scheduleTimer();
-            if (node.storage().errors().lostRead()) {
+            if (replica.core().isHalted() && node.storage().errors().lostRead()) {
                 world.faults().lostRead(node);
             }
         }

@@ -17,6 +17,7 @@ import dev.seaworthy.storage.thread.SnapshotSaver;
 import dev.seaworthy.storage.thread.SpaceGauge;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 
 /**
@@ -115,15 +116,48 @@ final class NodeSnapshots implements SnapshotStore {
     @Override
     public InputStream open(SnapshotMeta snapshot) {
         // An armed error affects only a running process, not one that is starting.
-        boolean fails = node.isUp() && errors.failsRead();
+        blobs.failNextRead(node.isUp() && errors.failsRead());
         try {
-            blobs.failNextRead(fails);
-            return archive.open(snapshot);
+            return new MonitoredContent(archive.open(snapshot));
         } catch (StoreException e) {
-            if (fails) {
-                errors.loseRead();
+            throw errors.onRestoreError(e);
+        }
+    }
+
+    /** Opening a snapshot that is already verified reads nothing, so an armed error hits its content instead. */
+    private final class MonitoredContent extends InputStream {
+        private final InputStream in;
+
+        MonitoredContent(InputStream in) {
+            this.in = in;
+        }
+
+        @Override
+        public int available() throws IOException {
+            return in.available();
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
+
+        @Override
+        public int read() throws IOException {
+            try {
+                return in.read();
+            } catch (IOException e) {
+                throw errors.onRestoreError(e);
             }
-            throw e;
+        }
+
+        @Override
+        public int read(byte[] into, int from, int count) throws IOException {
+            try {
+                return in.read(into, from, count);
+            } catch (IOException e) {
+                throw errors.onRestoreError(e);
+            }
         }
     }
 
