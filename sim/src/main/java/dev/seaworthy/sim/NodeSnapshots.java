@@ -8,6 +8,7 @@ import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.event.DiskEvent;
+import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.storage.SnapshotArchive;
@@ -25,6 +26,8 @@ import java.io.InputStream;
  * The state is written out while the replica keeps running, then synced. Not thread safe.
  */
 final class NodeSnapshots implements SnapshotStore {
+    private static final FailureSignature UNSOUND = new FailureSignature("Snapshot", "UNSOUND_WITHOUT_FAULT");
+
     private final SimNode node;
     private final World world;
     private final SnapshotArchive archive;
@@ -229,10 +232,10 @@ final class NodeSnapshots implements SnapshotStore {
 
     /** The leader sends the snapshot again, which would hide chunks that are wrong or out of order. */
     private void requireExcuse(SnapshotMeta snapshot) {
-        if (!excused && world.judgesCauses()) {
+        if (!excused && world.judgesCause(UNSOUND)) {
             world.report(
-                    "Snapshot",
-                    "UNSOUND_WITHOUT_FAULT",
+                    UNSOUND.property(),
+                    UNSOUND.culprit(),
                     node.place(),
                     " cannot use the snapshot of index " + snapshot.last().index() + ", although no fault affected it");
         }

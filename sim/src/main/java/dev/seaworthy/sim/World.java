@@ -31,6 +31,7 @@ import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
 import dev.seaworthy.sim.oracle.ghost.DurableView;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
@@ -207,6 +208,11 @@ final class World implements ViolationSink {
         return scenario.expect() == null
                 || ProtocolConformanceOracles.PROPERTIES.contains(
                         scenario.expect().property());
+    }
+
+    /** The same for a cause whose property also names harm. */
+    boolean judgesCause(FailureSignature cause) {
+        return judgesCauses() || cause.equals(scenario.expect());
     }
 
     OperatorDriver operatorDriver() {

@@ -46,13 +46,20 @@ public record TracedRun(Optional<Violation> violation, List<Timed> events) {
     }
 
     /**
-     * The operations that clients started, or left out, before the heal, each at the time at which its client turned to
-     * it. A scenario with exactly these operations gives the same run.
+     * The operations that clients started or left out, each at the time at which its client turned to it. A scenario
+     * with exactly these operations gives the same run, up to its violation.
      */
     public List<ClientStep> operations(Scenario scenario) {
         List<ClientStep> steps = new ArrayList<>();
+        long failedNanos = violation.map(Violation::atNanos).orElse(-1L);
         for (int client = 1; client <= scenario.workload().clients(); client++) {
-            for (var one : begun(client).entrySet()) {
+            TreeMap<Long, Long> begun = begun(client);
+            if (scenario.effectiveServer() != null && failedNanos >= scenario.healNanos()) {
+                // After the heal, a client without a next operation would begin its closing one.
+                Long last = begun.lowerKey((long) scenario.workload().operationsPerClient());
+                begun.put(last == null ? 0 : last + 1, failedNanos + 1);
+            }
+            for (var one : begun.entrySet()) {
                 if (one.getKey() < scenario.workload().operationsPerClient()) {
                     steps.add(new ClientStep(client, one.getKey(), one.getValue()));
                 }

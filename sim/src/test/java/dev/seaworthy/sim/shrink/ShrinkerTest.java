@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.sim.ScenarioRun;
+import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.Runs;
+import dev.seaworthy.sim.scenario.ClientStep;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.MembershipAction;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.sim.scenario.WorkloadSpec;
 import dev.seaworthy.sim.story.TracedRun;
 import java.util.List;
 import java.util.Optional;
@@ -154,5 +157,40 @@ class ShrinkerTest {
                     .ifPresent(actions::add);
         }
         return new PlantedRuns(faults, actions, new TreeSet<>(List.of((long) first, (long) second)), afterHeal);
+    }
+
+    @Test
+    void explicitOperationsGiveTheSameRunIfItFailsAfterTheHealWhileClientsAreBusy() {
+        Runs runs = (scenario, sink) -> ScenarioRun.run(scenario, sink).violation();
+        int compared = 0;
+        for (long seed = 1; compared < 4; seed++) {
+            Scenario scenario = ScenarioGenerator.generate(seed, 0);
+            WorkloadSpec workload = scenario.workload();
+            if (scenario.server() == null
+                    || workload.thinkMeanNanos() * workload.operationsPerClient() <= scenario.healNanos()) {
+                continue;
+            }
+            TracedRun whole = TracedRun.of(runs, scenario);
+            long failedNanos = whole.operations(scenario).stream()
+                            .mapToLong(ClientStep::atNanos)
+                            .max()
+                            .orElseThrow()
+                    - 1;
+            TracedRun failed = failingAt(failedNanos, whole);
+            ScenarioDraft explicit = new ScenarioDraft(scenario);
+            explicit.operations = failed.operations(scenario);
+
+            TracedRun again =
+                    failingAt(failedNanos, TracedRun.of(runs, explicit.build().orElseThrow()));
+
+            assertEquals(failed.events().size(), again.events().size(), "seed " + seed);
+            compared++;
+        }
+    }
+
+    private static TracedRun failingAt(long nanos, TracedRun run) {
+        return new TracedRun(
+                Optional.of(new Violation("Planted", "the run ends here", nanos)),
+                run.events().stream().filter(event -> event.atNanos() <= nanos).toList());
     }
 }
