@@ -197,7 +197,7 @@ public final class ScenarioGenerator {
         addFaults(plan);
         addUpgrades(plan, machines);
         new TimedFaults(randomFor(Dice.Part.PHASES), plan).addPhases();
-        WorkloadSpec workload = workload(timeouts, healNanos);
+        WorkloadSpec workload = workload(timeouts, healNanos, profile == Profile.SLOW);
         return new Scenario(
                 Scenario.FORMAT,
                 seed,
@@ -229,6 +229,9 @@ public final class ScenarioGenerator {
         Scenario parent = entry.scenario();
         ScenarioMutator mutation = new ScenarioMutator(parent, random);
         Limits limits = parent.limits();
+        // The timeouts of a slow parent's server and clients fit only its latencies.
+        boolean slow = parent.progressUnitNanos() > limits.electionTimeoutMaxNanos();
+        Limits timeouts = slow ? new Latencies(parent.network(), parent.disk()).stretch(limits) : limits;
         FaultPlan plan = new FaultPlan(parent.nodes(), parent.voters(), limits, mutation.healNanos(), hazards);
         mutation.addTo(plan);
         if (!hazards.briefKinds().isEmpty()) {
@@ -245,11 +248,13 @@ public final class ScenarioGenerator {
                 parent.voters(),
                 limits,
                 parent.replica(),
-                sameNetwork && random.chance(60) ? parent.network() : settings().network(limits),
-                random.chance(60) ? parent.disk() : settings().disk(limits),
+                sameNetwork && (slow || random.chance(60))
+                        ? parent.network()
+                        : settings().network(limits),
+                slow || random.chance(60) ? parent.disk() : settings().disk(limits),
                 mutation.machines(hazards),
                 parent.sessions(),
-                mutation.isBusy() ? workload(limits, mutation.healNanos()) : parent.workload(),
+                mutation.isBusy() ? workload(timeouts, mutation.healNanos(), slow) : parent.workload(),
                 plan.actions(),
                 plan.faults(),
                 mutation.healNanos(),
@@ -272,9 +277,9 @@ public final class ScenarioGenerator {
         return name.toString().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    private WorkloadSpec workload(Limits limits, long healNanos) {
+    private WorkloadSpec workload(Limits limits, long healNanos, boolean slow) {
         Dice random = randomFor(Dice.Part.WORKLOAD);
-        int operations = profile == Profile.SLOW ? random.between(10, 30) : random.logUniform(40, 160);
+        int operations = slow ? random.between(10, 30) : random.logUniform(40, 160);
         long electionNanos = limits.electionTimeoutMaxNanos();
         int clients = random.between(2, 4);
         int keys = random.between(1, 4);
@@ -283,8 +288,7 @@ public final class ScenarioGenerator {
                 : random.between(200_000, 700_000);
         long thinkMeanNanos = healNanos * random.between(50, 90) / 100 / operations;
         // Clients that retry faster than a slow cluster commits would fill its log with retries.
-        long retryNanos =
-                random.logUniform(profile == Profile.SLOW ? electionNanos * 2 : electionNanos / 4, electionNanos * 2);
+        long retryNanos = random.logUniform(slow ? electionNanos * 2 : electionNanos / 4, electionNanos * 2);
         long giveUpNanos = random.logUniform(Math.max(electionNanos, retryNanos), electionNanos * 6);
         int anywherePpm = random.chance(50) ? random.logUniform(10_000, 500_000) : 50_000;
         int localPpm = random.chance(30) ? random.logUniform(10_000, 300_000) : 0;

@@ -61,7 +61,7 @@ class PortfolioTest {
     @Test
     void everyScenarioOfTheCorpusHasDescendantsAndNoneIsItsParent() {
         TreeSet<String> parents = new TreeSet<>();
-        for (long seed = 0; seed < 2_000; seed++) {
+        for (long seed = 0; seed < 20L * Corpus.entries().size(); seed++) {
             Scenario child = ScenarioGenerator.generate(seed, of(Profile.CORPUS));
             parents.add(child.profile().substring("corpus: ".length()));
             assertEquals(null, child.expect());
@@ -163,5 +163,14 @@ class PortfolioTest {
 
     private static Portfolio of(Profile profile) {
         return new Portfolio(0, profile, Hazards.ALL);
+    }
+
+    /** Clients that give up before one sync has ended never get an answer, which looks like a violation of liveness. */
+    @Test
+    void clientsInVariationsOfTheCorpusWaitLongerThanASync() {
+        for (long seed = 0; seed < 2_000; seed++) {
+            Scenario child = ScenarioGenerator.generate(seed, of(Profile.CORPUS));
+            assertTrue(child.workload().giveUpNanos() > child.disk().syncMinNanos(), child::profile);
+        }
     }
 }
