@@ -24,7 +24,9 @@ class CorpusTest {
     @TestFactory
     Stream<DynamicTest> scenariosOfTheZooAreCleanOnGoodCode() throws IOException {
         try (Stream<Path> files = Files.list(CORPUS)) {
-            var all = files.sorted().toList();
+            var all = files.filter(file -> file.toString().endsWith(".json"))
+                    .sorted()
+                    .toList();
             assertTrue(all.size() >= 10, "the corpus is gone");
             return all.stream()
                     .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> assertClean(file)));

@@ -2,12 +2,17 @@ package dev.seaworthy.cli.zoo;
 
 import dev.seaworthy.cli.common.AnsiStyle;
 import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.sim.Violation;
+import dev.seaworthy.zoo.ZooPatch;
+import dev.seaworthy.zoo.ZooReplay;
 import dev.seaworthy.zoo.ZooResult;
+import dev.seaworthy.zoo.ZooRow;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
-/** Prints hunts for people. */
+/** Prints replays and searches for people. */
 final class ZooTable {
     private static final String INDENT = "  ";
 
@@ -19,8 +24,57 @@ final class ZooTable {
         this.style = style;
     }
 
-    /** Prints a row for each, and with {@code details} what is known of the bugs. */
-    void print(List<ZooResult> results, boolean details) {
+    /** Prints a row for each bug, and with {@code details} what is known of it. */
+    void print(ZooReport report, boolean details) {
+        if (!report.replays().isEmpty()) {
+            printReplays(report.replays(), details);
+            if (!report.searches().isEmpty()) {
+                out.println();
+            }
+        }
+        if (!report.searches().isEmpty()) {
+            printSearches(report.searches().stream().map(ZooRow::found).toList(), details);
+        }
+    }
+
+    private void printReplays(List<ZooReplay> replays, boolean details) {
+        List<String> names =
+                replays.stream().map(replay -> replay.patch().name()).toList();
+        String form = "%-" + width("bug", names) + "s  %s";
+        out.println(style.bold(String.format(Locale.ROOT, form, "bug", "recorded scenario")));
+        for (ZooReplay replay : replays) {
+            String result = replay.problem()
+                    .orElse("violates " + replay.reproducer().expect().property());
+            String row = String.format(Locale.ROOT, form, replay.patch().name(), result);
+            out.println(replay.isReproduced() ? row : style.red(row));
+        }
+        if (details) {
+            replays.forEach(replay -> details(replay.patch(), replay.patched()));
+        }
+        long reproduced = replays.stream().filter(ZooReplay::isReproduced).count();
+        out.println();
+        out.println(reproduced + " of " + NumberFormats.count(replays.size(), "bug") + " replayed.");
+        printRemedy(
+                replays,
+                replay -> replay.unpatched() != null,
+                "Fix the code or the oracle, which fails without the patch: ");
+        printRemedy(
+                replays,
+                replay -> replay.unpatched() == null && !replay.isReproduced(),
+                "If the oracles are intact, record again: ./seaworthy zoo --record --only ");
+    }
+
+    private void printRemedy(List<ZooReplay> replays, Predicate<ZooReplay> affected, String remedy) {
+        List<String> names = replays.stream()
+                .filter(affected)
+                .map(replay -> replay.patch().name())
+                .toList();
+        if (!names.isEmpty()) {
+            out.println(remedy + String.join(",", names));
+        }
+    }
+
+    private void printSearches(List<ZooResult> results, boolean details) {
         int nameWidth = width(
                 "bug", results.stream().map(result -> result.patch().name()).toList());
         int propertyWidth =
@@ -39,7 +93,7 @@ final class ZooTable {
             out.println(result.isFound() ? row : style.red(row));
         }
         if (details) {
-            results.forEach(this::details);
+            results.forEach(result -> details(result.patch(), result.violation()));
         }
         long found = results.stream().filter(ZooResult::isFound).count();
         long spoilt = results.stream().mapToLong(ZooResult::spoiltSeeds).sum();
@@ -51,15 +105,14 @@ final class ZooTable {
         }
     }
 
-    private void details(ZooResult result) {
+    private void details(ZooPatch patch, Violation seen) {
         out.println();
-        out.println(
-                style.bold(result.patch().name()) + " (" + result.patch().file().getFileName() + ")");
-        out.println(INDENT + style.dim("breaks: ") + result.patch().breaks());
-        out.println(INDENT + style.dim("source: ") + result.patch().source());
-        out.println(INDENT + style.dim("shows:  ") + result.patch().shows());
-        if (result.isFound()) {
-            out.println(INDENT + style.dim("seen:   ") + result.violation().story());
+        out.println(style.bold(patch.name()) + " (" + patch.file().getFileName() + ")");
+        out.println(INDENT + style.dim("breaks: ") + patch.breaks());
+        out.println(INDENT + style.dim("source: ") + patch.source());
+        out.println(INDENT + style.dim("shows:  ") + patch.shows());
+        if (seen != null) {
+            out.println(INDENT + style.dim("seen:   ") + seen.story());
         }
     }
 

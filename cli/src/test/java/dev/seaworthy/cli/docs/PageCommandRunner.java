@@ -65,7 +65,8 @@ final class PageCommandRunner implements AutoCloseable {
             Map.entry("check --checker knossos history.edn", "CheckCommandTest"),
             Map.entry("check --checker knossos --classpath /opt/knossos/* history.edn", "CheckCommandTest"),
             // They write into the sources, or take hours.
-            Map.entry("zoo --only stale-vote-reply-counted --corpus sim/src/test/resources/corpus", "ZooCommandTest"),
+            Map.entry("zoo --record", "ZooReplayTest"),
+            Map.entry("zoo --seeds 10000", "ZooTest"),
             Map.entry("zoo mutants --sample 240", "MutantRunnerTest"));
 
     private static final Set<String> LONG = Set.of("cluster", "torture", "doctor");

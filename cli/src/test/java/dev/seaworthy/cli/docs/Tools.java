@@ -134,13 +134,14 @@ final class Tools {
         return false;
     }
 
-    /** What is beside the command and has options of its own: the launcher, the installer, the benchmarks. */
+    /** What is beside the command and has options of its own: launcher, installer, CI script and benchmarks. */
     String texts() throws IOException {
         StringBuilder texts = new StringBuilder();
         for (Path file : benchmarks()) {
             texts.append(Files.readString(file));
         }
         texts.append(Files.readString(root.resolve("seaworthy")));
+        texts.append(Files.readString(root.resolve(".ci/run")));
         return texts.append(Files.readString(root.resolve("deploy/install.sh"))).toString();
     }
 

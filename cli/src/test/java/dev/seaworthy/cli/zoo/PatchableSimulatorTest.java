@@ -10,6 +10,7 @@ import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.zoo.PatchableSimulator;
 import dev.seaworthy.zoo.PatchedBuild;
+import dev.seaworthy.zoo.ZooCorpus;
 import dev.seaworthy.zoo.ZooFolder;
 import dev.seaworthy.zoo.ZooPatch;
 import dev.seaworthy.zoo.ZooPatchException;
@@ -66,7 +67,6 @@ class PatchableSimulatorTest {
     }
 
     private static Scenario scenarioOf(String bug) {
-        String file = patchOf(bug).file().getFileName().toString().replace(".patch", ".json");
-        return ScenarioJson.read(HOME.resolve("sim/src/test/resources/corpus").resolve(file));
+        return ScenarioJson.read(ZooCorpus.of(HOME).fileOf(patchOf(bug)));
     }
 }

@@ -160,6 +160,7 @@ class ZooCommandTest {
         run("--seeds", "0").expect(2);
         run("--jobs", "0").expect(2);
         run("--json", "--table").expect(2);
+        assertTrue(run("--record").expect(2).err().contains("--record cannot be combined"));
         run("--corpus", zoo.resolve("nowhere").toString()).expect(2);
         CommandContext homeless =
                 new CommandContext(RaftSimulator::new, () -> 0, () -> 0, 1, Optional.empty(), false, false);

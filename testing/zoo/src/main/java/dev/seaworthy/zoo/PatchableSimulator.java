@@ -1,6 +1,5 @@
 package dev.seaworthy.zoo;
 
-import dev.seaworthy.sim.campaign.Runs;
 import java.lang.instrument.ClassDefinition;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -43,7 +42,7 @@ public final class PatchableSimulator {
      * Returns a simulator with this bug, valid until the next call. Static initializers do not run again. If the patch
      * changes more than the bodies of methods, that simulator is a new one.
      */
-    public Runs with(PatchedBuild build) {
+    public PatchedRunner with(PatchedBuild build) {
         return build.changesOnlyMethods() && Agent.INSTRUMENTATION != null && redefine(build.classes())
                 ? runs
                 : new PatchedRunner(build);

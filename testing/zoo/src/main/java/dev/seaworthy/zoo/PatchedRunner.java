@@ -12,6 +12,7 @@ import java.util.Optional;
 
 /** Runs scenarios in a simulator that is linked against broken code. For any number of threads. */
 public final class PatchedRunner implements Runs {
+    private final PatchedClassLoader loader;
     private final ScenarioRunner broken;
 
     /** A simulator around this build. */
@@ -26,6 +27,7 @@ public final class PatchedRunner implements Runs {
 
     /** The simulator of this loader. */
     public PatchedRunner(PatchedClassLoader loader) {
+        this.loader = loader;
         broken = loader.runner();
     }
 
@@ -37,6 +39,11 @@ public final class PatchedRunner implements Runs {
     /** Like {@link #run}, but also reports the faults that were injected. */
     public ScenarioVerdict verdict(Scenario scenario, RunSink listener) {
         return broken.run(ScenarioJson.write(scenario), listener);
+    }
+
+    /** Runs a seed of the multi-group simulation, and returns the property that it broke, if any. */
+    public Optional<Violation> runGroups(long seed) {
+        return violationOf(loader.groupRunner().verdict(seed, null));
     }
 
     /** The violation of a verdict, if it has one. */

@@ -1,17 +1,14 @@
 package dev.seaworthy.zoo;
 
 import dev.seaworthy.sim.Violation;
-import dev.seaworthy.sim.campaign.CrashViolation;
-import dev.seaworthy.sim.campaign.EndlessRunException;
 import dev.seaworthy.sim.campaign.GroupRunner;
 import dev.seaworthy.sim.campaign.RunWatchdog;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.group.GroupSimulator;
 import dev.seaworthy.sim.scenario.Scenario;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -27,9 +24,7 @@ public final class ZooSearch {
     private final Runs good;
     private final long seedsMax;
     private final RunWatchdog limit;
-
-    /** What a run broke, if anything, and the processor time it took. */
-    private record Timed(Optional<Violation> violation, long cpuNanos) {}
+    private final Predicate<Violation> wanted;
 
     /** One seed, with and without the bug. A seed of the multi-group simulation has no scenario. */
     private record Trial(
@@ -47,10 +42,22 @@ public final class ZooSearch {
     }
 
     public ZooSearch(LongFunction<Scenario> ofSeed, Runs good, long seedsMax, RunWatchdog limit) {
+        this(ofSeed, good, seedsMax, limit, violation -> true);
+    }
+
+    private ZooSearch(
+            LongFunction<Scenario> ofSeed, Runs good, long seedsMax, RunWatchdog limit, Predicate<Violation> wanted) {
+        this.wanted = wanted;
         this.limit = limit;
         this.ofSeed = ofSeed;
         this.good = good;
         this.seedsMax = seedsMax;
+    }
+
+    /** The same search, but it skips the seeds that violate another property than this one. */
+    public ZooSearch expecting(String property) {
+        return new ZooSearch(
+                ofSeed, good, seedsMax, limit, violation -> violation.property().equals(property));
     }
 
     /**
@@ -60,7 +67,7 @@ public final class ZooSearch {
      * @throws ZooPatchException if the broken modules do not fit those that were not compiled with them
      */
     public ZooResult hunt(ZooPatch patch, Runs broken) throws ZooPatchException {
-        return search(patch, seedsMax, limit, nth -> {
+        return search(patch, nth -> {
             Scenario scenario = ofSeed.apply(nth);
             return new Trial(
                     scenario.seed(), scenario, () -> broken.run(scenario, null), () -> good.run(scenario, null));
@@ -68,27 +75,17 @@ public final class ZooSearch {
     }
 
     /** Hunts one bug in the multi-group simulation, whose seeds stand for themselves. Throws as the other hunts do. */
-    public static ZooResult huntInGroups(PatchedBuild build, long firstSeed, long seedsMax) throws ZooPatchException {
-        GroupRunner broken = new PatchedClassLoader(build.classes()).groupRunner();
+    public ZooResult huntInGroups(PatchedBuild build, long firstSeed) throws ZooPatchException {
+        PatchedRunner broken = new PatchedRunner(build);
         GroupRunner sound = new GroupSimulator();
-        return search(build.patch(), seedsMax, RunWatchdog.DEFAULT, nth -> {
+        return search(build.patch(), nth -> {
             long seed = firstSeed + nth - 1;
             return new Trial(
                     seed,
                     null,
-                    () -> PatchedRunner.violationOf(broken.verdict(seed, null)),
+                    () -> broken.runGroups(seed),
                     () -> PatchedRunner.violationOf(sound.verdict(seed, null)));
         });
-    }
-
-    private static ZooResult search(ZooPatch patch, long seedsMax, RunWatchdog limit, LongFunction<Trial> trials)
-            throws ZooPatchException {
-        try {
-            return tryEach(patch, seedsMax, limit, trials);
-        } catch (LinkageError misfit) {
-            throw new ZooPatchException(
-                    patch.file() + " changes what other modules were compiled against: " + misfit, misfit);
-        }
     }
 
     /**
@@ -100,26 +97,28 @@ public final class ZooSearch {
     public ZooResult hunt(ZooPatch patch, Runs reused, Runs fresh) throws ZooPatchException {
         ZooResult result = hunt(patch, reused);
         if (result.isFound()) {
-            boolean confirmed = run(limit, () -> fresh.run(result.scenario(), null))
+            boolean confirmed = TimedRun.of(patch, limit, () -> fresh.run(result.scenario(), null))
                     .violation()
+                    .filter(wanted)
                     .isPresent();
             return confirmed ? result : hunt(patch, fresh);
         }
         // A wrong constant shows in the first seeds.
-        ZooResult again = new ZooSearch(ofSeed, good, Math.min(seedsMax, CONFIRMING_SEEDS), limit).hunt(patch, fresh);
+        ZooResult again =
+                new ZooSearch(ofSeed, good, Math.min(seedsMax, CONFIRMING_SEEDS), limit, wanted).hunt(patch, fresh);
         return again.isFound() ? again : result;
     }
 
-    private static ZooResult tryEach(ZooPatch patch, long seedsMax, RunWatchdog limit, LongFunction<Trial> trials) {
+    private ZooResult search(ZooPatch patch, LongFunction<Trial> trials) throws ZooPatchException {
         long cpuNanos = 0;
         long spoilt = 0;
         long tried = 0;
         while (tried < seedsMax && !Thread.currentThread().isInterrupted()) {
             tried++;
             Trial trial = trials.apply(tried);
-            Timed run = run(limit, trial.broken());
+            TimedRun run = TimedRun.of(patch, limit, trial.broken());
             cpuNanos += run.cpuNanos();
-            if (run.violation().isEmpty()) {
+            if (run.violation().filter(wanted).isEmpty()) {
                 continue;
             }
             if (trial.good().get().isEmpty()) {
@@ -129,22 +128,5 @@ public final class ZooSearch {
             spoilt++;
         }
         return new ZooResult(patch, 0, null, null, tried, cpuNanos, spoilt);
-    }
-
-    /** Runs a scenario, which may never end because of the bug. That counts as a violation, too. */
-    private static Timed run(RunWatchdog limit, Supplier<Optional<Violation>> broken) {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        try {
-            return limit.run(() -> {
-                long start = threads.getCurrentThreadCpuTime();
-                Optional<Violation> violation = broken.get();
-                return new Timed(violation, threads.getCurrentThreadCpuTime() - start);
-            });
-        } catch (EndlessRunException endless) {
-            return new Timed(Optional.of(CrashViolation.of(endless)), limit.nanosMax());
-        } catch (InterruptedException ends) {
-            Thread.currentThread().interrupt();
-            return new Timed(Optional.empty(), 0);
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.zoo.mutation;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.zoo.PatchCompiler;
 import dev.seaworthy.zoo.PatchedBuild;
 import dev.seaworthy.zoo.ZooPatchException;
 import java.io.IOException;
@@ -47,7 +48,10 @@ public record MutantBuild(List<Mutant> mutants, Path folder) implements AutoClos
         for (String path : mutants.stream().map(Mutant::path).distinct().toList()) {
             changed.put(path, withSwitches(path, Files.readString(home.resolve(path)), mutants));
         }
-        SortedMap<String, byte[]> classes = PatchedBuild.compile("a mutant", changed, home);
+        SortedMap<String, byte[]> classes;
+        try (PatchCompiler compiler = new PatchCompiler(home)) {
+            classes = compiler.compile("a mutant", changed);
+        }
         MutantBuild build = new MutantBuild(mutants, Files.createTempDirectory("seaworthy-mutants"));
         PatchedBuild.write(classes, build.classes());
         return build;

@@ -1,0 +1,140 @@
+package dev.seaworthy.cli.zoo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.seaworthy.cli.Shell;
+import dev.seaworthy.cli.common.CommandContext;
+import dev.seaworthy.sim.Violation;
+import dev.seaworthy.sim.campaign.RaftSimulator;
+import dev.seaworthy.zoo.Reproducer;
+import dev.seaworthy.zoo.ZooCorpus;
+import dev.seaworthy.zoo.ZooFolder;
+import dev.seaworthy.zoo.ZooPatch;
+import dev.seaworthy.zoo.ZooReplay;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Replaying and recording, in a checkout that has the engine's sources and one patch. */
+@Tag("e2e")
+class ZooReplayTest {
+    private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
+    private static final String BUG = "vote-not-persisted";
+
+    @TempDir
+    private Path checkout;
+
+    @Test
+    void recordedBugIsReplayedUnlessASearchIsRequested() throws IOException {
+        copy(BUG);
+
+        String out = zoo().expect(0).out();
+        JsonNode searched = zoo("--seeds", "50", "--json").expect(0).json().at("/bugs/0");
+
+        assertTrue(out.contains(BUG + "  violates PersistBeforeSend") && out.contains("1 of 1 bug replayed."), out);
+        assertFalse(searched.get("replayed").asBoolean());
+        assertTrue(searched.get("seeds").asLong() > 0, searched::toString);
+    }
+
+    @Test
+    void bugWithoutAScenarioIsSearchedForAndNothingIsWritten() throws IOException {
+        Path file = copy(BUG);
+        Files.delete(file);
+
+        assertTrue(zoo().expect(0).out().contains("1 of 1 bug found."));
+        assertFalse(Files.exists(file));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BUG, "leader-never-quiet"})
+    void staleRecordingFailsUntilItIsRecordedAgain(String bug) throws IOException {
+        Path file = copy(bug);
+        Files.writeString(file, Files.readString(file).replaceFirst("\"culprit\": ?\"", "$0other "));
+
+        String out = zoo().expect(1).out();
+        assertTrue(out.contains("; expected ") && out.contains("zoo --record --only " + bug), out);
+
+        zoo("--record").expect(0);
+        assertTrue(zoo().expect(0).out().contains("1 of 1 bug replayed."));
+    }
+
+    @Test
+    void recordingDoesNotAcceptAnotherProperty() throws IOException {
+        Path file = copy(BUG);
+        String ofAnotherOracle = Files.readString(file).replace("PersistBeforeSend", "Quota");
+        Files.writeString(file, ofAnotherOracle);
+
+        zoo("--record", "--seeds", "3").expect(1);
+
+        assertEquals(ofAnotherOracle, Files.readString(file));
+    }
+
+    @Test
+    void scenarioThatPassesWithThePatchIsReported() throws IOException {
+        copy(BUG);
+        PatchFiles.write(
+                checkout.resolve(ZooFolder.PATCHES),
+                "001-" + BUG + ".patch",
+                HOME,
+                "engine/src/main/java/dev/seaworthy/engine/core/Quorum.java",
+                "voters / 2 + 1",
+                "1 + voters / 2");
+
+        JsonNode bug = zoo("--json").expect(1).json().at("/bugs/0");
+
+        assertFalse(bug.get("found").asBoolean());
+        assertTrue(bug.get("problem").asText().startsWith("passes with the patch"), bug::toString);
+    }
+
+    @Test
+    void scenarioThatAlsoFailsWithoutThePatchReproducesNothing() {
+        Violation violation = new Violation("Liveness", "stuck", 0);
+        Reproducer reproducer = new Reproducer.OfGroupSeed(1, violation.signature());
+
+        assertTrue(new ZooReplay(patch(BUG), reproducer, violation, null, 0).isReproduced());
+        assertFalse(new ZooReplay(patch(BUG), reproducer, violation, violation, 0).isReproduced());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BUG, "leader-never-quiet"})
+    void malformedRecordingIsBadInput(String bug) throws IOException {
+        Path file = Files.writeString(copy(bug), "{}");
+
+        String error = zoo().expect(2).err();
+
+        assertTrue(error.contains(file.toString()) && error.contains("--record"), error);
+    }
+
+    /** Copies a patch and its reproducer into the checkout, and returns the file of the reproducer. */
+    private Path copy(String bug) throws IOException {
+        ZooPatch patch = patch(bug);
+        Files.createSymbolicLink(checkout.resolve("engine"), HOME.resolve("engine"));
+        Files.createDirectories(checkout.resolve(ZooFolder.PATCHES));
+        Files.createDirectories(ZooCorpus.of(checkout).folder());
+        Files.copy(patch.file(), checkout.resolve(HOME.relativize(patch.file())));
+        return Files.copy(
+                ZooCorpus.of(HOME).fileOf(patch), ZooCorpus.of(checkout).fileOf(patch));
+    }
+
+    private static ZooPatch patch(String bug) {
+        return ZooOption.select(HOME.resolve(ZooFolder.PATCHES), List.of(bug)).get(0);
+    }
+
+    private Shell.Outcome zoo(String... options) {
+        CommandContext context =
+                new CommandContext(RaftSimulator::new, () -> 0, () -> 0, 1, Optional.of(checkout), false, false);
+        return Shell.run(
+                context, Stream.concat(Stream.of("zoo"), Stream.of(options)).toArray(String[]::new));
+    }
+}
