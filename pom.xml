@@ -84,6 +84,10 @@
         <!-- Tests end before the JVM's second compiler has paid for itself. Profiles with long runs leave this empty. -->
         <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
 
+        <!-- JVMs per module. Each has to warm up, so only modules that the rest of the build waits for take more. -->
+        <test.forks.fast>1</test.forks.fast>
+        <test.forks>${test.forks.fast}</test.forks>
+
         <!-- The JUnit tags that run, and those that do not. See the profile e2e. -->
         <test.groups/>
         <test.excludedGroups>e2e</test.excludedGroups>
@@ -349,14 +353,17 @@
                     <version>3.6.1</version>
                     <configuration>
                         <enableAssertions>true</enableAssertions>
-                        <!-- LevelDB comes through JNI, which newer JDKs announce on stderr unless told. -->
+                        <!-- LevelDB comes through JNI, which newer JDKs announce on stderr unless told. Huge pages,
+                             which only Linux has, save a fifth of a simulation's time in a virtual machine. -->
                         <argLine>-Dfile.encoding=UTF-8 -Xshare:auto --enable-native-access=ALL-UNNAMED
-                            -XX:+UseSerialGC -Dseaworthy.fork=${surefire.forkNumber} ${test.compiler}</argLine>
+                            -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
+                            -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -Dseaworthy.fork=${surefire.forkNumber}
+                            ${test.compiler}</argLine>
                         <groups>${test.groups}</groups>
                         <excludedGroups>${test.excludedGroups}</excludedGroups>
                         <trimStackTrace>false</trimStackTrace>
-                        <!-- Test classes share no file and no port, and half of them wait for processes and sockets. -->
-                        <forkCount>1C</forkCount>
+                        <!-- Test classes share no file and no port. -->
+                        <forkCount>${test.forks}</forkCount>
                         <systemPropertyVariables>
                             <seaworthy.home>${maven.multiModuleProjectDirectory}</seaworthy.home>
                             <!-- Lincheck warns of every field of a lambda. Its failures are exceptions. -->
@@ -567,6 +574,8 @@
         <profile>
             <id>e2e</id>
             <properties>
+                <!-- Many of these tests wait for processes and sockets. -->
+                <test.forks>1.5C</test.forks>
                 <test.groups>e2e</test.groups>
                 <test.excludedGroups/>
             </properties>
@@ -581,6 +590,7 @@
                 </property>
             </activation>
             <properties>
+                <test.forks>1C</test.forks>
                 <test.groups/>
                 <test.excludedGroups/>
             </properties>

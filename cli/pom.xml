@@ -13,6 +13,7 @@
 
     <properties>
         <module.name>dev.seaworthy.cli</module.name>
+        <test.forks.fast>1C</test.forks.fast>
         <!-- A command line speaks on the console. -->
         <rules.console.skip>true</rules.console.skip>
     </properties>

@@ -13,6 +13,7 @@
 
     <properties>
         <module.name>dev.seaworthy.sim</module.name>
+        <test.forks.fast>1C</test.forks.fast>
         <rules.determinism.skip>false</rules.determinism.skip>
     </properties>
 

@@ -14,6 +14,7 @@
 
     <properties>
         <module.name>dev.seaworthy.service</module.name>
+        <test.forks.fast>1C</test.forks.fast>
     </properties>
 
     <dependencies>

@@ -42,7 +42,7 @@
                 <configuration>
                     <!-- A size that is believed has to show as memory that is not there. -->
                     <argLine>-Dfile.encoding=UTF-8 -XX:+EnableDynamicAgentLoading
-                        --enable-native-access=ALL-UNNAMED ${fuzz.heap}</argLine>
+                        --enable-native-access=ALL-UNNAMED ${fuzz.heap} ${test.compiler}</argLine>
                 </configuration>
             </plugin>
         </plugins>
@@ -52,6 +52,10 @@
         <!-- -Pfuzz: looks for new inputs, two minutes for each target, each in a JVM of its own. -->
         <profile>
             <id>fuzz</id>
+            <properties>
+                <test.compiler/>
+                <test.forks.fast>1C</test.forks.fast>
+            </properties>
             <build>
                 <plugins>
                     <plugin>

@@ -108,15 +108,17 @@ public final class Main implements Runnable {
         return commandLine(context, new String[0]);
     }
 
-    /** If the arguments name an operator's command, builds only that one: all of them take half a second. */
-    private static CommandLine commandLine(CommandContext context, String[] arguments) {
+    /** Builds only the operator's command that the arguments name, or only the tools: all take half a second. */
+    static CommandLine commandLine(CommandContext context, String[] arguments) {
         CommandLine main = new CommandLine(new Main());
         boolean named = arguments.length > 0 && OperatorCommands.NAMES.contains(arguments[0]);
         if (!named) {
             ToolCommands.addTo(main, context, Main.class);
         }
-        for (String name : named ? List.of(arguments[0]) : OperatorCommands.NAMES) {
-            main.addSubcommand(OperatorCommands.create(name, context));
+        if (arguments.length == 0 || !main.getSubcommands().containsKey(arguments[0])) {
+            for (String name : named ? List.of(arguments[0]) : OperatorCommands.NAMES) {
+                main.addSubcommand(OperatorCommands.create(name, context));
+            }
         }
         addHelp(main);
         main.setColorScheme(CommandLine.Help.defaultColorScheme(context.colours() ? Ansi.ON : Ansi.OFF));

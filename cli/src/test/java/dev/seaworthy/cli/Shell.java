@@ -47,8 +47,8 @@ public final class Shell {
     /** Prepares a command in a new JVM, for tests of signals and the environment. */
     public static ProcessBuilder process(String... arguments) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command =
-                new ArrayList<>(List.of(java, "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        List<String> command = new ArrayList<>(List.of(
+                java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command);
     }
@@ -67,7 +67,7 @@ public final class Shell {
     public static Outcome run(CommandContext surroundings, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = Main.commandLine(surroundings)
+        int code = Main.commandLine(surroundings, arguments)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);
@@ -78,7 +78,7 @@ public final class Shell {
     public static Outcome runOnTerminal(String... arguments) {
         StringWriter both = new StringWriter();
         PrintWriter writer = new PrintWriter(both, true);
-        int code = Main.commandLine(surroundings(new RaftSimulator(), () -> 0))
+        int code = Main.commandLine(surroundings(new RaftSimulator(), () -> 0), arguments)
                 .setOut(writer)
                 .setErr(writer)
                 .execute(arguments);
@@ -91,7 +91,9 @@ public final class Shell {
      * @throws CommandLine.ParameterException if they mean nothing
      */
     public static ParseResult parse(String... arguments) {
-        return commandLine().setDefaultValueProvider(null).parseArgs(arguments);
+        return Main.commandLine(surroundings(new RaftSimulator(), () -> 0), arguments)
+                .setDefaultValueProvider(null)
+                .parseArgs(arguments);
     }
 
     /** The command with all its subcommands. */

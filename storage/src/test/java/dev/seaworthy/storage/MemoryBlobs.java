@@ -3,7 +3,7 @@ package dev.seaworthy.storage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
@@ -42,7 +42,7 @@ final class MemoryBlobs implements BlobMedium {
     }
 
     /** Restores the power. Of everything that no sync has covered, {@code random} decides what is left. */
-    void restart(Random random) {
+    void restart(SplittableRandom random) {
         stepsLeft = Integer.MAX_VALUE;
         open = null;
         TreeMap<String, Integer> kept = new TreeMap<>();

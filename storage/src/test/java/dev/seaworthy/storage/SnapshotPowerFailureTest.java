@@ -10,7 +10,7 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -26,7 +26,7 @@ class SnapshotPowerFailureTest {
 
     @Property(tries = 2000)
     void snapshotIsAtomicAndPermanentOnceDurable(@ForAll long seed) throws IOException {
-        Random random = new Random(seed);
+        SplittableRandom random = new SplittableRandom(seed);
         for (int life = 0; life < 5; life++) {
             SnapshotArchive archive = new SnapshotArchive(disk.open());
             assertHolds(archive);
@@ -44,7 +44,7 @@ class SnapshotPowerFailureTest {
         }
     }
 
-    private void step(SnapshotArchive archive, Random random) {
+    private void step(SnapshotArchive archive, SplittableRandom random) {
         int choice = random.nextInt(4);
         if (choice == 0 && !durable.isEmpty()) {
             long index = durable.firstKey();

@@ -32,7 +32,8 @@ record Installation(Path home, boolean offline) {
         String[] session = System.getProperty("seaworthy.maven.session").split(";");
         boolean offline = Boolean.parseBoolean(session[0]);
 
-        Path repository = root.resolve("cli/target/user-projects");
+        // Not that of UserProjectsTest, which another JVM may be filling.
+        Path repository = root.resolve("cli/target/tutorial-projects");
         UserRepository.fill(root, repository, PomPart.version(root));
         script(
                 Files.createDirectory(home.resolve("bin")).resolve("mvn"),

@@ -16,6 +16,8 @@ import java.util.List;
 /** A certificate authority for loopback nodes, based on the JDK's keytool. */
 final class Certificates {
     private static final String PASSWORD = "change it";
+    /** With PKCS12, keytool spends most of its time on deriving keys from the password. */
+    private static final String STORE_TYPE = "JKS";
 
     private final Path directory;
     private final Path store;
@@ -60,7 +62,7 @@ final class Certificates {
     }
 
     private KeyStore keys() throws IOException, GeneralSecurityException {
-        KeyStore keys = KeyStore.getInstance("PKCS12");
+        KeyStore keys = KeyStore.getInstance(STORE_TYPE);
         try (InputStream in = Files.newInputStream(store)) {
             keys.load(in, PASSWORD.toCharArray());
         }
@@ -77,10 +79,14 @@ final class Certificates {
     private void keytool(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+        command.add("-J-XX:TieredStopAtLevel=1");
         command.addAll(Arrays.asList(arguments));
         command.addAll(List.of(
-                "-keystore", store.toString(), "-storetype", "PKCS12", "-storepass", PASSWORD, "-validity", "2"));
+                "-keystore", store.toString(), "-storetype", STORE_TYPE, "-storepass", PASSWORD, "-validity", "2"));
+        command.addAll(List.of("-keypass", PASSWORD));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        // A prompt must not wait for an answer.
+        process.getOutputStream().close();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
             throw new IllegalStateException("keytool: " + said);
