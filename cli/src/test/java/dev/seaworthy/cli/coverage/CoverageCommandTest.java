@@ -15,14 +15,15 @@ import org.junit.jupiter.api.Test;
 
 @Tag("e2e")
 class CoverageCommandTest {
-    /** In per cent, what the seeds reach, rounded down. Raise them when the simulator reaches more. */
+    /** In per cent, less than a point below what the seeds reach. Raise them when the simulator reaches more. */
     private static final Map<String, Double> FLOORS =
-            Map.of("engine", 82.0, "kv", 90.0, "server", 94.0, "retry", 92.0, "storage", 41.8);
+            Map.of("engine", 86.2, "kv", 90.5, "server", 94.5, "retry", 93.5, "storage", 47.5);
 
     @Test
     void coverageOfTheDefaultSeedsDoesNotFall() {
         JsonNode modules =
                 Shell.run("sim", "coverage", "--json").expect(0).json().get("modules");
+        System.out.println("branch coverage: " + modules);
         List<String> fallen = FLOORS.keySet().stream()
                 .filter(name -> percent(modules.get(name)) < FLOORS.get(name))
                 .map(name -> name + " is at " + percent(modules.get(name)) + " %, below " + FLOORS.get(name))
