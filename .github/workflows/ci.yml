@@ -1,0 +1,52 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+    tags: ['*']
+  pull_request:
+  workflow_dispatch:
+    inputs:
+      all:
+        description: Run all tests on both JDKs, as for a release
+        type: boolean
+        default: false
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    container:
+      image: debian:12
+      # Tests mount small file systems to fill them, and wait for killed processes to be reaped.
+      options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined --shm-size 1g
+    env:
+      LANG: C.UTF-8
+    steps:
+      - name: Install Git
+        run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          # The last one is the default.
+          java-version: |
+            25
+            17
+      - name: Check
+        run: SEAWORTHY_JDK25="$JAVA_HOME_25_X64" .ci/run ${{ (inputs.all || github.ref_type == 'tag') && '--all' || '' }}
+      - name: Keep the test reports
+        if: failure()
+        uses: actions/upload-artifact@v5
+        with:
+          name: test-reports
+          path: '**/target/surefire-reports'
