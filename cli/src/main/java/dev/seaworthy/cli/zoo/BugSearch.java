@@ -60,9 +60,8 @@ final class BugSearch {
         ZooPatch patch = build.patch();
         Optional<Reproducer> previous =
                 options.keepsProperty() ? options.output().read(patch) : Optional.empty();
-        ZooSearch search = previous.map(
-                        old -> inPortfolio.expecting(old.expect().property()))
-                .orElse(inPortfolio);
+        ZooSearch search =
+                previous.map(old -> inPortfolio.expecting(old.expect())).orElse(inPortfolio);
         // The multi-group simulation has no other portfolios, and no scenarios to shrink.
         ZooRow row = patch.needsGroups()
                 ? new ZooRow(search.huntInGroups(build, options.from()), null, null, null)

@@ -70,6 +70,14 @@ class ZooReplayTest {
     }
 
     @Test
+    void recordingRunsPastTheCauseOfTheExpectedHarm() throws IOException {
+        Path file = copy("read-without-quorum");
+        Files.writeString(file, Files.readString(file).replace("\"culprit\": \"", "\"culprit\": \"other "));
+
+        assertTrue(zoo("--record", "--seeds", "60").expect(0).out().contains("1 of 1 bug found."));
+    }
+
+    @Test
     void recordingDoesNotAcceptAnotherProperty() throws IOException {
         Path file = copy(BUG);
         String ofAnotherOracle = Files.readString(file).replace("PersistBeforeSend", "Quota");

@@ -5,6 +5,7 @@ import dev.seaworthy.sim.campaign.GroupRunner;
 import dev.seaworthy.sim.campaign.RunWatchdog;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.group.GroupSimulator;
+import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.Scenario;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -54,10 +55,17 @@ public final class ZooSearch {
         this.seedsMax = seedsMax;
     }
 
-    /** The same search, but it skips the seeds that violate another property than this one. */
-    public ZooSearch expecting(String property) {
+    /**
+     * The same search, but it skips the seeds that violate another property than that of this failure. The scenarios
+     * expect it, because a run would otherwise end at the cause of the harm.
+     */
+    public ZooSearch expecting(FailureSignature failure) {
         return new ZooSearch(
-                ofSeed, good, seedsMax, limit, violation -> violation.property().equals(property));
+                nth -> ofSeed.apply(nth).expecting(failure),
+                good,
+                seedsMax,
+                limit,
+                violation -> violation.property().equals(failure.property()));
     }
 
     /**
