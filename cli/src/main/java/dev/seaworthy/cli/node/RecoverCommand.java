@@ -58,6 +58,9 @@ public final class RecoverCommand implements Callable<Integer> {
     /** What has to be typed. */
     public static final String CONFIRMATION = "the others are permanently lost";
 
+    /** What releases before 0.3.0 asked for, and runbooks still contain. */
+    private static final String EARLIER_CONFIRMATION = "the others are gone for good";
+
     private static final String BEFORE = "-before-recovery";
 
     @Spec
@@ -124,7 +127,7 @@ public final class RecoverCommand implements Callable<Integer> {
             StoreIdentity before = DataDirectory.identityOf(isUnderWay ? replacement.made() : data);
             HostPort peer = own(file, "listen-peer", "peers", before.member());
             HostPort client = own(file, "listen-client", "clients", before.member());
-            if (!forceNewCluster || !CONFIRMATION.equals(confirmation)) {
+            if (!forceNewCluster || !(CONFIRMATION.equals(confirmation) || EARLIER_CONFIRMATION.equals(confirmation))) {
                 warn(spec.commandLine().getErr(), before, data);
                 return ExitCode.BAD_INPUT;
             }
