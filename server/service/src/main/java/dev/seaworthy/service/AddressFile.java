@@ -1,13 +1,12 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.storage.Directories;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -60,10 +59,8 @@ final class AddressFile {
         new TreeMap<>(addresses)
                 .forEach((node, address) ->
                         text.append(node).append('=').append(address).append('\n'));
-        Path draft = file.resolveSibling(NAME + ".draft");
         try {
-            Files.writeString(draft, text);
-            move(draft);
+            Directories.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
             written = Map.copyOf(addresses);
             lastLoggedFailure = "";
         } catch (IOException | RuntimeException | Error e) {
@@ -71,14 +68,6 @@ final class AddressFile {
                 lastLoggedFailure = e.toString();
                 LOG.warn("{} could not be written: {}", file, e.getMessage());
             }
-        }
-    }
-
-    private void move(Path draft) throws IOException {
-        try {
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        } catch (AtomicMoveNotSupportedException e) {
-            Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 }

@@ -102,12 +102,17 @@ final class ServerThreads {
         return files;
     }
 
-    /** Shuts all threads down without waiting for their end. */
+    /** Shuts all threads down. Waits only for a file that is being written, which the next start may write, too. */
     void shutdown() {
         files.shutdown();
         queries.shutdown();
         watchers.shutdown();
         passwords.shutdown();
         Future<?> unused = clients.shutdownGracefully(0, END_SECONDS, TimeUnit.SECONDS);
+        try {
+            boolean unusedEnded = files.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
