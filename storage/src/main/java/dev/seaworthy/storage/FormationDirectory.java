@@ -159,6 +159,7 @@ public final class FormationDirectory implements AutoCloseable {
     /** Leaves the directory empty. Only for a state without a promise. */
     public void discard() {
         try {
+            deleteMovedFiles(path.resolve(FOLDER).resolve("data"));
             deleteState(path);
             Files.deleteIfExists(path.resolve(DirectoryLock.FILE));
         } catch (IOException e) {
