@@ -65,7 +65,9 @@ public final class ReloadedTls<T> {
     private String lastWarning = "";
 
     private volatile T latest;
-    private volatile Instant expiry;
+
+    /** Null if the files have no certificate. */
+    private volatile X509Certificate inUse;
 
     private ReloadedTls(TlsFiles files, Maker<T> maker) throws IOException {
         this.files = files;
@@ -80,17 +82,35 @@ public final class ReloadedTls<T> {
             return made;
         }
         X509Certificate certificate = parts.chain().get(0);
+        if (!isValid(certificate)) {
+            LOG.warn("{}: it will be rejected", describeInvalid(certificate));
+        }
+        inUse = certificate;
+        return made;
+    }
+
+    /**
+     * The files are read again and again, so a certificate that was installed early comes into use when it is valid.
+     */
+    private void requireNoLossOfValidity(TlsParts parts) throws IOException {
+        if (inUse != null && isValid(inUse) && !isValid(parts.chain().get(0))) {
+            throw new IOException(describeInvalid(parts.chain().get(0)));
+        }
+    }
+
+    private static boolean isValid(X509Certificate certificate) {
         try {
             certificate.checkValidity();
+            return true;
         } catch (CertificateException e) {
-            LOG.warn(
-                    "the certificate in {} is valid from {} until {}, and not now: it will be rejected",
-                    files.certificate(),
-                    certificate.getNotBefore().toInstant(),
-                    certificate.getNotAfter().toInstant());
+            return false;
         }
-        expiry = certificate.getNotAfter().toInstant();
-        return made;
+    }
+
+    private String describeInvalid(X509Certificate certificate) {
+        return "the certificate in " + files.certificate() + " is valid from "
+                + certificate.getNotBefore().toInstant() + " until "
+                + certificate.getNotAfter().toInstant() + ", and not now";
     }
 
     /**
@@ -117,7 +137,7 @@ public final class ReloadedTls<T> {
 
     /** When the certificate in the latest valid files expires; null if there is none. */
     public Instant expiry() {
-        return expiry;
+        return inUse == null ? null : inUse.getNotAfter().toInstant();
     }
 
     /** Reads the files again. To be called periodically, always by the same thread. */
@@ -136,6 +156,7 @@ public final class ReloadedTls<T> {
             if (!now.equals(content)) {
                 TlsParts parts = now.parts(files);
                 check.of(parts);
+                requireNoLossOfValidity(parts);
                 latest = make(parts);
                 content = now;
                 LOG.info("the certificates have changed and are in use for new connections");
