@@ -26,7 +26,6 @@ import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.CheckpointArchive;
 import dev.seaworthy.service.backup.Standby;
-import dev.seaworthy.storage.Directories;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,7 +35,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -80,7 +78,7 @@ public final class SnapshotCommand implements Runnable {
             @Mixin GroupOption group,
             @Mixin ClientOptions options) {
         group.reject("a group cannot be backed up to a file; 'snapshot take' compacts its log");
-        return create(
+        return AtomicFileCreator.create(
                 file,
                 part -> options.run(client -> {
                     long acknowledged = currentRevision(client);
@@ -222,13 +220,14 @@ public final class SnapshotCommand implements Runnable {
             @Parameters(paramLabel = "NEW-FILE", description = "The file to create. It must not exist yet.") Path to,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
         try {
-            if (Files.exists(partOf(to)) && Files.isSameFile(from, partOf(to))) {
-                throw new BadInputException(to + " is first written as " + partOf(to) + ": choose another name for it");
+            if (Files.exists(AtomicFileCreator.partOf(to)) && Files.isSameFile(from, AtomicFileCreator.partOf(to))) {
+                throw new BadInputException(
+                        to + " is first written as " + AtomicFileCreator.partOf(to) + ": choose another name for it");
             }
         } catch (IOException e) {
             return failed(e);
         }
-        return create(to, part -> {
+        return AtomicFileCreator.create(to, part -> {
             try {
                 Backup.convert(from, part);
                 warnIfUnchecked(from, false);
@@ -237,33 +236,6 @@ public final class SnapshotCommand implements Runnable {
             }
             return verify(part, to, false, json);
         });
-    }
-
-    /**
-     * Creates a file whole or not at all.
-     *
-     * @param writing writes and verifies it under another name, and returns the exit code
-     */
-    private static int create(Path file, ToIntFunction<Path> writing) {
-        if (Files.exists(file)) {
-            throw new BadInputException(file + " exists already");
-        }
-        Path part = partOf(file);
-        try {
-            int code = writing.applyAsInt(part);
-            if (code == ExitCode.CLEAN) {
-                Directories.rename(part, file);
-            }
-            return code;
-        } catch (IOException e) {
-            throw new BadInputException("cannot rename " + part + ": " + e.getMessage(), e);
-        } finally {
-            boolean unused = part.toFile().delete();
-        }
-    }
-
-    private static Path partOf(Path file) {
-        return file.resolveSibling(file.getFileName() + ".part");
     }
 
     /** A file that cannot be opened may well be valid. */

@@ -154,6 +154,11 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
         return Files.size(file) % BLOCK_BYTES == CHECKSUM_BYTES;
     }
 
+    /** Whether a file ends with the checksum of its content. Reads all of it, in constant memory. */
+    public static boolean checksumMatches(Path file) throws IOException {
+        return BackupFile.checksumMatches(file);
+    }
+
     /** The head of a backup and the totals of its state. */
     public record Summary(Backup backup, StateSummary state) {}
 

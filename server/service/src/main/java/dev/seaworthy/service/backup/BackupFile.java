@@ -47,11 +47,15 @@ final class BackupFile {
 
     /** @throws IOException if the file cannot be read, or does not end with the checksum of its content */
     static void verifyChecksum(Path file) throws IOException {
+        if (!checksumMatches(file)) {
+            throw new IOException(file + " is damaged: its checksum is wrong");
+        }
+    }
+
+    static boolean checksumMatches(Path file) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             byte[] expected = checksum(file, in, Files.size(file) - CHECKSUM_BYTES);
-            if (!Arrays.equals(expected, in.readNBytes(CHECKSUM_BYTES))) {
-                throw new IOException(file + " is damaged: its checksum is wrong");
-            }
+            return Arrays.equals(expected, in.readNBytes(CHECKSUM_BYTES));
         }
     }
 

@@ -1,0 +1,69 @@
+package dev.seaworthy.cli.client;
+
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.storage.Directories;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.ToIntFunction;
+
+/** Creates a file whole or not at all, also if several commands try it at once. Stateless. */
+final class AtomicFileCreator {
+    private AtomicFileCreator() {}
+
+    /** @param writing writes and verifies the file under another name, and returns the exit code */
+    static int create(Path file, ToIntFunction<Path> writing) {
+        requireAbsent(file);
+        // A file of its own: closing any descriptor of a file releases the process's locks on it.
+        Path lock = file.resolveSibling(file.getFileName() + ".part.lock");
+        try (FileOutputStream open = new FileOutputStream(lock.toFile(), true)) {
+            if (!tryLock(open.getChannel()) || Files.notExists(lock)) {
+                throw new BadInputException(
+                        "another command is writing " + file + ": wait for it, or choose another name");
+            }
+            try {
+                return writeAndRename(file, writing);
+            } finally {
+                boolean unusedPart = partOf(file).toFile().delete();
+                boolean unusedLock = lock.toFile().delete();
+            }
+        } catch (IOException e) {
+            throw new BadInputException("cannot write " + e.getMessage(), e);
+        }
+    }
+
+    /** The name of a file while it is written. It is always the same, so that killed commands leave only one. */
+    static Path partOf(Path file) {
+        return file.resolveSibling(file.getFileName() + ".part");
+    }
+
+    private static int writeAndRename(Path file, ToIntFunction<Path> writing) throws IOException {
+        int code = writing.applyAsInt(partOf(file));
+        if (code == ExitCode.CLEAN) {
+            requireAbsent(file);
+            Directories.rename(partOf(file), file);
+        }
+        return code;
+    }
+
+    private static boolean tryLock(FileChannel channel) {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException heldHere) {
+            return false;
+        } catch (IOException unsupported) {
+            // Some network file systems have no locks, and backups must work on them.
+            return true;
+        }
+    }
+
+    private static void requireAbsent(Path file) {
+        if (Files.exists(file)) {
+            throw new BadInputException(file + " exists already");
+        }
+    }
+}
