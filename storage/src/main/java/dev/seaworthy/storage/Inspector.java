@@ -23,7 +23,7 @@ public final class Inspector {
     private Inspector() {}
 
     /**
-     * Inspects everything except the contents of snapshots.
+     * Inspects everything except the contents of snapshots and of compacted entries.
      *
      * @throws DirectoryInUseException if a node uses it
      * @throws StoreException if it is not a data directory, or cannot be read
@@ -32,7 +32,7 @@ public final class Inspector {
         return inspectDirectory(directory, false);
     }
 
-    /** Like {@link #inspect}, but also reads and verifies every byte of every snapshot. */
+    /** Like {@link #inspect}, but also reads and verifies every byte of every snapshot and of the log's store. */
     public static Inspection verify(Path directory) {
         return inspectDirectory(directory, true);
     }
@@ -46,7 +46,7 @@ public final class Inspector {
             copy = TempDirectories.create(FreeSpaceGuard.forCopy(copiedBytes(kind.in(directory)), OPTIONS), directory);
             copy(directory, copy, kind);
             return new Found(directory, identity, snapshots(directory, contents))
-                    .inspectCopy(new LogFolder(copy, kind, true, OPTIONS, SEGMENTS));
+                    .inspectCopy(new LogFolder(copy, kind, true, OPTIONS, SEGMENTS), contents);
         } catch (IOException e) {
             throw new StoreException("the data directory " + directory + " could not be copied to be looked at", e);
         } finally {
@@ -138,17 +138,20 @@ public final class Inspector {
             this.snapshots = snapshots;
         }
 
-        private Inspection inspectCopy(LogFolder copy) {
+        private Inspection inspectCopy(LogFolder copy, boolean contents) {
             Verdict verdict;
             try (SlotStore slots = FileSlotStore.open(copy.data())) {
-                verdict = verifyLog(copy, slots);
+                verdict = verifyLog(copy, slots, contents);
             } catch (AmnesiaException e) {
                 verdict = e.verdict();
+            } catch (DamagedStoreException e) {
+                verdict = new Verdict.Amnesia(
+                        "the log's folder " + e.reason() + "; the node halts when it reads that part");
             }
             return new Inspection(identity, verdict, hardState, log, batches, acknowledged, snapshots);
         }
 
-        private Verdict verifyLog(LogFolder copy, SlotStore slots) {
+        private Verdict verifyLog(LogFolder copy, SlotStore slots, boolean contents) {
             hardState = HardStateCopies.read(slots).state();
             DurabilityMarks marks = DurabilityMarks.read(slots, MarkSync.LATER);
             acknowledged = marks.newest() == null ? 0 : marks.newest().sequence();
@@ -169,6 +172,11 @@ public final class Inspector {
                                 header.firstIndex(),
                                 header.last().entry()))
                         .toList();
+                if (contents) {
+                    // A running node reads compacted entries, too: when it deletes them, and when LevelDB merges
+                    // tables.
+                    store.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, (key, value) -> {});
+                }
                 return withSnapshot(DurableLogStore.worse(scan.damage(), files.verdict()));
             }
         }

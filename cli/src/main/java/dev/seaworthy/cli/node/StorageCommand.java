@@ -52,7 +52,7 @@ public final class StorageCommand implements Runnable {
     @Command(
             name = "verify",
             mixinStandardHelpOptions = true,
-            description = "The same, but also read and verify every byte of every snapshot.")
+            description = "The same, but also read and verify every byte of every snapshot, and the compacted entries.")
     int verify(
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
