@@ -130,6 +130,11 @@ public final class JobQueue implements DurableStateMachine {
     }
 
     @Override
+    public void verifyCheckpoint(Path directory) throws SQLException {
+        Sqlite.checkIntegrity(directory.resolve(FILE));
+    }
+
+    @Override
     public void close() throws SQLException {
         try (writer) {
             reader.close();

@@ -1,6 +1,7 @@
 package com.example;
 
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -46,6 +47,19 @@ final class Sqlite implements AutoCloseable {
         int code = connection.getDatabase().backup("main", target.toString(), null);
         if (code != 0) {
             throw new SQLException("the copy to " + target + " has failed with SQLite's code " + code);
+        }
+    }
+
+    /** Reads every page of a file that is not in use, without changing it or creating others beside it. */
+    static void checkIntegrity(Path file) throws SQLException {
+        SQLiteConfig config = new SQLiteConfig();
+        config.setReadOnly(true);
+        try (Connection copy = config.createConnection("jdbc:sqlite:" + file.toUri() + "?immutable=1");
+                PreparedStatement check = copy.prepareStatement("PRAGMA integrity_check(1)");
+                ResultSet result = check.executeQuery()) {
+            if (!result.next() || !result.getString(1).equals("ok")) {
+                throw new SQLException(file + " is damaged: " + result.getString(1));
+            }
         }
     }
 

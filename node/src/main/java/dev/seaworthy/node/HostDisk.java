@@ -10,6 +10,7 @@ import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.storage.group.GroupStorage;
 import dev.seaworthy.storage.group.HostWorkers;
 import dev.seaworthy.storage.group.SharedLog;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -40,7 +41,9 @@ final class HostDisk implements HostWorkers {
             HostDirectory.claim(wanted.directory, wanted.runtime);
             log = SharedLog.open(
                     directory.store(), directory.slots(), wanted.member, directory.verdict(), MarkSync.LATER);
-            storage = new GroupStorage(log, directory.blobs(), this, directory.space()::getAsLong, limits);
+            SpaceBudget budget = new SpaceBudget(directory.space()::getAsLong, limits);
+            wanted.budgetListener.accept(budget);
+            storage = new GroupStorage(log, directory.blobs(), this, budget, limits);
         } catch (RuntimeException | Error e) {
             directory.close();
             throw e;

@@ -12,6 +12,7 @@ import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.thread.ReplicaInbox;
 import dev.seaworthy.storage.thread.ReplicaStorage;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageStatistics;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
@@ -47,7 +48,9 @@ final class NodeDisk implements AutoCloseable {
         }
         LOG.info("node {}: opened {}, {}", wanted.member.nodeId(), wanted.directory, describe(directory.verdict()));
         restored = directory.log().restored();
-        storage = new ReplicaStorage(directory, inbox, wanted.storage, wanted.syncs);
+        SpaceBudget budget = new SpaceBudget(directory::leftBytes, wanted.storage);
+        wanted.budgetListener.accept(budget);
+        storage = new ReplicaStorage(directory, inbox, wanted.storage, wanted.syncs, budget);
     }
 
     private static String describe(Verdict verdict) {

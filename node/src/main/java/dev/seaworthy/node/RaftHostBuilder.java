@@ -9,6 +9,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.node.transport.TransportOptions;
 import dev.seaworthy.node.transport.TransportSecurity;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
@@ -25,6 +27,7 @@ import java.util.function.LongFunction;
  */
 public final class RaftHostBuilder {
     Path directory;
+    Consumer<SpaceBudget> budgetListener = budget -> {};
     long clusterId;
     Member member;
     Function<Executor, GroupApplication.Factory> applications;
@@ -87,6 +90,15 @@ public final class RaftHostBuilder {
     public RaftHostBuilder applications(Function<Executor, GroupApplication.Factory> factory) {
         runtime = "GroupServer";
         applications = Objects.requireNonNull(factory, "factory");
+        return this;
+    }
+
+    /**
+     * Passes the disk's budget to another writer before the applications are made. Internal: not part of the supported
+     * API.
+     */
+    public RaftHostBuilder shareSpaceBudget(Consumer<SpaceBudget> writer) {
+        budgetListener = Objects.requireNonNull(writer, "writer");
         return this;
     }
 

@@ -14,6 +14,7 @@ import dev.seaworthy.node.transport.TransportOptions;
 import dev.seaworthy.node.transport.TransportSecurity;
 import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.LogStoreProvider;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import dev.seaworthy.storage.thread.SyncObserver;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /**
@@ -68,6 +70,7 @@ public final class RaftNodeBuilder {
     Executor callbacks;
     ServiceChannel service;
     DirectoryLock directoryLock;
+    Consumer<SpaceBudget> budgetListener = budget -> {};
     Executor announcer = Runnable::run;
     NodeListener listener = NodeListener.NONE;
     ReplicaObserver observer = ReplicaObserver.NONE;
@@ -330,6 +333,14 @@ public final class RaftNodeBuilder {
     /** Shares the directory's lock with a caller that holds it already. Internal: not part of the supported API. */
     public RaftNodeBuilder directoryLock(DirectoryLock lock) {
         directoryLock = Objects.requireNonNull(lock, "lock");
+        return this;
+    }
+
+    /**
+     * Passes the disk's budget to another writer before the replica starts. Internal: not part of the supported API.
+     */
+    public RaftNodeBuilder shareSpaceBudget(Consumer<SpaceBudget> writer) {
+        budgetListener = Objects.requireNonNull(writer, "writer");
         return this;
     }
 

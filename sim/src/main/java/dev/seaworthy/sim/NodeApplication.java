@@ -24,6 +24,8 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.storage.thread.SpaceBudget;
+import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,9 +34,6 @@ import java.util.TreeMap;
  * The application on one machine, in memory or on disk, with the extensions that a server gives it. Not thread safe.
  */
 final class NodeApplication implements NodeHost {
-
-    /** For so many quorum timeouts, a leader does not repeat a checkpoint that has failed. */
-    static final int CHECKPOINT_RETRY_TIMEOUTS = 8;
 
     /** The last key of a draw, where a job has its lane. */
     private static final int BACKUP = -1;
@@ -197,11 +196,25 @@ final class NodeApplication implements NodeHost {
     public boolean failsCheckpoint() {
         boolean fails = node.storage().blobs().lacksDescriptors();
         if (fails) {
-            world.calm()
-                    .busyUntil(world.now()
-                            + CHECKPOINT_RETRY_TIMEOUTS * node.core().quorumTimeoutNanos());
+            onCheckpointPostponed();
         }
         return fails;
+    }
+
+    @Override
+    public void onCheckpointPostponed() {
+        world.calm()
+                .busyUntil(world.now() + CHECKPOINT_RETRY_TIMEOUTS * node.core().quorumTimeoutNanos());
+    }
+
+    @Override
+    public SpaceBudget spaceBudget() {
+        return new SpaceBudget(node.storage()::usableBytes, StorageLimits.DEFAULT);
+    }
+
+    @Override
+    public boolean isOutOfSpace() {
+        return node.storage().usableBytes() == 0;
     }
 
     @Override

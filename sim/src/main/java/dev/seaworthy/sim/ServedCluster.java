@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.server.ServerUsage;
+import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Violated;
@@ -61,7 +62,7 @@ final class ServedCluster implements Environment {
     public void checkpointFailed(int node) {
         long timeoutNanos = world.node(node).core().quorumTimeoutNanos();
         world.calm().faultBegins();
-        world.calm().busyUntil(now() + NodeApplication.CHECKPOINT_RETRY_TIMEOUTS * timeoutNanos);
+        world.calm().busyUntil(now() + NodeHost.CHECKPOINT_RETRY_TIMEOUTS * timeoutNanos);
         world.calm().faultEnds();
     }
 

@@ -79,13 +79,14 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
         };
     }
 
-    /** Segments need less free space than LevelDB, so an interrupted migration may have taken what it needs to open. */
+    /** An interrupted migration or transfer may have taken the space that LevelDB needs to open. */
     private LevelDbLogFiles openLevelDb(SlotStore slots) {
         try {
             return LevelDbLogFiles.open(path(), slots, levelDb);
         } catch (DiskFullException full) {
             try {
                 Directories.delete(LogStoreKind.SEGMENTS.in(data));
+                StateFolders.deleteCheckpoints(data);
             } catch (IOException left) {
                 full.addSuppressed(left);
                 throw full;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Fills the incoming directory with the files of one manifest. Each block is first looked for there and in the member's
@@ -34,6 +35,7 @@ final class BlockFetch {
     private int inFlight;
 
     private boolean cancelled;
+    private boolean outOfSpace;
 
     BlockFetch(ExtensionHost host, DurablePorts ports, JobLane transfers, Member source, Manifest manifest) {
         this.host = host;
@@ -46,10 +48,18 @@ final class BlockFetch {
     void start() {
         ports.observer().onFetching(manifest);
         inFlight++;
-        transfers.run(
-                "receiving a checkpoint",
-                () -> ports.files().allocate(ports.files().incoming(), manifest.items()),
-                this::onStepDone);
+        write(
+                () -> {
+                    ports.files().allocate(ports.files().incoming(), manifest.items());
+                    ports.files().reserveIncoming(manifest.bytes());
+                    return manifest;
+                },
+                reserved -> {
+                    if (cancelled) {
+                        ports.files().release(ports.files().incoming());
+                    }
+                    onStepDone();
+                });
     }
 
     Manifest manifest() {
@@ -60,9 +70,15 @@ final class BlockFetch {
         return inFlight == 0;
     }
 
+    /** Whether the fetch cannot be completed, because the files do not fit on the disk. */
+    boolean isOutOfSpace() {
+        return outOfSpace;
+    }
+
     /** Submits no more jobs. Those that were submitted precede the jobs of any later fetch. */
     void cancel() {
         cancelled = true;
+        ports.files().release(ports.files().incoming());
     }
 
     private void onStepDone() {
@@ -134,8 +150,7 @@ final class BlockFetch {
     }
 
     private void store(Block block, byte[] hash, byte[] content, Local local) {
-        transfers.call(
-                "receiving a checkpoint",
+        write(
                 () -> {
                     boolean sound = Arrays.equals(hash, Block.hash(content));
                     if (sound) {
@@ -151,5 +166,16 @@ final class BlockFetch {
                         requested.put(block, local);
                     }
                 });
+    }
+
+    /** Submits a job that ends the fetch if it lacks space. Any other failure halts the replica. */
+    private <T> void write(JobLane.Job<T> job, Consumer<T> onResult) {
+        transfers.attempt("receiving a checkpoint", job, onResult, cause -> {
+            if (cause instanceof NoSpaceException) {
+                outOfSpace = true;
+            } else {
+                transfers.halt("receiving a checkpoint", cause);
+            }
+        });
     }
 }

@@ -38,6 +38,9 @@ final class CheckpointReceiver {
     private long tickNanos = Long.MAX_VALUE;
     private int ticksWithoutReply;
 
+    /** After a checkpoint that was damaged or too large, none is fetched before this time. */
+    private long retryNanos = Long.MIN_VALUE;
+
     CheckpointReceiver(ExtensionHost host, DurablePorts ports, DatabaseScheduler scheduler, JobLane transfers) {
         this.host = host;
         this.ports = ports;
@@ -74,7 +77,7 @@ final class CheckpointReceiver {
         }
         if (manifest.lastCommand() <= scheduler.lastCommand()) {
             finishWithoutCheckpoint();
-        } else {
+        } else if (host.now() >= retryNanos) {
             ticksWithoutReply = 0;
             fetch = new BlockFetch(host, ports, transfers, source, manifest);
             fetch.start();
@@ -88,9 +91,15 @@ final class CheckpointReceiver {
     }
 
     void afterRun() {
+        if (fetch != null && fetch.isOutOfSpace()) {
+            fetch.cancel();
+            fetch = null;
+            backOff();
+            deleteIncoming();
+        }
         if (phase == Phase.FETCHING && fetch != null && fetch.isComplete()) {
             phase = Phase.FINISHING;
-            scheduler.install(fetch.manifest(), () -> end(true));
+            scheduler.install(fetch.manifest(), this::onInstallEnded);
         } else if (phase == Phase.FETCHING
                 && (host.core().term() != term || host.core().commitIndex() >= wantedIndex)) {
             host.probe(DurableProbe.FETCH_ABANDONED);
@@ -121,11 +130,26 @@ final class CheckpointReceiver {
     /** Frees the space of an abandoned fetch, which a member that follows the log again will not resume. */
     void deleteLeftovers() {
         if (phase == Phase.IDLE) {
-            transfers.run(
-                    "deleting an incomplete checkpoint",
-                    () -> ports.files().delete(ports.files().incoming()),
-                    () -> {});
+            deleteIncoming();
         }
+    }
+
+    private void deleteIncoming() {
+        transfers.run(
+                "deleting an incomplete checkpoint",
+                () -> ports.files().delete(ports.files().incoming()),
+                () -> {});
+    }
+
+    private void onInstallEnded(boolean installed) {
+        if (!installed) {
+            backOff();
+        }
+        end(installed);
+    }
+
+    private void backOff() {
+        retryNanos = host.now() + BACKOFF_TICKS_MAX * host.limits().electionTimeoutMinNanos();
     }
 
     private void finishWithoutCheckpoint() {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The member's one open database, which an installation replaces. All methods may block. */
 final class DatabaseHandle {
@@ -64,15 +65,41 @@ final class DatabaseHandle {
         database = Database.open(ports.factory().open(directory), applicationLimits, limits);
     }
 
-    /** Replaces the database by the incoming checkpoint. Opens that first, so that a bad one destroys nothing. */
-    void install(Manifest manifest) throws Exception {
+    /**
+     * Replaces the database by the incoming checkpoint. Verifies and opens that first, so that a bad one destroys
+     * nothing.
+     *
+     * @return why the checkpoint is unusable; {@link #discardIncoming} must then follow
+     */
+    Optional<Exception> install(Manifest manifest) throws Exception {
+        try {
+            database.machine().verifyCheckpoint(ports.files().incoming());
+        } catch (Exception damaged) {
+            return Optional.of(damaged);
+        }
         close();
-        open(ports.files().incoming());
-        requireStateOf(manifest);
+        try {
+            open(ports.files().incoming());
+            requireStateOf(manifest);
+        } catch (Exception unusable) {
+            return Optional.of(unusable);
+        }
         close();
         ports.files().install();
         open(ports.files().current());
         requireStateOf(manifest);
+        return Optional.empty();
+    }
+
+    /** Deletes an unusable checkpoint, and returns to this member's own state, which ends with this command. */
+    void discardIncoming(long lastCommand) throws Exception {
+        close();
+        ports.files().delete(ports.files().incoming());
+        open(ports.files().current());
+        if (database.lastCommand() != lastCommand) {
+            throw new IllegalStateException(
+                    "it was closed after entry " + lastCommand + ", but opens at entry " + database.lastCommand());
+        }
     }
 
     private void requireStateOf(Manifest manifest) {
@@ -85,10 +112,10 @@ final class DatabaseHandle {
         }
     }
 
-    DurableStateMachine.CheckpointWriter beginCheckpoint(Path directory) throws Exception {
+    DurableStateMachine.CheckpointWriter beginCheckpoint(Path directory, boolean forBackup) throws Exception {
         if (!database.machine().checkpointsLinkFiles()) {
             // A copy that fills the disk would fail, and could halt this member by failing a commit.
-            ports.files().requireSpaceForCopy();
+            ports.files().reserveCopy(directory, forBackup);
         }
         BegunCheckpoint begun = new BegunCheckpoint(database.machine().checkpoint(directory));
         checkpoints.removeIf(earlier -> earlier.called);

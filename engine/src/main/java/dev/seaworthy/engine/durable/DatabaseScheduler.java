@@ -96,28 +96,38 @@ final class DatabaseScheduler {
                 cause -> {});
     }
 
-    /** Makes the database durable up to the incoming checkpoint, and then runs {@code then}. */
-    void install(Manifest manifest, Runnable then) {
+    /** Makes the database durable up to the incoming checkpoint, and reports whether that was usable. */
+    void install(Manifest manifest, Consumer<Boolean> then) {
         installing = true;
         if (queries.isRunning() || checkpoints.isRunning()) {
             host.probe(DurableProbe.INSTALL_WAITS_FOR_READERS);
         }
-        Runnable resume = () -> {
+        Consumer<Boolean> resume = installed -> {
             installing = false;
-            then.run();
+            then.accept(installed);
         };
         waitingInstall = () -> {
             if (lastCommand() >= manifest.lastCommand()) {
-                sync(resume);
+                sync(() -> resume.accept(true));
                 return;
             }
-            writes.run("installing a checkpoint", () -> database.install(manifest), () -> {
+            writes.call("installing a checkpoint", () -> database.install(manifest), objection -> {
+                if (objection.isPresent()) {
+                    reject(objection.get(), () -> resume.accept(false));
+                    return;
+                }
                 batches.refresh();
                 host.abandonProposals();
                 ports.observer().onInstalled(manifest);
-                resume.run();
+                resume.accept(true);
             });
         };
+    }
+
+    private void reject(Exception objection, Runnable then) {
+        long lastCommand = lastCommand();
+        ports.observer().onFailure("installing a checkpoint", objection, false);
+        writes.run("discarding a checkpoint", () -> database.discardIncoming(lastCommand), then);
     }
 
     /** Starts the queries, the installation or the checkpoints whose turn has come. */
@@ -129,10 +139,10 @@ final class DatabaseScheduler {
             install.run();
         }
         while (!wantedForMembers.isEmpty() && isBetweenBatches()) {
-            beginCheckpoint(wantedForMembers.remove());
+            beginCheckpoint(wantedForMembers.remove(), /* forBackup= */ false);
         }
         while (!wantedCheckpoints.isEmpty() && isLevelWithReplica()) {
-            beginCheckpoint(wantedCheckpoints.remove());
+            beginCheckpoint(wantedCheckpoints.remove(), /* forBackup= */ true);
         }
     }
 
@@ -146,12 +156,17 @@ final class DatabaseScheduler {
                 && lastCommand() <= host.replica().appliedIndex();
     }
 
-    private void beginCheckpoint(CheckpointListener listener) {
+    private void beginCheckpoint(CheckpointListener listener, boolean forBackup) {
         long id = ++lastCheckpointId;
         long lastCommand = lastCommand();
         long coveredIndex = Math.max(lastCommand, host.replica().appliedIndex());
         Path directory = ports.files().checkpoint(id);
         Consumer<Throwable> onFailure = cause -> {
+            ports.files().release(directory);
+            if (cause instanceof DamagedCheckpointException && !forBackup) {
+                // The receiver can catch up only from another leader.
+                checkpoints.halt("verifying a checkpoint", cause);
+            }
             deleteCheckpoint(id);
             listener.onFailure(cause);
         };
@@ -159,6 +174,8 @@ final class DatabaseScheduler {
                 "writing a checkpoint",
                 () -> {
                     writer.write();
+                    ports.files().release(directory);
+                    verify(directory);
                     return new Manifest(
                             id, lastCommand, coveredIndex, ports.files().list(directory));
                 },
@@ -172,9 +189,17 @@ final class DatabaseScheduler {
                 "beginning a checkpoint",
                 () -> {
                     ports.files().allocate(directory, List.of());
-                    return database.beginCheckpoint(directory);
+                    return database.beginCheckpoint(directory, forBackup);
                 },
                 write,
                 onFailure);
+    }
+
+    private void verify(Path checkpoint) throws DamagedCheckpointException {
+        try {
+            database.get().machine().verifyCheckpoint(checkpoint);
+        } catch (Exception e) {
+            throw new DamagedCheckpointException(e);
+        }
     }
 }

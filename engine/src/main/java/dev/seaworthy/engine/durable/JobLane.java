@@ -31,11 +31,14 @@ final class JobLane {
 
     /** Submits a job whose failure halts the replica. No later job of this lane starts then. */
     <T> void call(String action, Job<T> job, Consumer<T> onResult) {
-        submit(job, onResult, cause -> {
-            failed = true;
-            ports.observer().onFailure(action, cause, true);
-            host.replica().stateMachineFailed("the durable state machine failed while " + action + ": " + cause);
-        });
+        submit(job, onResult, cause -> halt(action, cause));
+    }
+
+    /** Halts the replica. No later job of this lane starts. */
+    void halt(String action, Throwable cause) {
+        failed = true;
+        ports.observer().onFailure(action, cause, true);
+        host.replica().stateMachineFailed("the durable state machine failed while " + action + ": " + cause);
     }
 
     /** The same without a result. */

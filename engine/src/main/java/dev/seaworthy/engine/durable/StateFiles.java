@@ -21,8 +21,14 @@ public interface StateFiles {
     /** Everything below a directory, in order of names. */
     List<Manifest.Item> list(Path directory) throws IOException;
 
-    /** Throws an exception that names the remedy if the disk lacks the space for a copy of the database. */
-    void requireSpaceForCopy() throws IOException;
+    /** Reserves the space for a copy of the database in a directory. That of a backup may make the disk full. */
+    void reserveCopy(Path directory, boolean forBackup) throws NoSpaceException;
+
+    /** Reserves the space for so many bytes in the incoming directory, including those that it has. */
+    void reserveIncoming(long bytes) throws NoSpaceException;
+
+    /** Ends the reservation for a directory, if there is one. Does not block. */
+    void release(Path directory);
 
     /** Leaves exactly these items in a directory, which it creates. Files are created empty, or cut to their size. */
     void allocate(Path directory, List<Manifest.Item> items) throws IOException;
@@ -30,7 +36,7 @@ public interface StateFiles {
     /** Reads part of a file. Returns fewer bytes if the file is shorter, and none if it does not exist. */
     byte[] read(Path file, long offset, int bytes) throws IOException;
 
-    /** Overwrites part of a file. */
+    /** Overwrites part of a file. Throws {@link NoSpaceException} if another program has taken its space. */
     void write(Path file, long offset, byte[] content) throws IOException;
 
     /** Replaces the current directory by the incoming one, atomically and durably. */

@@ -12,7 +12,8 @@ import java.nio.file.Path;
  *
  * <p>{@link #query} is called by several threads at once, also during a batch, and must see exactly the committed
  * transactions. All other methods are called one at a time, and not on the replica's thread, so they may block. If one
- * of them throws, except {@link #checkpoint}, the member halts without committing the batch.
+ * of them throws, except {@link #checkpoint}, the member halts without committing the batch. {@link #verifyCheckpoint}
+ * has its own rules.
  */
 public interface DurableStateMachine extends CommandHandler {
     /** Opens the database: when a member starts, and when it installs a checkpoint. */
@@ -66,6 +67,18 @@ public interface DurableStateMachine extends CommandHandler {
      *     files need no sync, and must not change afterwards
      */
     CheckpointWriter checkpoint(Path directory) throws Exception;
+
+    /**
+     * Reads a complete checkpoint with the database's integrity check, and throws if it is damaged. By default, checks
+     * nothing, so damage in one member's files can be copied to others. May run concurrently with batches, queries and
+     * other checkpoints.
+     *
+     * <p>Called before a checkpoint is sent, becomes a backup, or replaces this member's state. After an exception, a
+     * sender halts, a backup fails, and a receiver keeps its state and asks again.
+     *
+     * @param directory the checkpoint, which may be another member's; no file in it may be changed or added
+     */
+    default void verifyCheckpoint(Path directory) throws Exception {}
 
     /**
      * Whether checkpoints consist mostly of hard links, as RocksDB's do. Otherwise, which is the default, a checkpoint

@@ -30,6 +30,7 @@ import dev.seaworthy.service.ops.HostMetrics;
 import dev.seaworthy.service.ops.HostPages;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import io.grpc.Server;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
@@ -43,6 +44,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
@@ -125,10 +127,12 @@ public final class GroupServer implements AutoCloseable {
 
     private RaftHost startHost(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
         HostPort own = wanted.hosts.get(wanted.nodeId);
+        AtomicReference<SpaceBudget> space = new AtomicReference<>();
         RaftHostBuilder builder = RaftHost.builder()
                 .directory(wanted.directory)
                 .identity(identity.clusterId(), identity.member())
-                .applications(thread -> applications(wanted, thread))
+                .shareSpaceBudget(space::set)
+                .applications(thread -> applications(wanted, thread, space.get()))
                 .options(wanted.options)
                 .listen(wanted.bound(own))
                 .advertised(own.port() == 0 ? null : own)
@@ -143,10 +147,12 @@ public final class GroupServer implements AutoCloseable {
         return builder.start();
     }
 
-    private GroupApplication.Factory applications(GroupServerBuilder wanted, Executor thread) {
+    private GroupApplication.Factory applications(GroupServerBuilder wanted, Executor thread, SpaceBudget space) {
         if (wanted.durable != null) {
             return new DurableGroups(
-                    new DurableGroups.Host(wanted.nodeId, wanted.directory, thread, running, meters), wanted.durable);
+                    new DurableGroups.Host(wanted.nodeId, wanted.directory, thread, running, meters),
+                    space,
+                    wanted.durable);
         }
         LongFunction<? extends StateMachine> factory = wanted.inMemory;
         return (replica, tasks) -> {

@@ -204,7 +204,7 @@ public final class KvServer implements AutoCloseable {
                     member.meters(),
                     done -> core.calls().execute(done));
             ends.push(runtime::close);
-            builder.directoryLock(runtime.lock());
+            builder.directoryLock(runtime.lock()).shareSpaceBudget(runtime::useBudget);
             return runtime.application();
         }
         return machine instanceof UserMachine.InMemory inMemory ? inMemory.machine() : null;

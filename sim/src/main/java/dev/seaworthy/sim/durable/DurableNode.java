@@ -6,6 +6,7 @@ import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.DurableObserver;
 import dev.seaworthy.engine.durable.DurablePorts;
 import dev.seaworthy.engine.durable.Manifest;
+import dev.seaworthy.engine.durable.NoSpaceException;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.event.Sentence;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
 
 /**
  * The database of one machine through all its processes: runs its jobs in virtual time, and crashes it. Not thread
@@ -39,6 +41,10 @@ public final class DurableNode {
     private final ReferenceDatabase reference;
     private final Workspace workspace;
     private final StateDisk disk;
+
+    /** The checkpoints that the database has verified, and that have not been used yet. */
+    private final TreeSet<Path> verified = new TreeSet<>();
+
     private Opening opening = Opening.ON_EMPTY_DISK;
 
     /** The last command that the database has reported durable. */
@@ -89,6 +95,8 @@ public final class DurableNode {
      */
     public DurableApplication start(boolean previousCode) {
         factory = previousCode ? workspace.code().previous() : workspace.code().current();
+        verified.clear();
+        disk.files().useBudget(host.spaceBudget());
         Path latest = disk.files().latest();
         offlineFiles = Files.exists(latest) ? FileImage.read(latest) : FileImage.EMPTY;
         try {
@@ -179,7 +187,25 @@ public final class DurableNode {
 
     void onClosed(Path directory) {
         if (directory.equals(disk.files().incoming())) {
+            requireVerified(directory, " installs");
             disk.beginInstall();
+        }
+    }
+
+    void onVerified(Path checkpoint) {
+        verified.add(checkpoint);
+    }
+
+    private void requireVerified(Path checkpoint, String action) {
+        if (!verified.remove(checkpoint)) {
+            workspace
+                    .sink()
+                    .report(
+                            "Checkpoint",
+                            "NOT_VERIFIED",
+                            Sentence.node(host.id()),
+                            action,
+                            " a checkpoint that it has not verified");
         }
     }
 
@@ -266,6 +292,7 @@ public final class DurableNode {
 
         @Override
         public void onCheckpoint(Manifest manifest) {
+            requireVerified(disk.files().checkpoint(manifest.id()), " offers");
             host.trace("completes a checkpoint of index " + manifest.lastCommand());
         }
 
@@ -289,7 +316,9 @@ public final class DurableNode {
             if (fatal && database() != null) {
                 instance.explainFailure(database().lastCommand(), cause);
             }
-            if (!(cause instanceof InjectedFailure)) {
+            if (cause instanceof NoSpaceException && !fatal) {
+                host.onCheckpointPostponed();
+            } else if (!(cause instanceof InjectedFailure)) {
                 workspace.reportFailure(cause, "on ", Sentence.node(host.id()), " while ", action);
             }
         }

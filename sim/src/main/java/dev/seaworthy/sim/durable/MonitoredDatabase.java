@@ -190,6 +190,9 @@ final class MonitoredDatabase extends RecordedDatabase {
         if (node.host().failsCheckpoint()) {
             throw new InjectedFailure();
         }
+        if (node.host().isOutOfSpace() && !checkpointsLinkFiles()) {
+            sink.report("Checkpoint", "WRITTEN_WITHOUT_SPACE", name, " copies its database on a full disk");
+        }
         long pinnedIndex = index;
         CheckpointWriter writer = super.checkpoint(target);
         if (writer == null) {
@@ -200,6 +203,12 @@ final class MonitoredDatabase extends RecordedDatabase {
             openWriters.remove(target).write();
             checkpoints.onComplete(target, pinnedIndex);
         };
+    }
+
+    @Override
+    public void verifyCheckpoint(Path checkpoint) throws Exception {
+        super.verifyCheckpoint(checkpoint);
+        node.onVerified(checkpoint);
     }
 
     @Override

@@ -2,9 +2,13 @@ package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.storage.thread.SpaceBudget;
 
 /** What a simulated machine provides for its database. */
 public interface NodeHost {
+    /** For so many quorum timeouts, a checkpoint that has failed is not repeated. */
+    int CHECKPOINT_RETRY_TIMEOUTS = 8;
+
     /** The number of the node. */
     int id();
 
@@ -19,6 +23,15 @@ public interface NodeHost {
 
     /** Whether a fault fails the checkpoint that begins now. */
     boolean failsCheckpoint();
+
+    /** The budget of disk space for the process that starts. */
+    SpaceBudget spaceBudget();
+
+    /** Whether a fault has left no space at all. */
+    boolean isOutOfSpace();
+
+    /** A checkpoint has failed through a fault, and will be repeated after a pause. */
+    void onCheckpointPostponed();
 
     /** Draws whether a backup begins now, with a probability in parts per million. The index keys the draw. */
     boolean startsBackup(int ppm, long index);

@@ -44,6 +44,11 @@ class RecordedDatabase extends CallRecorder implements DurableStateMachine {
     }
 
     @Override
+    public void verifyCheckpoint(Path directory) throws Exception {
+        machine.verifyCheckpoint(directory);
+    }
+
+    @Override
     public boolean checkpointsLinkFiles() {
         return machine.checkpointsLinkFiles();
     }

@@ -5,10 +5,12 @@ import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import java.util.function.Consumer;
 
 /** Connects the simulated database of one replica to the processes of its host. */
 final class DurableReplica implements NodeHost {
+    private final GroupWorld world;
     private final SimHost machine;
     private final GroupGhost group;
     private final DurableNode database;
@@ -18,7 +20,8 @@ final class DurableReplica implements NodeHost {
 
     private Consumer<Runnable> tasks;
 
-    DurableReplica(SimHost machine, GroupGhost group) {
+    DurableReplica(GroupWorld world, SimHost machine, GroupGhost group) {
+        this.world = world;
         this.machine = machine;
         this.group = group;
         database = new DurableNode(this, group.durable.reference);
@@ -73,6 +76,22 @@ final class DurableReplica implements NodeHost {
     @Override
     public boolean failsCheckpoint() {
         return false;
+    }
+
+    @Override
+    public void onCheckpointPostponed() {
+        world.disturbances.begin();
+        world.after(CHECKPOINT_RETRY_TIMEOUTS * world.timeoutNanos, world.disturbances::end);
+    }
+
+    @Override
+    public SpaceBudget spaceBudget() {
+        return machine.disk.budget;
+    }
+
+    @Override
+    public boolean isOutOfSpace() {
+        return machine.disk.usableBytes() == 0;
     }
 
     @Override

@@ -35,7 +35,7 @@ final class HostApplications implements GroupApplication.Factory {
         GroupGhost group = replica.group;
         if (group.durable != null) {
             return databases
-                    .computeIfAbsent(id, key -> new DurableReplica(machine, group))
+                    .computeIfAbsent(id, key -> new DurableReplica(world, machine, group))
                     .open(replica, tasks);
         }
         StateMachine own = world.subject.stateMachine();

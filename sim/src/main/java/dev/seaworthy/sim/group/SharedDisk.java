@@ -15,6 +15,7 @@ import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.group.GroupStorage;
 import dev.seaworthy.storage.group.HostWorkers;
 import dev.seaworthy.storage.group.SharedLog;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ final class SharedDisk {
     final SimDisk keys = SimDisk.withImmediateSyncs();
 
     final SimBlobs blobs = new SimBlobs();
+
+    /** That of the newest process. */
+    SpaceBudget budget;
 
     private final Map<ReplicaId, StoredReplica> replicas = new LinkedHashMap<>();
     private long usableBytes = Long.MAX_VALUE;
@@ -75,7 +79,8 @@ final class SharedDisk {
         blobStore = blobs.open();
         try {
             log = SharedLog.open(store, keys.slots(), member, store.verdict(), spec.markSync());
-            return new GroupStorage(log, blobStore, workers, () -> usableBytes, spec.storage());
+            budget = new SpaceBudget(() -> usableBytes, spec.storage());
+            return new GroupStorage(log, blobStore, workers, budget, spec.storage());
         } finally {
             completeSyncs();
             setUsableBytes(usableBytes);
@@ -84,6 +89,10 @@ final class SharedDisk {
 
     void completeSyncs() {
         blobs.syncThrough(blobs.operations());
+    }
+
+    long usableBytes() {
+        return usableBytes;
     }
 
     void setUsableBytes(long bytes) {

@@ -11,7 +11,7 @@ import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.BlobStore;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
-import dev.seaworthy.storage.thread.SpaceGauge;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,7 +59,7 @@ public final class GroupStorage implements HostStorage {
      * @throws AmnesiaException if the data of the host or of its catalog cannot be used
      * @throws StoreException if the stores cannot be read or written
      */
-    public GroupStorage(SharedLog log, BlobStore blobs, HostWorkers workers, SpaceGauge space, StorageLimits limits) {
+    public GroupStorage(SharedLog log, BlobStore blobs, HostWorkers workers, SpaceBudget space, StorageLimits limits) {
         this.blobs = blobs;
         TreeMap<String, List<String>> names = new TreeMap<>();
         for (String name : blobs.names()) {

@@ -34,6 +34,10 @@ final class PrefixedBlobs implements BlobStore {
         return new PrefixedBlobs(blobs, id, names, listener);
     }
 
+    ReplicaId owner() {
+        return id;
+    }
+
     static String prefixOf(ReplicaId id) {
         return Long.toString(id.groupId(), Character.MAX_RADIX) + "-"
                 + Long.toUnsignedString(id.member().diskId(), Character.MAX_RADIX) + "-";

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage.group;
 
+import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
@@ -39,6 +40,9 @@ final class ReplicaSnapshots implements SnapshotStore {
     private final Consumer<Consumer<Replica>> inbox;
     private final LongConsumer pendingBytes;
 
+    /** The catalog must be able to catch up on a full disk, to learn of the deletions that free it. */
+    private final boolean isCatalog;
+
     /** The first one is in progress. Each returns what to do on the host's thread, or null to be repeated later. */
     private final ArrayDeque<Supplier<Runnable>> transfers = new ArrayDeque<>(1);
 
@@ -53,6 +57,9 @@ final class ReplicaSnapshots implements SnapshotStore {
     /** The same for the snapshot that is being received, and has not been verified. */
     private Kept arriving;
 
+    /** Of the snapshot that began to arrive last; null if there is none, or it needs no reservation. */
+    private IncomingSpace incoming;
+
     /** @param pendingBytes gets each change in the size of the received chunks that wait for the disk */
     ReplicaSnapshots(
             SnapshotJobs jobs, PrefixedBlobs blobs, Consumer<Consumer<Replica>> inbox, LongConsumer pendingBytes) {
@@ -60,6 +67,7 @@ final class ReplicaSnapshots implements SnapshotStore {
         this.jobs = jobs;
         this.blobs = blobs;
         this.inbox = inbox;
+        isCatalog = blobs.owner().groupId() == GroupCatalog.GROUP_ID;
         archive = new SnapshotArchive(blobs);
         receiver = new SnapshotReceiver(archive, jobs.space, jobs.limits);
     }
@@ -173,10 +181,24 @@ final class ReplicaSnapshots implements SnapshotStore {
         arriving = isSmall ? new Kept(snapshot, content) : null;
         // The replica acknowledges a chunk at once. Only a busy disk keeps the leader from sending all of them.
         pendingBytes.accept(content.length);
+        if (offset == 0) {
+            releaseSpace();
+            incoming = isCatalog ? null : new IncomingSpace(jobs.space, snapshot);
+        }
+        IncomingSpace space = incoming;
         transfer(() -> {
+            if (space != null && !space.admits(offset + content.length)) {
+                return null;
+            }
             receiver.receive(snapshot, offset, content);
             return () -> pendingBytes.accept(-content.length);
         });
+    }
+
+    private void releaseSpace() {
+        if (incoming != null) {
+            incoming.release();
+        }
     }
 
     @Override
@@ -212,6 +234,9 @@ final class ReplicaSnapshots implements SnapshotStore {
 
     @Override
     public void drop(SnapshotMeta snapshot) {
+        if (incoming != null && incoming.isFor(snapshot)) {
+            releaseSpace();
+        }
         transfer(() -> {
             receiver.drop(snapshot);
             return () -> {};
@@ -221,6 +246,7 @@ final class ReplicaSnapshots implements SnapshotStore {
     /** The replica's log is gone: deletes its snapshots, once no job can add another. */
     void remove() {
         removed = true;
+        releaseSpace();
         saveCancelled = true;
         if (!saving) {
             deleteAll();

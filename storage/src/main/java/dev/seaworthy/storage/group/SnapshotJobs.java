@@ -1,6 +1,6 @@
 package dev.seaworthy.storage.group;
 
-import dev.seaworthy.storage.thread.SpaceGauge;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,14 +13,14 @@ final class SnapshotJobs {
         private Runnable completion;
     }
 
-    final SpaceGauge space;
+    final SpaceBudget space;
     final StorageLimits limits;
     private final HostWorkers workers;
     private List<Runnable> postponed = new ArrayList<>();
     private long retryNanos = Long.MAX_VALUE;
     private String failure;
 
-    SnapshotJobs(HostWorkers workers, SpaceGauge space, StorageLimits limits) {
+    SnapshotJobs(HostWorkers workers, SpaceBudget space, StorageLimits limits) {
         this.workers = workers;
         this.space = space;
         this.limits = limits;

@@ -1,8 +1,12 @@
 package dev.seaworthy.storage.state;
 
 import dev.seaworthy.engine.durable.Manifest;
+import dev.seaworthy.engine.durable.NoSpaceException;
 import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.StateFolders;
+import dev.seaworthy.storage.thread.SpaceBudget;
+import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -18,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +39,7 @@ import java.util.stream.Stream;
  */
 public final class StateDirectory implements StateFiles {
     /** The name of the folder in a data directory. */
-    public static final String NAME = "state";
+    public static final String NAME = StateFolders.ROOT;
 
     /** Makes the content of a file, or the names in a directory, durable. */
     @FunctionalInterface
@@ -44,6 +49,8 @@ public final class StateDirectory implements StateFiles {
 
     private final Path root;
     private final Syncer syncer;
+    private final Map<Path, SpaceBudget.Reservation> reservations = new ConcurrentHashMap<>();
+    private volatile SpaceBudget budget = SpaceBudget.unlimited();
 
     /** Uses a folder, which {@link #recover} creates if need be. */
     public StateDirectory(Path root) {
@@ -54,6 +61,18 @@ public final class StateDirectory implements StateFiles {
     public StateDirectory(Path root, Syncer syncer) {
         this.root = root.toAbsolutePath();
         this.syncer = syncer;
+    }
+
+    /** Returns the budget for the state machines of a data directory: that of its log, if they share a disk. */
+    public static SpaceBudget budgetOf(Path data, SpaceBudget ofLog) {
+        return StateFolders.onOtherDiskThanLog(data)
+                .map(folder -> new SpaceBudget(folder.toFile()::getUsableSpace, StorageLimits.DEFAULT.withSpace(0, 0)))
+                .orElse(ofLog);
+    }
+
+    /** Sets the budget for checkpoints, before the replica starts. Tools need none. */
+    public void useBudget(SpaceBudget shared) {
+        budget = shared;
     }
 
     @Override
@@ -67,8 +86,9 @@ public final class StateDirectory implements StateFiles {
         syncer.sync(root.getParent());
     }
 
-    /** Deletes this member's own checkpoints. None may be in use. */
+    /** Deletes this member's own checkpoints, and ends all reservations. No job may be running. */
     public void deleteCheckpoints() throws IOException {
+        reservations.keySet().forEach(this::release);
         delete(checkpoints());
     }
 
@@ -84,7 +104,7 @@ public final class StateDirectory implements StateFiles {
 
     @Override
     public Path incoming() {
-        return root.resolve("incoming");
+        return root.resolve(StateFolders.INCOMING);
     }
 
     @Override
@@ -93,7 +113,7 @@ public final class StateDirectory implements StateFiles {
     }
 
     private Path checkpoints() {
-        return root.resolve("checkpoints");
+        return root.resolve(StateFolders.CHECKPOINTS);
     }
 
     private Path installing() {
@@ -117,15 +137,40 @@ public final class StateDirectory implements StateFiles {
     }
 
     @Override
-    public void requireSpaceForCopy() throws IOException {
+    public void reserveCopy(Path directory, boolean forBackup) throws NoSpaceException {
         long bytes = bytesBelow(current().toFile());
         // The log and the database grow during the copy.
-        long needed = bytes + bytes / 8;
-        long usable = Files.getFileStore(root).getUsableSpace();
-        if (usable < needed) {
-            throw new IOException("a checkpoint needs " + (needed >> 20) + " MiB in " + root + ", but only "
-                    + (usable >> 20) + " MiB are free: enlarge the disk. If checkpoints consist of hard links,"
-                    + " override DurableStateMachine.checkpointsLinkFiles");
+        reserve(
+                directory,
+                bytes + bytes / 8,
+                forBackup ? budget.snapshotFloorBytes() : budget.transferFloorBytes(),
+                ". If checkpoints consist of hard links, override DurableStateMachine.checkpointsLinkFiles");
+    }
+
+    @Override
+    public void reserveIncoming(long bytes) throws NoSpaceException {
+        reserve(incoming(), bytes, budget.transferFloorBytes(), "");
+    }
+
+    private void reserve(Path directory, long bytes, long floorBytes, String advice) throws NoSpaceException {
+        release(directory);
+        reservations.put(
+                directory,
+                budget.tryReserve(bytes, () -> bytesBelow(directory.toFile()), floorBytes)
+                        .orElseThrow(() -> noSpace(bytes, floorBytes, advice)));
+    }
+
+    private NoSpaceException noSpace(long bytes, long floorBytes, String advice) {
+        long available = Math.max(0, budget.usableBytes() - floorBytes);
+        return new NoSpaceException("a checkpoint needs " + (bytes >> 20) + " MiB in " + root + ", but only "
+                + (available >> 20) + " MiB are free beyond the reserve: enlarge the disk" + advice);
+    }
+
+    @Override
+    public void release(Path directory) {
+        SpaceBudget.Reservation held = reservations.remove(directory);
+        if (held != null) {
+            held.release();
         }
     }
 
@@ -179,8 +224,13 @@ public final class StateDirectory implements StateFiles {
 
     @Override
     public void write(Path path, long offset, byte[] content) throws IOException {
+        if (budget.usableBytes() < budget.snapshotFloorBytes()) {
+            throw noSpace(content.length, budget.snapshotFloorBytes(), "");
+        }
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
             Channels.newOutputStream(file.position(offset)).write(content);
+        } catch (IOException e) {
+            throw budget.usableBytes() < content.length ? noSpace(content.length, 0, "") : e;
         }
     }
 

@@ -53,8 +53,17 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
      * @param syncs notified of every write that became durable
      */
     public ReplicaStorage(DataDirectory data, ReplicaInbox inbox, StorageLimits limits, SyncObserver syncs) {
+        this(data, inbox, limits, syncs, data::leftBytes);
+    }
+
+    /**
+     * The same for a disk with further writers, whose reservations {@code space} subtracts from
+     * {@link DataDirectory#leftBytes}.
+     */
+    public ReplicaStorage(
+            DataDirectory data, ReplicaInbox inbox, StorageLimits limits, SyncObserver syncs, SpaceGauge space) {
         this(
-                new Files(data.log(), data.snapshots(), data::close, data::leftBytes),
+                new Files(data.log(), data.snapshots(), data::close, space),
                 StorageCompletions.postingTo(inbox),
                 limits,
                 syncs);

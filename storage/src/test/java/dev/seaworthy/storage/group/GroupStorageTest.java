@@ -20,6 +20,7 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.group.HostWorkers.Lane;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ class GroupStorageTest {
             work.run();
             done.run();
         });
-        storage = new GroupStorage(log, files.blobs(), workers, () -> Long.MAX_VALUE, LIMITS);
+        storage = new GroupStorage(log, files.blobs(), workers, SpaceBudget.unlimited(), LIMITS);
     }
 
     @AfterEach

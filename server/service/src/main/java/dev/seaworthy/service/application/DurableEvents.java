@@ -2,6 +2,7 @@ package dev.seaworthy.service.application;
 
 import dev.seaworthy.engine.durable.DurableObserver;
 import dev.seaworthy.engine.durable.Manifest;
+import dev.seaworthy.engine.durable.NoSpaceException;
 import dev.seaworthy.node.transport.Complaints;
 import dev.seaworthy.service.ops.DurableMeters;
 import org.slf4j.Logger;
@@ -73,6 +74,8 @@ final class DurableEvents implements DurableObserver {
         String message = subject + ": the durable state machine failed while " + action;
         if (fatal) {
             LOG.error("{}. {}", message, onHalt, cause);
+        } else if (cause instanceof NoSpaceException) {
+            warnings.say(action, subject + ": " + cause.getMessage(), LOG::warn);
         } else {
             // Clients can make queries fail at any rate.
             warnings.say(action + cause.getClass().getName(), message, line -> LOG.warn(line, cause));

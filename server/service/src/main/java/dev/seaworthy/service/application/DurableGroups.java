@@ -16,6 +16,7 @@ import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.storage.state.StateDirectory;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -75,6 +76,7 @@ public final class DurableGroups implements GroupApplication.Factory {
 
     private final Host host;
     private final Path root;
+    private final SpaceBudget space;
     private final LongFunction<? extends DurableStateMachine.Factory> factories;
     private final DurableMeters meters;
     private final Map<StateWorkers.Lane, ExecutorService> lanes = new EnumMap<>(StateWorkers.Lane.class);
@@ -88,9 +90,10 @@ public final class DurableGroups implements GroupApplication.Factory {
     private CompletableFuture<Void> leftoversDeleted = CompletableFuture.completedFuture(null);
 
     /** @param factories gives the factory of the group with an id; called on the pool for files */
-    public DurableGroups(Host host, LongFunction<? extends DurableStateMachine.Factory> factories) {
+    public DurableGroups(Host host, SpaceBudget ofLog, LongFunction<? extends DurableStateMachine.Factory> factories) {
         this.host = host;
         this.factories = factories;
+        space = StateDirectory.budgetOf(host.data(), ofLog);
         root = host.data().resolve(StateDirectory.NAME);
         meters = new DurableMeters(host.meters());
         for (StateWorkers.Lane lane : StateWorkers.Lane.values()) {
@@ -149,6 +152,7 @@ public final class DurableGroups implements GroupApplication.Factory {
         } catch (IOException e) {
             throw new UncheckedIOException(root + " cannot be created", e);
         }
+        files.useBudget(space);
         StateWorkers workers = (lane, work, done) -> database.submit(lanes.get(lane), () -> {
             work.run();
             host.thread().execute(() -> database.onHostThread(done));

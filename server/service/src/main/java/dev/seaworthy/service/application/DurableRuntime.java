@@ -13,6 +13,7 @@ import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.storage.state.StateDirectory;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -36,6 +37,7 @@ public final class DurableRuntime implements AutoCloseable {
     private static final long CLOSE_SECONDS = 30;
 
     private final long nodeId;
+    private final Path data;
     private final Executor replica;
     private final Map<StateWorkers.Lane, ExecutorService> lanes = new EnumMap<>(StateWorkers.Lane.class);
     private final StateDirectory files;
@@ -53,6 +55,7 @@ public final class DurableRuntime implements AutoCloseable {
     public DurableRuntime(
             long nodeId, Path data, DurableStateMachine.Factory factory, Meters meters, Executor replica) {
         this.nodeId = nodeId;
+        this.data = data;
         this.replica = replica;
         files = new StateDirectory(data.resolve(StateDirectory.NAME));
         DurableEvents events = new DurableEvents(
@@ -98,6 +101,11 @@ public final class DurableRuntime implements AutoCloseable {
     /** The lock, for the node to share. */
     public DirectoryLock lock() {
         return lock;
+    }
+
+    /** Lets checkpoints reserve their space in the budget of the node's log. */
+    public void useBudget(SpaceBudget ofLog) {
+        files.useBudget(StateDirectory.budgetOf(data, ofLog));
     }
 
     /** Waits for the running jobs, closes the database and releases the lock. The replica must have stopped. */

@@ -124,8 +124,11 @@ final class GroupDatabase {
     private void closeNow() {
         try {
             if (opened.isDone() && !opened.isCompletedExceptionally()) {
-                opened.join().close();
-                files.deleteCheckpoints();
+                try {
+                    opened.join().close();
+                } finally {
+                    files.deleteCheckpoints();
+                }
             }
         } catch (Exception | Error e) {
             LOG.error("closing the durable state machine in {} has failed", directory, e);

@@ -1,0 +1,10 @@
+package dev.seaworthy.engine.durable;
+
+/** A member's own checkpoint has failed its verification. */
+final class DamagedCheckpointException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    DamagedCheckpointException(Exception cause) {
+        super("verifyCheckpoint has thrown " + cause + ". If the database is damaged, replace this replica", cause);
+    }
+}
