@@ -125,6 +125,27 @@ final class LogDevice {
         });
     }
 
+    /** Returns whether that has begun a write, and then runs {@code onDurable} unless the write fails. */
+    boolean freeSpace(Runnable onDurable) {
+        try {
+            if (!store.freeSpace()) {
+                return false;
+            }
+        } catch (DiskFullException e) {
+            return false;
+        } catch (StoreException e) {
+            storage.work().sync(0, () -> storage.errors().onError(FaultKind.WRITE_ERROR, e));
+            return true;
+        }
+        long written = storage.disk().written();
+        storage.work().sync(0, () -> {
+            storage.disk().syncThrough(written);
+            onDurable.run();
+            node.run();
+        });
+        return true;
+    }
+
     void report(DiskCondition condition) {
         world.emit(() -> new DiskEvent.ConditionChanged(node.id(), condition.name()));
         node.replica().diskCondition(condition);

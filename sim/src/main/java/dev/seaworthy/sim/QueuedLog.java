@@ -73,6 +73,7 @@ final class QueuedLog implements NodeLog {
             polling = true;
             storage.work().after(LogDevice.POLL_NANOS, () -> {
                 polling = false;
+                startNext();
                 reportAndRun();
             });
         }
@@ -86,6 +87,8 @@ final class QueuedLog implements NodeLog {
         } else if (task instanceof GroupCommitScheduler.Write write) {
             busy = true;
             write(write);
+        } else if (task instanceof GroupCommitScheduler.FreeSpace) {
+            busy = device.freeSpace(this::onTaskEnded);
         }
     }
 

@@ -213,6 +213,31 @@ public final class DurableLogStore implements AutoCloseable {
         lastIoSeq = batch.ioSeq();
     }
 
+    /**
+     * Takes one step towards freeing the space of compacted entries. They are usually deleted with later batches, which
+     * a full disk does not get: call this repeatedly while it is full. Throws as {@link #write} does.
+     *
+     * @return whether it has deleted entries
+     */
+    public boolean freeSpace() {
+        refuseUnlessUsable();
+        boolean deletes = writer.hasCompacted();
+        try {
+            if (deletes) {
+                marks.onAcknowledged(writer.deleteCompacted(), writer.headerHash());
+            } else {
+                store.reclaimSpace();
+            }
+            return deletes;
+        } catch (DiskFullException | ShortageException e) {
+            throw e;
+        } catch (RuntimeException | Error e) {
+            refusal = "compacted entries could not be deleted: close the store, look at the cause, and open it anew";
+            refusalCause = e;
+            throw e;
+        }
+    }
+
     /** Saves term and vote, which bind the replica and so must be durable before the rest of the batch. */
     private void takeRights(HardState next) {
         if (next != null) {

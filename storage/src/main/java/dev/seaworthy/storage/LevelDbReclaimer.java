@@ -41,6 +41,9 @@ final class LevelDbReclaimer {
     /** Null until the first request. */
     private Thread thread;
 
+    /** Whether pairs may have been deleted since the whole store was last compacted. */
+    private boolean hasDeletions = true;
+
     LevelDbReclaimer(DB db, LevelDbGuard guard, LevelDbOptions options) {
         this.db = db;
         this.guard = guard;
@@ -56,21 +59,41 @@ final class LevelDbReclaimer {
         int prefixBytes = key.length - KeyLayout.ENTRY_KEY_BYTES;
         Garbage garbage = new Garbage(
                 Arrays.copyOf(key, prefixBytes), KeyLayout.indexOf(Arrays.copyOfRange(key, prefixBytes, key.length)));
-        if ((thread == null || !thread.isAlive())
-                && tableBytes(garbage, 0, garbage.endIndex()) > GARBAGE_BUFFERS_MAX * bufferBytes) {
+        if (isIdle() && tableBytes(garbage, 0, garbage.endIndex()) > GARBAGE_BUFFERS_MAX * bufferBytes) {
             thread = DaemonThreads.daemon("storage-reclaim", () -> reclaim(garbage));
             thread.start();
+        }
+    }
+
+    void onDeleted() {
+        hasDeletions = true;
+    }
+
+    /** Begins to compact the whole store, unless that would free nothing or another compaction runs. */
+    void reclaimAll() {
+        if (hasDeletions && isIdle() && guard.beginManualCompaction()) {
+            hasDeletions = false;
+            thread = DaemonThreads.daemon("storage-reclaim", () -> compact(null, null));
+            thread.start();
+        }
+    }
+
+    private boolean isIdle() {
+        return thread == null || !thread.isAlive();
+    }
+
+    private void compact(byte[] first, byte[] last) {
+        try {
+            db.compactRange(first, last);
+        } finally {
+            guard.endManualCompaction();
         }
     }
 
     private void reclaim(Garbage garbage) {
         for (long from = 0; !closed && from < garbage.endIndex() && guard.beginManualCompaction(); ) {
             long to = sliceEnd(garbage, from);
-            try {
-                db.compactRange(garbage.keyOf(from), garbage.keyOf(to - 1));
-            } finally {
-                guard.endManualCompaction();
-            }
+            compact(garbage.keyOf(from), garbage.keyOf(to - 1));
             from = to;
         }
     }

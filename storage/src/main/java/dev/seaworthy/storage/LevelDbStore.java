@@ -325,6 +325,7 @@ public final class LevelDbStore implements OrderedStore {
             for (WriteBatch.Change change : batch.changes()) {
                 if (change.value() == null) {
                     changes.delete(change.key());
+                    reclaimer.onDeleted();
                 } else {
                     changes.put(change.key(), change.value());
                 }
@@ -365,6 +366,13 @@ public final class LevelDbStore implements OrderedStore {
     public void reclaimEntriesBefore(byte[] entryKey) {
         requireUsable();
         reclaimer.reclaimBefore(entryKey);
+    }
+
+    @Override
+    public void reclaimSpace() {
+        requireUsable();
+        space.require(0);
+        reclaimer.reclaimAll();
     }
 
     @Override

@@ -18,6 +18,9 @@ final class LogWriter {
     /** The minimum number of compacted entries that one batch deletes, as long as there are any. */
     static final int DELETES_PER_BATCH = 256;
 
+    /** The number of compacted entries that {@link #deleteCompacted} deletes. */
+    private static final int DELETES_WHEN_FULL = 16_384;
+
     private final OrderedStore store;
     private final StoredTerms terms;
     private BatchHeader header;
@@ -102,6 +105,20 @@ final class LogWriter {
      * @throws StoreException if it could not be written; the state of this object is then unchanged
      */
     BatchHeader write(StorageBatch batch) {
+        return write(batch, Math.max(DELETES_PER_BATCH, 2L * batch.entries().size()));
+    }
+
+    /** Whether compacted entries are still stored. */
+    boolean hasCompacted() {
+        return garbageFrom <= base.entry().index();
+    }
+
+    /** Writes a batch that only deletes compacted entries. */
+    BatchHeader deleteCompacted() {
+        return write(new StorageBatch(0, null, 0, null, List.of()), DELETES_WHEN_FULL);
+    }
+
+    private BatchHeader write(StorageBatch batch, long deletes) {
         long kept = BatchContract.keptAfterTruncation(batch, terms);
         WriteBatch changes = new WriteBatch();
         LogPosition newBase =
@@ -114,7 +131,7 @@ final class LogWriter {
             changes.put(KeyLayout.LOG_START, record);
         }
         List<LogEntry> entries = batch.entries();
-        long newGarbageFrom = deletePrefix(newBase.entry().index(), kept, entries.size(), changes);
+        long newGarbageFrom = deletePrefix(newBase.entry().index(), kept, deletes, changes);
         // Indexes that get a new entry need no delete: the put replaces the old one in the same atomic step.
         delete(end.entry().index() + entries.size() + 1, terms.lastIndex(), changes);
         for (int i = 0; i < entries.size(); i++) {
@@ -136,13 +153,13 @@ final class LogWriter {
     }
 
     /** Returns the first index of the compacted prefix that is yet to be deleted. */
-    private long deletePrefix(long newBase, long kept, int added, WriteBatch changes) {
+    private long deletePrefix(long newBase, long kept, long deletes, WriteBatch changes) {
         if (newBase > kept) {
             // A snapshot replaces the whole log, so no entry of the old log may remain.
             delete(garbageFrom, Math.min(newBase, terms.lastIndex()), changes);
             return newBase + 1;
         }
-        long to = Math.min(newBase, garbageFrom + Math.max(DELETES_PER_BATCH, 2L * added) - 1);
+        long to = Math.min(newBase, garbageFrom + deletes - 1);
         if (to < newBase) {
             to = Math.min(newBase, store.lastEntryStoredWith(to));
         }

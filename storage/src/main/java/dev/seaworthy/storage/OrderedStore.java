@@ -47,6 +47,14 @@ public interface OrderedStore extends AutoCloseable {
     default void reclaimEntriesBefore(byte[] entryKey) {}
 
     /**
+     * Frees the space of all deleted pairs, now or in the background, even at a high cost. Called several times a
+     * second while the disk is full. Changes no contents. By default, does nothing.
+     *
+     * @throws StoreException as {@link #write} does
+     */
+    default void reclaimSpace() {}
+
+    /**
      * The last log entry that shares its stored value with the one at this index. Deleting entries up to there is
      * cheaper than stopping before it. By default, the index itself.
      *

@@ -277,6 +277,11 @@ public final class PackedStore implements OrderedStore {
     }
 
     @Override
+    public void reclaimSpace() {
+        store.reclaimSpace();
+    }
+
+    @Override
     public StoreException failure() {
         return store.failure();
     }

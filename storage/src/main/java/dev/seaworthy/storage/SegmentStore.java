@@ -122,6 +122,15 @@ public final class SegmentStore implements OrderedStore {
     }
 
     @Override
+    public void reclaimSpace() {
+        requireUsable();
+        if (writer.hasUnrecordedSpares()) {
+            write(new WriteBatch(), true);
+        }
+        writer.deleteSpares();
+    }
+
+    @Override
     public byte[] get(byte[] key) {
         byte[][] found = new byte[1][];
         scan(key, Arrays.copyOf(key, key.length + 1), (same, value) -> found[0] = value);

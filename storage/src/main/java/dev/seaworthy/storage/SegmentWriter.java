@@ -99,6 +99,17 @@ final class SegmentWriter {
         append(records, SegmentBatch.bytesMax(records));
     }
 
+    /** Whether the next batch will record that further files are not needed. */
+    boolean hasUnrecordedSpares() {
+        return Math.min(segment, index.firstSegment()) > firstNeeded;
+    }
+
+    void deleteSpares() {
+        while (oldest < firstNeeded) {
+            files.delete(oldest++);
+        }
+    }
+
     private void ensureSpace(long neededBytes) {
         long usable = files.usableBytes();
         while (oldest < firstNeeded && (usable < neededBytes + PLENTY_BYTES || oldest <= lastDistrusted)) {

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Member;
 
 /** The state that the parts of a host share. */
@@ -42,7 +43,11 @@ final class HostContext {
     }
 
     boolean acceptsLeaders() {
-        return !draining && !ports.storage().isDegraded(now);
+        return !draining && disk() == DiskCondition.OK;
+    }
+
+    DiskCondition disk() {
+        return ports.storage().condition(now);
     }
 
     void probe(HostProbe probe) {

@@ -65,8 +65,11 @@ public interface HostStorage {
     /** When to call {@link #flush} at the latest; {@link Long#MAX_VALUE} for never. */
     long nextDeadlineNanos();
 
-    /** Whether the disk is full, or has not finished a write for a long time. */
-    boolean isDegraded(long nowNanos);
+    /** The condition of the disk for all replicas: {@code OK}, {@code STALLED} or {@code FULL}. */
+    DiskCondition condition(long nowNanos);
+
+    /** The free space beyond the store's reserve, as of the last check; {@link Long#MAX_VALUE} if unknown. */
+    long usableBytes();
 
     /** Why no replica can use the storage any longer; null if there is no reason. */
     String failure();

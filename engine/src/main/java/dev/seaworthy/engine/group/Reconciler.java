@@ -2,6 +2,7 @@ package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.DiskCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -21,6 +22,9 @@ final class Reconciler {
     private final GroupMover mover;
     private final GroupCatalog catalog;
     private final TreeSet<Long> changed;
+
+    /** The groups whose replicas are created when the disk has space again. */
+    private final TreeSet<Long> awaitingSpace = new TreeSet<>();
 
     /** The number of removals and deletions that are not durable yet, by group. */
     private final TreeMap<Long, Integer> removing = new TreeMap<>();
@@ -43,6 +47,10 @@ final class Reconciler {
     }
 
     void run() {
+        if (!awaitingSpace.isEmpty() && host.disk() != DiskCondition.FULL) {
+            changed.addAll(awaitingSpace);
+            awaitingSpace.clear();
+        }
         if (!changed.isEmpty() && !hasWork()) {
             host.probe(HostProbe.CATALOG_BEHIND_DISK);
         }
@@ -80,7 +88,10 @@ final class Reconciler {
         if (existing != null && (assigned == null || !assigned.member().equals(existing.id.member()))) {
             remove(existing);
         }
-        if (assigned != null && host.groups.get(groupId) == null) {
+        boolean isMissing = assigned != null && host.groups.get(groupId) == null;
+        if (isMissing && host.disk() == DiskCondition.FULL) {
+            awaitingSpace.add(groupId);
+        } else if (isMissing) {
             Group group = new Group(host, new ReplicaId(groupId, assigned.member()), host.ports.applications());
             host.groups.add(group);
             host.ports
@@ -91,7 +102,7 @@ final class Reconciler {
                             catalog.version(),
                             group::onStored);
         }
-        mover.track(groupId, assigned != null && placement.moving());
+        mover.track(groupId, host.groups.get(groupId) != null && placement.moving());
     }
 
     private void remove(Group group) {

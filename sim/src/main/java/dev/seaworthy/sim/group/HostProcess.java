@@ -1,7 +1,9 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.HostObserver;
 import dev.seaworthy.engine.group.HostPorts;
@@ -161,10 +163,24 @@ final class HostProcess implements HostObserver {
         world.outcomes.ran(machine.id, world.now());
         world.clients.catalog().pollHosts();
         machine.lifeCycle.askForStatus(host);
+        checkCatalogOnFullDisk();
         if (host.failure() != null) {
             onFailure(host.failure());
         } else {
             runAt(inbox.isEmpty() ? machine.clock.trueAt(host.nextDeadlineNanos()) : world.now());
+        }
+    }
+
+    private void checkCatalogOnFullDisk() {
+        Status catalog = machine.fullDisks > 0 && !machine.disk.wasOutOfSpace
+                ? host.status(GroupCatalog.GROUP_ID).replica()
+                : null;
+        if (catalog != null && catalog.disk() == DiskCondition.FULL) {
+            world.report(
+                    "Progress",
+                    "CATALOG_BLOCKED",
+                    Sentence.node(machine.id),
+                    " has space for the catalog's entries, but takes none, so no deletion can free its disk");
         }
     }
 

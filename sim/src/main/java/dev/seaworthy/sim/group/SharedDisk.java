@@ -38,6 +38,9 @@ final class SharedDisk {
     /** That of the newest process. */
     SpaceBudget budget;
 
+    /** Whether a fault has ever taken even the reserve. */
+    boolean wasOutOfSpace;
+
     private final Map<ReplicaId, StoredReplica> replicas = new LinkedHashMap<>();
     private long usableBytes = Long.MAX_VALUE;
 
@@ -97,6 +100,7 @@ final class SharedDisk {
 
     void setUsableBytes(long bytes) {
         usableBytes = bytes;
+        wasOutOfSpace |= bytes == 0;
         keys.setFull(bytes == 0);
         blobs.setFull(bytes == 0);
     }

@@ -195,8 +195,13 @@ public final class GroupStorage implements HostStorage {
     }
 
     @Override
-    public boolean isDegraded(long nowNanos) {
-        return scheduler.isDegraded(nowNanos);
+    public DiskCondition condition(long nowNanos) {
+        return scheduler.condition(nowNanos);
+    }
+
+    @Override
+    public long usableBytes() {
+        return scheduler.usableBytes();
     }
 
     @Override

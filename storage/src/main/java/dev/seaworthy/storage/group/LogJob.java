@@ -23,6 +23,7 @@ final class LogJob {
     final List<Step> steps = new ArrayList<>();
     boolean measuresSpace;
     boolean syncsMark;
+    boolean freesSpace;
 
     final List<Runnable> completions = new ArrayList<>();
     long usableBytes;
@@ -92,6 +93,10 @@ final class LogJob {
 
     private void commit(SharedLog log) {
         try {
+            if (freesSpace) {
+                freesSpace = false;
+                log.freeSpace();
+            }
             log.commit();
             refused = false;
         } catch (DiskFullException | ShortageException e) {

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage.group;
 
+import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.group.FairShare;
 import dev.seaworthy.storage.StoreException;
@@ -39,6 +40,9 @@ final class LogScheduler {
     private long usableBytes;
     private boolean full;
 
+    /** Whether not even the catalog can be written. */
+    private boolean exhausted;
+
     /** When the oldest job with an unsynced mark was started; {@link Long#MAX_VALUE} if there is none. */
     private long unmarkedNanos = Long.MAX_VALUE;
 
@@ -61,6 +65,7 @@ final class LogScheduler {
     /** Only the space concerns all replicas alike. Each has its own share of the queue. */
     private void updateFull(boolean refused) {
         full = watch.look(new DiskWatch.Sight(0, 0, 0, usableBytes, refused)) == DiskCondition.FULL;
+        exhausted = refused || usableBytes <= 0;
     }
 
     /** A replica's queue is no longer empty. */
@@ -83,14 +88,22 @@ final class LogScheduler {
     }
 
     DiskCondition condition(ReplicaLogQueue queue) {
-        if (full) {
+        // The entries of the catalog are small, and only they can delete a group or move it away.
+        if (queue.id.groupId() == GroupCatalog.GROUP_ID ? exhausted : full) {
             return DiskCondition.FULL;
         }
         return memory.admits(queue.pendingBytes) ? DiskCondition.OK : DiskCondition.BUSY;
     }
 
-    boolean isDegraded(long nowNanos) {
-        return full || isStalled(nowNanos);
+    DiskCondition condition(long nowNanos) {
+        if (full) {
+            return DiskCondition.FULL;
+        }
+        return isStalled(nowNanos) ? DiskCondition.STALLED : DiskCondition.OK;
+    }
+
+    long usableBytes() {
+        return usableBytes;
     }
 
     private boolean isStalled(long nowNanos) {
@@ -105,7 +118,11 @@ final class LogScheduler {
         if (running || failure != null) {
             return Long.MAX_VALUE;
         }
-        return full || unmarkedNanos != Long.MAX_VALUE ? startedNanos + limits.pollNanos() : Long.MAX_VALUE;
+        if (full || unmarkedNanos != Long.MAX_VALUE) {
+            return startedNanos + limits.pollNanos();
+        }
+        // Databases and other programs fill the disk while the log is idle, too.
+        return usableBytes == Long.MAX_VALUE ? Long.MAX_VALUE : startedNanos + limits.markNanos();
     }
 
     /** Starts the next job, if there is work and the last one has ended. */
@@ -120,6 +137,7 @@ final class LogScheduler {
         }
         if (job == null) {
             job = nextJob();
+            job.freesSpace = !hasWork && full && !exhausted;
         }
         job.measuresSpace = nowNanos - measuredNanos >= limits.pollNanos();
         measuredNanos = job.measuresSpace ? nowNanos : measuredNanos;

@@ -21,7 +21,7 @@ import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -51,12 +51,13 @@ public final class SharedLog {
     private static final byte[] HOST_RECORD = {'V'};
     private static final byte[] NOTHING = {};
     private static final byte[] AFTER_ALL = {(byte) 0xFF};
+    private static final int LOGS_FREED_PER_COMMIT_MAX = 4;
     private static final int PREFIX_BYTES = 1 + 2 * Long.BYTES;
 
     private final OrderedStore store;
     private final Member self;
     private final Journal journal;
-    private final Map<ReplicaId, DurableLogStore> logs = new HashMap<>();
+    private final Map<ReplicaId, DurableLogStore> logs = new LinkedHashMap<>();
     private HostRecord counters;
 
     private SharedLog(OrderedStore store, Member self, Journal journal, HostRecord counters) {
@@ -232,12 +233,31 @@ public final class SharedLog {
         if (batch.hardState() != null) {
             journal.coverTerm(batch.hardState().term());
         }
-        logs.get(id).write(batch);
+        try {
+            logs.get(id).write(batch);
+        } catch (StoreException e) {
+            // It refuses all further calls, and must not fail those for the whole store.
+            logs.remove(id);
+            throw e;
+        }
     }
 
     /** See {@link DurableLogStore#read}. Nothing of the replica may be staged. */
     List<LogEntry> read(ReplicaId id, long firstIndex, long lastIndex) {
         return logs.get(id).read(firstIndex, lastIndex);
+    }
+
+    /** Like {@link DurableLogStore#freeSpace}, for all replicas and the removed ones. Nothing may be staged. */
+    void freeSpace() {
+        int staged = 0;
+        for (DurableLogStore log : logs.values()) {
+            if (log.freeSpace() && ++staged == LOGS_FREED_PER_COMMIT_MAX) {
+                return;
+            }
+        }
+        if (staged == 0) {
+            store.reclaimSpace();
+        }
     }
 
     /** Makes all staged changes durable, with one sync. After a refusal for lack of space, it may be repeated. */

@@ -19,12 +19,18 @@ public final class GroupCommitScheduler {
     private long usableBytes;
     private long pieceBytes;
     private boolean refused;
+    private boolean freesSpace;
 
     /** Work for the writer. */
     public sealed interface Task {}
 
     /** A read of the entries from {@code firstIndex} to {@code lastIndex}, both inclusive. */
     public record Read(long firstIndex, long lastIndex) implements Task {}
+
+    /**
+     * A call of {@link dev.seaworthy.storage.DurableLogStore#freeSpace}. If that is refused, a later task repeats it.
+     */
+    public record FreeSpace() implements Task {}
 
     /** Batches to write with one sync. Ends with {@link #onWritten} or {@link #onRefused}. */
     public record Write(List<StorageBatch> batches) implements Task {
@@ -60,6 +66,10 @@ public final class GroupCommitScheduler {
         // After a refusal this returns the same batches again, perhaps with more behind them. That matters because
         // the term and vote of the last one may have been saved, and writing only the first one would revert them.
         List<StorageBatch> group = queue.nextGroup(limits.mergeBytesMax());
+        if (group.isEmpty() && freesSpace) {
+            freesSpace = false;
+            return new FreeSpace();
+        }
         return group.isEmpty() ? null : new Write(group);
     }
 
@@ -77,6 +87,7 @@ public final class GroupCommitScheduler {
     /** The free space has been measured. */
     public void onSpace(long bytes) {
         usableBytes = bytes;
+        freesSpace = condition == DiskCondition.FULL && bytes > 0;
     }
 
     /**
@@ -115,10 +126,11 @@ public final class GroupCommitScheduler {
     /** Drops all waiting reads and writes. */
     void clear() {
         queue.clear();
+        freesSpace = false;
     }
 
     boolean hasWork() {
-        return !queue.isEmpty();
+        return !queue.isEmpty() || freesSpace;
     }
 
     boolean waitsForSpace() {

@@ -170,6 +170,8 @@ final class LogThread implements LogStore {
                 GroupCommitScheduler.Task task = nextTask();
                 if (task instanceof GroupCommitScheduler.Read read) {
                     serveRead(read);
+                } else if (task instanceof GroupCommitScheduler.FreeSpace) {
+                    freeSpace();
                 } else if (task instanceof GroupCommitScheduler.Write write) {
                     write(write);
                     if (markWaits && System.nanoTime() - markSinceNanos >= limits.markNanos()) {
@@ -241,6 +243,16 @@ final class LogThread implements LogStore {
             lock.unlock();
         }
         reporter.report(to -> to.entriesRead(entries));
+    }
+
+    private void freeSpace() {
+        try {
+            if (log.freeSpace()) {
+                syncMark();
+            }
+        } catch (DiskFullException | ShortageException e) {
+            // The next check of the disk repeats it.
+        }
     }
 
     private void write(GroupCommitScheduler.Write write) {
@@ -343,6 +355,9 @@ final class LogThread implements LogStore {
         try {
             scheduler.onSpace(usable);
             reportCondition();
+            if (scheduler.hasWork()) {
+                wake();
+            }
         } finally {
             lock.unlock();
         }
