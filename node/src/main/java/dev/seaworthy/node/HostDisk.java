@@ -4,6 +4,7 @@ import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.MarkSync;
+import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
@@ -18,9 +19,13 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A host's open data directory and the threads that work on it. */
 final class HostDisk implements HostWorkers {
+    private static final Logger LOG = LoggerFactory.getLogger(HostDisk.class);
+
     /** Two, so that one group's large or hung snapshot does not hold up those of the others. */
     private static final int SNAPSHOT_THREADS = 2;
 
@@ -48,6 +53,8 @@ final class HostDisk implements HostWorkers {
             directory.close();
             throw e;
         }
+        SetAside.list(wanted.directory)
+                .forEach(path -> LOG.warn("host {}: {}", wanted.member.nodeId(), SetAside.describe(path)));
         for (Lane lane : Lane.values()) {
             String name = "seaworthy-" + lane.name().toLowerCase(Locale.ROOT) + "-" + wanted.member.nodeId();
             int threads = lane == Lane.LOG ? 1 : SNAPSHOT_THREADS;

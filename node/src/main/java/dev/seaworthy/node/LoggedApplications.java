@@ -5,6 +5,7 @@ import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.node.transport.Complaints;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /** Gives every group of a host a {@link LoggedStateMachine}. All groups share one rate limit for their warnings. */
 final class LoggedApplications implements GroupApplication.Factory {
@@ -28,8 +29,8 @@ final class LoggedApplications implements GroupApplication.Factory {
     }
 
     @Override
-    public void retainOnly(List<ReplicaId> replicas) {
-        inner.retainOnly(replicas);
+    public void retainOnly(List<ReplicaId> replicas, LongPredicate wasRemoved) {
+        inner.retainOnly(replicas, wasRemoved);
     }
 
     @Override

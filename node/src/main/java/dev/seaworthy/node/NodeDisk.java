@@ -8,6 +8,7 @@ import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.thread.ReplicaInbox;
@@ -47,6 +48,8 @@ final class NodeDisk implements AutoCloseable {
                     own == null ? wanted.directoryLock : own, identity, loadedBytesMax, verifier, wanted.logStore);
         }
         LOG.info("node {}: opened {}, {}", wanted.member.nodeId(), wanted.directory, describe(directory.verdict()));
+        SetAside.list(wanted.directory)
+                .forEach(path -> LOG.warn("node {}: {}", wanted.member.nodeId(), SetAside.describe(path)));
         restored = directory.log().restored();
         SpaceBudget budget = new SpaceBudget(directory::leftBytes, wanted.storage);
         wanted.budgetListener.accept(budget);

@@ -124,7 +124,7 @@ final class NodeStorage {
         log = spec.mergeBytesMax() == null ? new UnqueuedLog(node, device) : new QueuedLog(node, device, spec);
         archive = new SnapshotArchive(blobs.open());
         verifyNewestSnapshot();
-        archive.keepOnly(restored.start() == null ? null : restored.start().snapshot());
+        archive.keepSnapshotOf(restored);
         // Opening includes a sync, which takes no virtual time.
         disk.syncThrough(disk.written());
         blobs.syncThrough(blobs.operations());

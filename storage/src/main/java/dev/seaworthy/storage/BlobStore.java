@@ -69,6 +69,13 @@ public interface BlobStore extends AutoCloseable {
     void delete(String name);
 
     /**
+     * Removes the name of a blob, but keeps its content for an operator. By default, leaves the blob as it is.
+     *
+     * @throws StoreException if it could not be moved
+     */
+    default void setAside(String name) {}
+
+    /**
      * Returns once every publish and delete so far is durable.
      *
      * @throws StoreException if that failed, and on every later call

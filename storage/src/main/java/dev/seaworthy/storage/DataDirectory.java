@@ -3,7 +3,6 @@ package dev.seaworthy.storage;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.InitialMembersDigest;
-import dev.seaworthy.engine.host.LogStart;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -254,8 +253,7 @@ public final class DataDirectory implements AutoCloseable {
     private static SnapshotArchive openSnapshots(Path path, DurableLogStore log) {
         try {
             SnapshotArchive snapshots = new SnapshotArchive(FileBlobStore.open(path.resolve(SNAPSHOTS)));
-            LogStart start = log.restored().start();
-            snapshots.keepOnly(start == null ? null : start.snapshot());
+            snapshots.keepSnapshotOf(log.restored());
             return snapshots;
         } catch (RuntimeException | Error e) {
             log.close();

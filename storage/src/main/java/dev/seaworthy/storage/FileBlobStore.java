@@ -159,6 +159,16 @@ public final class FileBlobStore implements BlobStore {
     }
 
     @Override
+    public void setAside(String name) {
+        Path file = fileOf(name);
+        try {
+            SetAside.move(file);
+        } catch (IOException e) {
+            throw new StoreException(file + " could not be set aside", e);
+        }
+    }
+
+    @Override
     public void syncNames() {
         requireUsable();
         try {

@@ -92,9 +92,13 @@ public record HostDirectory(
         }
     }
 
-    /** With what an interrupted formation has left, a host that loses its files could resume its old identity. */
+    /**
+     * With what an interrupted start has left, a host that loses a file could be formatted again, or resume its old
+     * identity.
+     */
     private static void deleteFormationState(Path path) {
         try {
+            Files.deleteIfExists(path.resolve(DataDirectory.INITIALISING));
             FormationDirectory.deleteState(path);
         } catch (IOException e) {
             throw new StoreException("the data directory " + path + " cannot be written", e);

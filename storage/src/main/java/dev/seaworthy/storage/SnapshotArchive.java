@@ -4,11 +4,13 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The snapshots of one replica on a {@link BlobStore}. The interface is synchronous: a snapshot is durable when
@@ -184,6 +186,20 @@ public final class SnapshotArchive implements AutoCloseable {
      * @throws StoreException if the snapshot to keep is missing or its manifest is damaged; nothing is deleted then
      */
     public void keepOnly(SnapshotMeta snapshot) {
+        keepOnly(snapshot, blobs::delete);
+    }
+
+    /**
+     * Like {@link #keepOnly}, for the snapshot of a log. If that has lost writes, the other snapshots may hold them,
+     * and are {@linkplain BlobStore#setAside set aside}.
+     */
+    public void keepSnapshotOf(Restored log) {
+        keepOnly(
+                log.start() == null ? null : log.start().snapshot(),
+                log.hardState().recovering() ? blobs::setAside : blobs::delete);
+    }
+
+    private void keepOnly(SnapshotMeta snapshot, Consumer<String> remove) {
         String kept = "";
         if (snapshot != null) {
             kept = SnapshotFormat.nameOf(snapshot);
@@ -194,7 +210,7 @@ public final class SnapshotArchive implements AutoCloseable {
         }
         for (String name : names()) {
             if (!name.equals(kept)) {
-                blobs.delete(name);
+                remove.accept(name);
             }
         }
         // Also covers the name of the kept snapshot, which a process killed before its sync may have left unsynced.

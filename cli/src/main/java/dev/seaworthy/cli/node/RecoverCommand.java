@@ -18,6 +18,7 @@ import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.FileOwner;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
+import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
@@ -232,8 +233,13 @@ public final class RecoverCommand implements Callable<Integer> {
         }
         bump.applyTo(state);
         InitialState.removeMembers(state);
-        // Of an earlier call that came no further: the node may have run since.
-        Directories.delete(replacement.made());
+        if (Files.exists(replacement.made())) {
+            // That of an earlier call may be outdated, but an operator may have chosen the same name, too.
+            spec.commandLine()
+                    .getErr()
+                    .println("seaworthy recover: " + replacement.made() + " was in the way, and is now "
+                            + SetAside.move(replacement.made()));
+        }
         SecureRandom random = new SecureRandom();
         Member self = new Member(before.member().nodeId(), ClusterInitializer.randomId(random));
         Configuration alone = Configuration.ofVoters(List.of(self));

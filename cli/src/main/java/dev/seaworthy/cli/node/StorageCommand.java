@@ -11,6 +11,7 @@ import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.PrintWriter;
@@ -127,6 +128,7 @@ public final class StorageCommand implements Runnable {
             } else {
                 StorageReport.print(out, found);
                 out.println("  log store " + logStore);
+                SetAside.list(directory).forEach(path -> out.println("  " + SetAside.describe(path)));
                 if (stateBytes > 0) {
                     out.println("  durable state machine of " + NumberFormats.count(stateBytes)
                             + " bytes, which was not examined");

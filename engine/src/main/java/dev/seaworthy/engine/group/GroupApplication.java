@@ -5,13 +5,19 @@ import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /** What one replica runs. Called on the host's thread. Not part of the supported API. */
 public interface GroupApplication {
     /** Opens the applications of a host. Called on the host's thread. */
     interface Factory {
-        /** Gets the replicas that the host has found, before any is opened. The data of all others can be deleted. */
-        default void retainOnly(List<ReplicaId> replicas) {}
+        /**
+         * Gets the replicas that the host has found, before any is opened.
+         *
+         * @param wasRemoved whether the data of another replica, by its replica id, can be deleted. If not, it has to
+         *     be set aside, because the replica may be created again
+         */
+        default void retainOnly(List<ReplicaId> replicas, LongPredicate wasRemoved) {}
 
         /**
          * Does the part of opening that would block, on another thread.

@@ -69,7 +69,8 @@ public final class GroupHost {
         List<HostStorage.Stored> found = host.ports.storage().takeReplicas();
         host.ports
                 .applications()
-                .retainOnly(found.stream().skip(1).map(HostStorage.Stored::id).toList());
+                .retainOnly(
+                        found.stream().skip(1).map(HostStorage.Stored::id).toList(), host.ports.storage()::accountsFor);
         GroupApplication.Factory ofCatalog = (id, tasks) -> () -> BackgroundRestore.ofShared(catalog);
         for (HostStorage.Stored stored : found) {
             boolean isCatalog = stored.id().groupId() == GroupCatalog.GROUP_ID;

@@ -47,6 +47,12 @@ public interface HostStorage {
     /** Hands over the replicas that were found, the catalog's first. Called once. */
     List<Stored> takeReplicas();
 
+    /**
+     * Whether a replica with this id that was not found at the start has certainly been removed. Otherwise its creation
+     * may be among lost writes. May be called by any thread.
+     */
+    boolean accountsFor(long replicaId);
+
     /** Durably creates a replica. Creations and removals take effect in the order of the calls. */
     void create(ReplicaId id, Configuration initial, long catalogVersion, Consumer<Stored> then);
 

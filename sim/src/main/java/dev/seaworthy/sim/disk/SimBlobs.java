@@ -277,6 +277,11 @@ public final class SimBlobs {
         }
 
         @Override
+        public void setAside(String name) {
+            delete(name);
+        }
+
+        @Override
         public void syncNames() {
             refuseUnlessUsable();
             if (lacksDescriptors && hasPublished) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /** Opens the applications of one disk's replicas, and keeps the databases of the durable ones across restarts. */
 final class HostApplications implements GroupApplication.Factory {
@@ -25,7 +26,9 @@ final class HostApplications implements GroupApplication.Factory {
     }
 
     @Override
-    public void retainOnly(List<ReplicaId> replicas) {
+    public void retainOnly(List<ReplicaId> replicas, LongPredicate wasRemoved) {
+        machine.lifeCycle.onLeftoversDeleted(
+                id -> !replicas.contains(id) && wasRemoved.test(id.member().diskId()));
         databases.keySet().retainAll(replicas);
     }
 

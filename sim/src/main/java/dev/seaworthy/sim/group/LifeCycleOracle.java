@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Follows the replicas on one disk from creation to removal, and compares each verdict with the injected damage. */
@@ -110,15 +111,21 @@ final class LifeCycleOracle {
 
     private void onRemoved(StoredReplica replica) {
         onChange(replica.id.groupId(), () -> "removes " + MemberName.of(replica.id.member()));
-        GroupPlacement placement = world.groups.get(replica.id.groupId()).placement();
+        requireRetired(replica.id, "REMOVED_WHILE_PLACED", "removes");
+    }
+
+    /** A host that starts deletes the databases and snapshots of these replicas. */
+    void onLeftoversDeleted(Predicate<ReplicaId> deleted) {
+        created.stream()
+                .filter(deleted)
+                .forEach(id -> requireRetired(id, "DELETED_WHILE_PLACED", "deletes the files of"));
+    }
+
+    private void requireRetired(ReplicaId id, String code, String verb) {
+        GroupPlacement placement = world.groups.get(id.groupId()).placement();
         GroupPlacement.Assignment assigned = placement == null ? null : placement.replicaOn(disk.member);
-        if (assigned != null && assigned.member().equals(replica.id.member())) {
-            report(
-                    replica.id,
-                    LIFE_CYCLE,
-                    "REMOVED_WHILE_PLACED",
-                    "removes",
-                    "although the catalog has not retired it");
+        if (assigned != null && assigned.member().equals(id.member())) {
+            report(id, LIFE_CYCLE, code, verb, "although the catalog has not retired it");
         }
     }
 

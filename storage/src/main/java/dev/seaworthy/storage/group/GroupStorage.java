@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * A host's storage on a {@link SharedLog} and a shared {@link BlobStore}. Makes all decisions on the host's thread, and
@@ -41,6 +42,7 @@ public final class GroupStorage implements HostStorage {
     private final BlobStore blobs;
     private final LogScheduler scheduler;
     private final SnapshotJobs jobs;
+    private final LongPredicate accounted;
     private final long boot;
     private final long founders;
     private final long catalogVersion;
@@ -52,7 +54,7 @@ public final class GroupStorage implements HostStorage {
     private List<Stored> found = new ArrayList<>();
 
     /**
-     * Verifies the log of every replica, and deletes the snapshots that none starts from.
+     * Verifies the log of every replica, and removes the snapshots that none starts from.
      *
      * @param limits {@link StorageLimits#queueBytesMax} is the memory for the pending writes of all replicas, and also
      *     for the entries that stay loaded
@@ -73,7 +75,8 @@ public final class GroupStorage implements HostStorage {
             throw new AmnesiaException(
                     "the catalog of groups is lost: " + found.get(0).evidence());
         }
-        names.forEach((prefix, unneeded) -> unneeded.forEach(name -> blobs.delete(prefix + name)));
+        accounted = log.accountedReplicaIds();
+        removeSnapshots(names);
         // Also covers the names of the kept snapshots, which a process killed before its sync may have left unsynced.
         blobs.syncNames();
         boot = log.boot();
@@ -102,6 +105,25 @@ public final class GroupStorage implements HostStorage {
         foundBlobs.put(stored.id(), List.copyOf(own));
         own.clear();
         return result;
+    }
+
+    /** Deletes them only if the log has lost nothing that could refer to them. */
+    private void removeSnapshots(Map<String, List<String>> names) {
+        Map<String, Boolean> intact = new HashMap<>();
+        found.forEach(it -> intact.put(
+                PrefixedBlobs.prefixOf(it.id()),
+                it.restored() != null && !it.restored().hardState().recovering()));
+        names.forEach((prefix, unneeded) -> {
+            Consumer<String> remove = intact.getOrDefault(prefix, accountsFor(PrefixedBlobs.replicaIdOf(prefix)))
+                    ? blobs::delete
+                    : blobs::setAside;
+            unneeded.forEach(name -> remove.accept(prefix + name));
+        });
+    }
+
+    @Override
+    public boolean accountsFor(long replicaId) {
+        return accounted.test(replicaId);
     }
 
     /** The {@link InitialMembersDigest} of the cluster's first hosts, if this is one of them. */

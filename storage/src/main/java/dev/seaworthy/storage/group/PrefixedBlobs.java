@@ -48,6 +48,15 @@ final class PrefixedBlobs implements BlobStore {
         return sharedName.substring(0, sharedName.indexOf('-', sharedName.indexOf('-') + 1) + 1);
     }
 
+    /** The replica id in a prefix; 0 if it has none. */
+    static long replicaIdOf(String prefix) {
+        try {
+            return prefix.isEmpty() ? 0 : Long.parseLong(prefix.split("-", -1)[1], Character.MAX_RADIX);
+        } catch (NumberFormatException foreign) {
+            return 0;
+        }
+    }
+
     /** Records a blob that an earlier process has published. */
     void found(String name) {
         names.add(name);

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 
 /**
  * The logs of all replicas of a host in one ordered store. Changes are staged, and become durable together with
@@ -180,6 +181,13 @@ public final class SharedLog {
 
     long catalogVersion() {
         return counters.catalogVersion();
+    }
+
+    /** See {@link dev.seaworthy.engine.group.HostStorage#accountsFor}. The result does not change afterwards. */
+    LongPredicate accountedReplicaIds() {
+        long lost = counters.lostReplicaId();
+        long created = journal.replicaIdBound();
+        return replicaId -> replicaId > lost && replicaId <= created;
     }
 
     /** Stages the creation of a replica. */

@@ -13,6 +13,8 @@ import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.service.ops.DurableMeters;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.SetAside;
+import dev.seaworthy.storage.StateFolders;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.storage.state.StateDirectory;
@@ -38,7 +40,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.regex.Pattern;
+import java.util.function.LongPredicate;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -62,7 +65,6 @@ public final class DurableGroups implements GroupApplication.Factory {
 
     private static final DurableLimits LIMITS = DurableLimits.DEFAULT.withRunningQueriesMax(THREADS / 2);
     private static final long CLOSE_SECONDS = 30;
-    private static final Pattern FOLDER = Pattern.compile("[0-9]+-[0-9]+");
 
     private static final String ON_HALT =
             "The replica halts: correct the code or the disk, and restart the host, or move the group off it";
@@ -87,7 +89,7 @@ public final class DurableGroups implements GroupApplication.Factory {
     private final ArrayDeque<CompletableFuture<Void>> deletions = new ArrayDeque<>();
 
     /** Opening waits for this, because a replica whose log was lost is created again under its old id. */
-    private CompletableFuture<Void> leftoversDeleted = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> leftoversRemoved = CompletableFuture.completedFuture(null);
 
     /** @param factories gives the factory of the group with an id; called on the pool for files */
     public DurableGroups(Host host, SpaceBudget ofLog, LongFunction<? extends DurableStateMachine.Factory> factories) {
@@ -113,22 +115,30 @@ public final class DurableGroups implements GroupApplication.Factory {
     }
 
     @Override
-    public void retainOnly(List<ReplicaId> replicas) {
+    public void retainOnly(List<ReplicaId> replicas, LongPredicate wasRemoved) {
         Set<String> kept = replicas.stream().map(DurableGroups::folder).collect(Collectors.toSet());
-        leftoversDeleted = CompletableFuture.runAsync(() -> deleteAllBut(kept), filePool);
+        leftoversRemoved = CompletableFuture.runAsync(() -> removeAllBut(kept, wasRemoved), filePool);
     }
 
-    private void deleteAllBut(Set<String> kept) {
+    private void removeAllBut(Set<String> kept, LongPredicate wasRemoved) {
         if (Files.notExists(root)) {
             return;
         }
         try (Stream<Path> folders = Files.list(root)) {
-            folders.filter(it -> FOLDER.matcher(it.getFileName().toString()).matches())
-                    .filter(it -> !kept.contains(it.getFileName().toString()))
-                    .toList()
-                    .forEach(GroupDatabase::deleteFiles);
+            for (Path folder : folders.toList()) {
+                Matcher name =
+                        StateFolders.OF_REPLICA.matcher(folder.getFileName().toString());
+                if (!name.matches() || kept.contains(name.group())) {
+                    continue;
+                }
+                if (wasRemoved.test(Long.parseLong(name.group(2)))) {
+                    GroupDatabase.deleteFiles(folder);
+                } else {
+                    LOG.warn("host {}: {}", host.nodeId(), SetAside.describe(SetAside.move(folder)));
+                }
+            }
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("{} cannot be searched for the files of removed replicas: {}", root, e.toString());
+            LOG.warn("{} cannot be cleared of the files of removed replicas: {}", root, e.toString());
         }
     }
 
@@ -137,7 +147,7 @@ public final class DurableGroups implements GroupApplication.Factory {
         GroupDatabase database = newDatabase(replica);
         databases.put(replica, database);
         database.open(
-                leftoversDeleted,
+                leftoversRemoved,
                 files -> openNow(replica, database, files),
                 () -> host.thread().execute(ready));
     }
@@ -190,7 +200,7 @@ public final class DurableGroups implements GroupApplication.Factory {
     @Override
     public void close() {
         List<CompletableFuture<Void>> steps = new ArrayList<>(deletions);
-        steps.add(leftoversDeleted);
+        steps.add(leftoversRemoved);
         databases.values().forEach(database -> steps.add(database.close()));
         try {
             steps.forEach(step ->
