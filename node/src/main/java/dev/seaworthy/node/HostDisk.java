@@ -4,6 +4,7 @@ import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.MarkSync;
+import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
@@ -41,9 +42,11 @@ final class HostDisk implements HostWorkers {
         this.inbox = inbox;
         StorageLimits limits = wanted.storage.withQueueBytesMax(wanted.options.memoryPartBytes());
         patienceNanos = limits.closePatienceNanos();
+        HostDirectory.identityOf(wanted.directory);
+        RuntimeMarker.require(wanted.directory, wanted.runtime);
         directory = HostDirectory.open(wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member));
         try {
-            HostDirectory.claim(wanted.directory, wanted.runtime);
+            RuntimeMarker.claim(wanted.directory, wanted.runtime);
             log = SharedLog.open(
                     directory.store(), directory.slots(), wanted.member, directory.verdict(), MarkSync.LATER);
             SpaceBudget budget = new SpaceBudget(directory.space()::getAsLong, limits);

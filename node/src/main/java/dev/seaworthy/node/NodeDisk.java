@@ -8,7 +8,9 @@ import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.SetAside;
+import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.thread.ReplicaInbox;
@@ -42,10 +44,18 @@ final class NodeDisk implements AutoCloseable {
         long loadedBytesMax =
                 Math.min(wanted.logCacheBytesMax, Runtime.getRuntime().maxMemory() / LOADED_HEAP_DIVISOR);
         StoreIdentity identity = new StoreIdentity(wanted.clusterId, wanted.member);
+        String runtime = wanted.service == null ? RuntimeMarker.NODE : RuntimeMarker.SERVER;
         Executor verifier = task -> new Thread(task, "seaworthy-verify-" + wanted.member.nodeId()).start();
         try (DirectoryLock own = wanted.directoryLock == null ? DataDirectory.lock(wanted.directory, identity) : null) {
+            RuntimeMarker.require(wanted.directory, runtime);
             directory = DataDirectory.open(
                     own == null ? wanted.directoryLock : own, identity, loadedBytesMax, verifier, wanted.logStore);
+        }
+        try {
+            RuntimeMarker.claim(wanted.directory, runtime);
+        } catch (StoreException e) {
+            directory.close();
+            throw e;
         }
         LOG.info("node {}: opened {}, {}", wanted.member.nodeId(), wanted.directory, describe(directory.verdict()));
         SetAside.list(wanted.directory)

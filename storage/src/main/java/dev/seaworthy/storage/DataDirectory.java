@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  *   identity                      the owner, {@link StoreIdentity}; written last, when everything else is in place
  *   founders                      the members that the cluster began with, {@link FoundersFile}; optional
  *   lock                          held while the directory is open
+ *   runtime                       the entry point that uses it, {@link RuntimeMarker}
  *   hard-state-a, hard-state-b    term and vote, in two copies
  *   mark-a, mark-b                marks of the last acknowledged batches
  *   log/ or segments/             the log, depending on its {@link LogStoreKind}

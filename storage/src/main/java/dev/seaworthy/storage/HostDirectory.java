@@ -1,7 +1,5 @@
 package dev.seaworthy.storage;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.seaworthy.engine.core.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +17,6 @@ import java.util.function.LongSupplier;
 public record HostDirectory(
         DirectoryLock lock, OrderedStore store, SlotStore slots, BlobStore blobs, Verdict verdict, LongSupplier space)
         implements AutoCloseable {
-    private static final String RUNTIME = "runtime";
 
     /**
      * Like {@link DataDirectory#init}.
@@ -66,29 +63,6 @@ public record HostDirectory(
             }
             lock.close();
             throw e;
-        }
-    }
-
-    /**
-     * Reserves an open directory for the runtime that starts on it first. The logs of another one have commands in
-     * another format, which would be misread.
-     *
-     * @param runtime the name of its public class
-     * @throws StoreException if another runtime has started on it, or it cannot be read or written
-     */
-    public static void claim(Path path, String runtime) {
-        Path file = path.resolve(RUNTIME);
-        try {
-            if (Files.notExists(file)) {
-                Directories.replace(file, (runtime + "\n").getBytes(UTF_8));
-            }
-            String owner = Files.readString(file).strip();
-            if (!owner.equals(runtime)) {
-                throw new StoreException("the data directory " + path + " belongs to a " + owner + ", whose commands a "
-                        + runtime + " cannot read: start it as a " + owner + ", or name another directory");
-            }
-        } catch (IOException e) {
-            throw new StoreException(file + " cannot be read or written", e);
         }
     }
 

@@ -4,11 +4,14 @@ import dev.seaworthy.engine.core.Entries;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Inspects a data directory that is not in use, without changing it. Opening a store writes to it, so the inspector
@@ -37,22 +40,45 @@ public final class Inspector {
         return inspectDirectory(directory, true);
     }
 
+    /** Visits the sound entries in the log's store. The caller may hold the directory's lock. */
+    static void visitEntries(Path directory, Consumer<LogEntry> visitor) {
+        inspectCopyOf(
+                directory,
+                List.of(),
+                store -> store.scan(
+                        KeyLayout.BEFORE_ENTRIES,
+                        KeyLayout.AFTER_ALL,
+                        (key, value) -> Optional.ofNullable(LogScan.soundOrNull(key, value))
+                                .ifPresent(visitor)));
+    }
+
     private static Inspection inspectDirectory(Path directory, boolean contents) {
-        StoreIdentity identity = DataDirectory.identityOf(directory);
+        DataDirectory.identityOf(directory);
         DirectoryLock lock = DirectoryLock.acquireIfExists(directory);
+        try (lock) {
+            return inspectCopyOf(
+                    directory, snapshots(directory, contents), contents ? Inspector::readAll : store -> {});
+        }
+    }
+
+    /** A running node reads compacted entries, too: when it deletes them, and when LevelDB merges tables. */
+    private static void readAll(OrderedStore store) {
+        store.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, (key, value) -> {});
+    }
+
+    /** @param reader gets the store after the log has been verified */
+    private static Inspection inspectCopyOf(
+            Path directory, List<Inspection.Snapshot> snapshots, Consumer<OrderedStore> reader) {
         Path copy = null;
         try {
             LogStoreKind kind = DataDirectory.logStoreOf(directory);
             copy = TempDirectories.create(FreeSpaceGuard.forCopy(copiedBytes(kind.in(directory)), OPTIONS), directory);
             copy(directory, copy, kind);
-            return new Found(directory, identity, snapshots(directory, contents))
-                    .inspectCopy(new LogFolder(copy, kind, true, OPTIONS, SEGMENTS), contents);
+            return new Found(directory, DataDirectory.identityOf(directory), snapshots)
+                    .inspectCopy(new LogFolder(copy, kind, true, OPTIONS, SEGMENTS), reader);
         } catch (IOException e) {
             throw new StoreException("the data directory " + directory + " could not be copied to be looked at", e);
         } finally {
-            if (lock != null) {
-                lock.close();
-            }
             clear(copy);
         }
     }
@@ -138,10 +164,10 @@ public final class Inspector {
             this.snapshots = snapshots;
         }
 
-        private Inspection inspectCopy(LogFolder copy, boolean contents) {
+        private Inspection inspectCopy(LogFolder copy, Consumer<OrderedStore> reader) {
             Verdict verdict;
             try (SlotStore slots = FileSlotStore.open(copy.data())) {
-                verdict = verifyLog(copy, slots, contents);
+                verdict = verifyLog(copy, slots, reader);
             } catch (AmnesiaException e) {
                 verdict = e.verdict();
             } catch (DamagedStoreException e) {
@@ -151,7 +177,7 @@ public final class Inspector {
             return new Inspection(identity, verdict, hardState, log, batches, acknowledged, snapshots);
         }
 
-        private Verdict verifyLog(LogFolder copy, SlotStore slots, boolean contents) {
+        private Verdict verifyLog(LogFolder copy, SlotStore slots, Consumer<OrderedStore> reader) {
             hardState = HardStateCopies.read(slots).state();
             DurabilityMarks marks = DurabilityMarks.read(slots, MarkSync.LATER);
             acknowledged = marks.newest() == null ? 0 : marks.newest().sequence();
@@ -172,11 +198,7 @@ public final class Inspector {
                                 header.firstIndex(),
                                 header.last().entry()))
                         .toList();
-                if (contents) {
-                    // A running node reads compacted entries, too: when it deletes them, and when LevelDB merges
-                    // tables.
-                    store.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, (key, value) -> {});
-                }
+                reader.accept(store);
                 return withSnapshot(DurableLogStore.worse(scan.damage(), files.verdict()));
             }
         }

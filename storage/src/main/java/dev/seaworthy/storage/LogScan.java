@@ -267,7 +267,7 @@ final class LogScan implements OrderedStore.Visitor {
         }
     }
 
-    private static LogEntry soundOrNull(byte[] key, byte[] value) {
+    static LogEntry soundOrNull(byte[] key, byte[] value) {
         if (RecordChecksum.isOfOtherVersion(key, value, EntryRecord.VERSION)) {
             throw CorruptionErrors.ofUnknownVersion(key, value[0], EntryRecord.VERSION);
         }

@@ -18,6 +18,7 @@ import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.FileOwner;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
+import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
@@ -204,6 +205,7 @@ public final class RecoverCommand implements Callable<Integer> {
     private CompositeStateMachine prepare(Path data, StoreIdentity before, DataReplacement replacement)
             throws IOException {
 
+        RuntimeMarker.require(data, RuntimeMarker.SERVER);
         Path keptConfig = keptConfig();
         // A recovery that was interrupted before its first move has left the directory empty.
         Path kept = replacement.kept();

@@ -10,6 +10,7 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.service.ops.DurableMeters;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.DirectoryLock;
+import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.storage.state.StateDirectory;
@@ -65,6 +66,7 @@ public final class DurableRuntime implements AutoCloseable {
         DurablePorts ports = new DurablePorts(factory, files, this::submit, events);
         lock = DirectoryLock.acquire(data);
         try {
+            RuntimeMarker.require(data, RuntimeMarker.SERVER);
             application = DurableApplication.open(
                     ports, CompositeStateMachine.APPLICATION, ApplicationLimits.DEFAULT, DurableLimits.DEFAULT);
         } catch (RuntimeException | Error e) {
