@@ -217,8 +217,8 @@ public final class RaftHost implements AutoCloseable {
 
     /**
      * Adds or removes hosts, which are the members of the catalog, as {@link RaftNode#changeMembership(UnaryOperator)}
-     * does. Only the catalog's leader can do this. A learner can hold groups like any host. Removing a host does not
-     * move its groups.
+     * does. Only the catalog's leader can do this. A learner can hold groups like any host. Removing a host neither
+     * moves its groups nor checks that they keep a majority.
      */
     public CompletableFuture<ProposalOutcome> changeHosts(UnaryOperator<Configuration> change) {
         Objects.requireNonNull(change, "change");

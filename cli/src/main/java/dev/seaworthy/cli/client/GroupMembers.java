@@ -77,9 +77,10 @@ record GroupMembers(GroupOption group, ClientOptions options) {
         return run(client -> client.callMutating(GroupsGrpc.getPromoteHostMethod(), host(nodeId)));
     }
 
-    int remove(long nodeId) {
+    int remove(long nodeId, boolean force) {
+        HostRequest request = host(nodeId).toBuilder().setForce(force).build();
         return isCatalog()
-                ? run(client -> client.callMutating(GroupsGrpc.getRemoveHostMethod(), host(nodeId)))
+                ? run(client -> client.callMutating(GroupsGrpc.getRemoveHostMethod(), request))
                 : move(ChangeMembersRequest.newBuilder().setRemove(requireId(nodeId)));
     }
 

@@ -165,10 +165,18 @@ public final class MemberCommand implements Runnable {
             description = "Remove a member. Its data cannot be used again.")
     int remove(
             @Parameters(paramLabel = "ID", description = "The number of the member.") long id,
+            @Option(
+                            names = "--force",
+                            description =
+                                    "With --group 0: remove a host whose disk is lost, even if groups lose their majority.")
+                    boolean force,
             @Mixin GroupOption group,
             @Mixin ClientOptions options) {
+        if (force && !(group.isGiven() && group.id() == GroupOption.CATALOG)) {
+            throw new BadInputException("--force is for removing a host: add --group 0, or leave it out");
+        }
         if (group.isGiven()) {
-            return new GroupMembers(group, options).remove(id);
+            return new GroupMembers(group, options).remove(id, force);
         }
         return options.run(client -> {
             MemberRemoveRequest request =

@@ -171,12 +171,21 @@ public final class GroupClient implements AutoCloseable {
 
     /**
      * Removes a host, whose data cannot be used again. This does not move its groups, and is refused while the host
-     * runs and has any.
+     * runs and has any, or if one of them could lose its majority.
      */
     public CompletableFuture<Void> removeHost(long nodeId) {
         return change(
                 GroupsGrpc.getRemoveHostMethod(),
                 HostRequest.newBuilder().setNode(nodeId).build());
+    }
+
+    /**
+     * Like {@link #removeHost}, for a host whose disk is lost. Groups that lose their majority by it never serve again.
+     */
+    public CompletableFuture<Void> forceRemoveHost(long nodeId) {
+        return change(
+                GroupsGrpc.getRemoveHostMethod(),
+                HostRequest.newBuilder().setNode(nodeId).setForce(true).build());
     }
 
     private <Q extends Message, R> CompletableFuture<Void> change(MethodDescriptor<Q, R> method, Q request) {

@@ -50,6 +50,7 @@ final class HostOperator {
     /** Takes the next step. Returns whether the catalog's members are as they should be. */
     boolean inspect() {
         Configuration current = catalog.oracles.committedConfiguration();
+        RemovedHostOracle.checkRemovalRule(world);
         boolean done = !calling && !current.isJoint() && !changeNext(current);
         for (SimHost host : world.hosts) {
             if (host.isInService()
@@ -69,7 +70,7 @@ final class HostOperator {
     private boolean changeNext(Configuration current) {
         for (Member member : current.members()) {
             if (!member.equals(world.host(member.nodeId()).member())) {
-                remove(member.nodeId());
+                remove(member.nodeId(), /* isLost= */ true);
                 return true;
             }
         }
@@ -83,7 +84,7 @@ final class HostOperator {
         for (Member member : current.members()) {
             SimHost host = world.host(member.nodeId());
             if (!wanted.contains(member.nodeId()) && isUnused(host)) {
-                remove(member.nodeId());
+                remove(member.nodeId(), /* isLost= */ false);
                 return true;
             } else if (!wanted.contains(member.nodeId()) && undecided[host.id] == 0 && draws.percent(30)) {
                 removeTooEarly(host);
@@ -107,18 +108,20 @@ final class HostOperator {
         }
     }
 
-    private void remove(long node) {
+    private void remove(long node, boolean isLost) {
         change(
                 "the removal of n" + node,
-                (port, done) -> port.core().hosts().remove(node, done),
+                (port, done) -> port.core().hosts().remove(node, isLost, done),
                 hosts -> !has(hosts.members(), node));
     }
 
-    /** Asks only the host itself. Any other would remove it if it were unreachable, and its groups would be lost. */
+    /**
+     * Asks only the host itself. Any other would remove it if it were unreachable, and its groups would lose a replica.
+     */
     private void removeTooEarly(SimHost host) {
         HostCall.Start<Configuration> start = (port, done) -> {
             if (port.node() == host.id) {
-                port.core().hosts().remove(host.id, done);
+                port.core().hosts().remove(host.id, /* force= */ false, done);
             } else {
                 done.accept(new GroupReply.Failed<>(GroupReply.Failure.REFUSED, "not asked"));
             }

@@ -1,8 +1,12 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.storage.AmnesiaException;
+import java.util.List;
 import java.util.function.LongConsumer;
 
 /** Checks that a removed host, when it is started again, stops its old replicas and causes no election. */
@@ -70,5 +74,41 @@ final class RemovedHostOracle {
                 .filter(group -> !group.isDeleted())
                 .mapToLong(group -> group.oracles.elections())
                 .sum();
+    }
+
+    /** The catalog's leader must refuse to remove a stopped host on which the majority of a group depends. */
+    static void checkRemovalRule(GroupWorld world) {
+        int leader = world.groups.get(GroupCatalog.GROUP_ID).oracles.leader();
+        HostProcess judge = leader == 0 ? null : world.host(leader).process;
+        for (SimHost host : world.hosts) {
+            if (judge == null || host.process != null) {
+                continue;
+            }
+            for (GroupGhost group : world.groups.values()) {
+                if (needs(group, host)
+                        && group.placement()
+                                .equals(judge.host().status(group.id).placement())
+                        && !judge.port
+                                .core()
+                                .hosts()
+                                .groupsThatNeed(host.member())
+                                .contains(group.id)) {
+                    group.report(
+                            "LifeCycle",
+                            "NEEDED_HOST_REMOVABLE",
+                            Sentence.node(leader),
+                            " would remove ",
+                            Sentence.node(host.id),
+                            ", without which no majority is left");
+                }
+            }
+        }
+    }
+
+    private static boolean needs(GroupGhost group, SimHost host) {
+        GroupPlacement.Assignment replica =
+                group.placement() == null ? null : group.placement().replicaOn(host.member());
+        List<Member> voters = group.oracles.committedConfiguration().voters();
+        return replica != null && voters.contains(replica.member()) && voters.size() <= 2;
     }
 }

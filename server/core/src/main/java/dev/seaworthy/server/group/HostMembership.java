@@ -1,6 +1,7 @@
 package dev.seaworthy.server.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
@@ -8,6 +9,7 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.engine.group.HostStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Changes the hosts of the cluster, which are the members of the catalog. See {@link GroupServerCore} for the thread
@@ -29,6 +32,7 @@ public final class HostMembership {
     /** Beyond so many, the oldest request to join is forgotten. Its host repeats it. */
     private static final int APPLICANTS_MAX = 64;
 
+    private static final int NAMED_GROUPS_MAX = 20;
     private static final long CATALOG = GroupCatalog.GROUP_ID;
 
     /**
@@ -122,9 +126,14 @@ public final class HostMembership {
                 (status, member) -> change(status, status.configuration().withVoter(member), done));
     }
 
-    /** Removes a host that has no groups or is unreachable, and yields the hosts. */
-    public void remove(long nodeId, Consumer<GroupReply<Configuration>> done) {
+    /**
+     * Removes a host that has no groups or is unreachable, and yields the hosts.
+     *
+     * @param force whether groups may lose their majority by it
+     */
+    public void remove(long nodeId, boolean force, Consumer<GroupReply<Configuration>> done) {
         withHost(nodeId, done, (status, member) -> {
+            List<Long> dependent = force ? List.of() : groupsThatNeed(member);
             boolean runs =
                     member.equals(status.self()) || host.status().reachable().contains(nodeId);
             long groups = host.placementsAfter(CATALOG, Integer.MAX_VALUE).stream()
@@ -135,11 +144,37 @@ public final class HostMembership {
             } else if (runs && groups > 0) {
                 // It would no longer learn of changes of the catalog, and so would run its replicas forever.
                 refuse(done, "node " + nodeId + " runs, and has replicas (" + groups + "): move their groups first");
+            } else if (!dependent.isEmpty()) {
+                refuse(
+                        done,
+                        "without node " + nodeId + ", groups may lose their majority for good (" + dependent.size()
+                                + "): " + dependent.subList(0, Math.min(dependent.size(), NAMED_GROUPS_MAX))
+                                + ". Start their hosts, and move or delete them first. If its disk is lost, force the removal (--force)");
             } else {
                 applicants.values().removeIf(applicant -> applicant.diskId() == member.diskId());
                 change(status, status.configuration().without(member), done);
             }
         });
+    }
+
+    /** The groups that may have no reachable majority without this host, by this host's copy of the catalog. */
+    public List<Long> groupsThatNeed(Member leaving) {
+        HostStatus now = host.status();
+        Predicate<Member> stays = it -> !it.equals(leaving)
+                && now.hosts().contains(it)
+                && (it.equals(now.self()) || now.reachable().contains(it.nodeId()));
+        return host.placementsAfter(CATALOG, Integer.MAX_VALUE).stream()
+                .filter(placement -> placement.replicaOn(leaving) != null && !hasMajority(placement, stays))
+                .map(GroupPlacement::groupId)
+                .toList();
+    }
+
+    /** The catalog does not know which replicas vote during a move. */
+    private static boolean hasMajority(GroupPlacement placement, Predicate<Member> hosts) {
+        long count = placement.replicas().stream()
+                .filter(it -> hosts.test(it.host()))
+                .count();
+        return !placement.moving() && count > placement.replicas().size() / 2;
     }
 
     private void withHost(long nodeId, Consumer<GroupReply<Configuration>> done, BiConsumer<Status, Member> call) {

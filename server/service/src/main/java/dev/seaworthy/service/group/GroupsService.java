@@ -208,7 +208,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
 
     @Override
     public void removeHost(HostRequest request, StreamObserver<GroupMembersResponse> client) {
-        changeHosts(request, client, (core, done) -> core.hosts().remove(request.getNode(), done));
+        changeHosts(request, client, (core, done) -> core.hosts().remove(request.getNode(), request.getForce(), done));
     }
 
     private void changeHosts(

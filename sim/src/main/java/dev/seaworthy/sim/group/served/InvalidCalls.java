@@ -131,7 +131,7 @@ public final class InvalidCalls {
                 this.<Configuration>invalid(
                         CATALOG,
                         "the removal of no host",
-                        (port, done) -> port.core().hosts().remove(UNUSED, done)));
+                        (port, done) -> port.core().hosts().remove(UNUSED, /* force= */ false, done)));
     }
 
     /** Each kind has an address of its own, because two of them together could make a valid request. */
