@@ -1,6 +1,7 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.HostObserver;
@@ -106,5 +107,17 @@ final class HostEvents implements HostObserver {
     @Override
     public void onPeerChanged(long nodeId, boolean up) {
         LOG.info("host {}: host {} is {}", self.nodeId(), nodeId, up ? "reachable" : "unreachable");
+    }
+
+    @Override
+    public void onDiskChanged(DiskCondition disk) {
+        switch (disk) {
+            case FULL ->
+                LOG.warn(
+                        "host {}: the disk is full, so its groups take no entries: enlarge it, or delete or move groups",
+                        self.nodeId());
+            case STALLED -> LOG.warn("host {}: the disk is stalled: a write has not finished in time", self.nodeId());
+            default -> LOG.info("host {}: the disk takes writes again", self.nodeId());
+        }
     }
 }

@@ -29,6 +29,9 @@ final class HostStatusRows {
             errors.add("it is not a host of the cluster: stop it, and delete its directory if it was removed");
             return;
         }
+        if (!host.getDiskTrouble().isEmpty()) {
+            errors.add("its disk is " + host.getDiskTrouble() + ", and takes no writes");
+        }
         if (host.getDegraded() > 0) {
             errors.add("replicas were lost in " + NumberFormats.count(host.getDegraded(), "group")
                     + ": see 'seaworthy group list', and move each degraded one");

@@ -50,6 +50,9 @@ final class Group implements Transport {
     /** Before this time, its leadership is not transferred for the sake of balance. */
     long pinnedUntilNanos;
 
+    /** Whether the host had this replica when it started. */
+    boolean foundAtStart;
+
     private final HostContext host;
     private final GroupApplication.Factory factory;
 

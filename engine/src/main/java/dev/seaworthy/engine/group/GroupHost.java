@@ -4,6 +4,7 @@ import dev.seaworthy.engine.catalog.CatalogCommand;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.wire.FrameException;
@@ -39,6 +40,7 @@ public final class GroupHost {
     private Group catalogGroup;
     private long tickNanos;
     private long refusedFrames;
+    private DiskCondition reportedDisk = DiskCondition.OK;
 
     /** Null unless the host is giving away its leaderships. */
     private Runnable drained;
@@ -75,6 +77,7 @@ public final class GroupHost {
         for (HostStorage.Stored stored : found) {
             boolean isCatalog = stored.id().groupId() == GroupCatalog.GROUP_ID;
             Group group = new Group(host, stored.id(), isCatalog ? ofCatalog : host.ports.applications());
+            group.foundAtStart = true;
             host.groups.add(group);
             group.onStored(stored);
         }
@@ -169,6 +172,10 @@ public final class GroupHost {
     }
 
     private void tick() {
+        if (disk() != reportedDisk) {
+            reportedDisk = disk();
+            host.ports.observer().onDiskChanged(reportedDisk);
+        }
         mover.tick();
         balancer.tick();
         removal.tick();
@@ -274,13 +281,22 @@ public final class GroupHost {
                 (int) catalog.placementsAfter(GroupCatalog.GROUP_ID).stream()
                         .filter(it -> !it.lostHosts(host.peers.hosts()).isEmpty())
                         .count(),
-                refusedFrames);
+                refusedFrames,
+                count(group -> group.foundAtStart && !group.isRunning() && !group.isHalted()),
+                count(group -> group.isRunning() && group.core().hardState().recovering()),
+                host.disk(),
+                host.ports.storage().usableBytes());
     }
 
     private int count(Predicate<Group> wanted) {
         return (int) host.groups.all().stream()
                 .filter(group -> group != catalogGroup && wanted.test(group))
                 .count();
+    }
+
+    /** See {@link HostStatus#disk}. */
+    public DiskCondition disk() {
+        return host.disk();
     }
 
     /** What this host knows about a group, which may be the catalog. Does not wake it. */

@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
@@ -35,6 +36,9 @@ public interface HostObserver {
 
     /** Another host has been heard from, or has been silent for the minimum election timeout. */
     default void onPeerChanged(long nodeId, boolean up) {}
+
+    /** The {@linkplain HostStatus#disk condition of the disk} has changed. */
+    default void onDiskChanged(DiskCondition disk) {}
 
     /** The host has hit a rare situation. */
     default void onProbe(HostProbe probe) {}

@@ -260,6 +260,7 @@ public final class GroupServer implements AutoCloseable {
      */
     @Override
     public synchronized void close() {
+        pages.onStopping();
         // The port stays open meanwhile, so that clients get exact outcomes.
         host.close();
         listeners.shutdown();

@@ -316,7 +316,7 @@ public final class KvServer implements AutoCloseable {
                 .identity(identity.clusterId(), identity.member())
                 .directory(options.data())
                 .observer(meters.replica())
-                .syncObserver(meters.log())
+                .syncObserver(health.observing(meters.log(), threads.clients().next()))
                 .listen(options.listenPeer())
                 .advertised(options.peers().get(identity.member().nodeId()))
                 .addresses(member.addresses().peerAddresses())

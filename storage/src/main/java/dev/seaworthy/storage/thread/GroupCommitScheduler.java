@@ -21,6 +21,11 @@ public final class GroupCommitScheduler {
     private boolean refused;
     private boolean freesSpace;
 
+    /** When the disk was last seen to have finished a write; {@link Long#MAX_VALUE} until the next check. */
+    private long progressNanos = Long.MAX_VALUE;
+
+    private boolean hung;
+
     /** Work for the writer. */
     public sealed interface Task {}
 
@@ -77,6 +82,7 @@ public final class GroupCommitScheduler {
     public void onWritten(Write write) {
         queue.written(write.batches().size());
         refused = false;
+        progressNanos = Long.MAX_VALUE;
     }
 
     /** The write was refused for lack of space. The writer waits for {@link StorageLimits#pollNanos}, and retries. */
@@ -97,6 +103,8 @@ public final class GroupCommitScheduler {
      * @return whether {@link #condition} has changed, which the replica has to learn
      */
     public boolean updateCondition(long nowNanos) {
+        progressNanos = Math.min(progressNanos, nowNanos);
+        hung = Math.min(nowNanos - progressNanos, oldestWaitNanos(nowNanos)) > limits.stalledNanos();
         DiskCondition before = condition;
         condition = watch.look(
                 new DiskWatch.Sight(oldestWaitNanos(nowNanos), queue.batches(), queuedBytes(), usableBytes, refused));
@@ -106,6 +114,14 @@ public final class GroupCommitScheduler {
     /** The result of the last {@link #updateCondition}. */
     public DiskCondition condition() {
         return condition;
+    }
+
+    /**
+     * The condition for health checks. A hung disk soon has a full queue, and the replica must then see {@code BUSY},
+     * so that it takes no more entries.
+     */
+    DiskCondition health() {
+        return hung && condition == DiskCondition.BUSY ? DiskCondition.STALLED : condition;
     }
 
     /** Whether nothing waits and the disk is fine, so that the condition cannot change by the passing of time. */

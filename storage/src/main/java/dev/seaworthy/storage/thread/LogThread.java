@@ -48,6 +48,7 @@ final class LogThread implements LogStore {
     private final Tally tally = new Tally();
     private boolean closing;
     private boolean ended;
+    private DiskCondition health = DiskCondition.OK;
     /** Whether the watcher sleeps until it is woken. */
     private boolean watcherSleeps;
 
@@ -121,7 +122,7 @@ final class LogThread implements LogStore {
         lock.lock();
         try {
             return new StorageStatistics(
-                    scheduler.condition(),
+                    scheduler.health(),
                     tally.batches,
                     tally.syncs,
                     tally.bytes,
@@ -372,6 +373,10 @@ final class LogThread implements LogStore {
             DiskCondition now = scheduler.condition();
             reporter.report(to -> to.diskCondition(now));
             wakeWatcher();
+        }
+        if (scheduler.health() != health) {
+            health = scheduler.health();
+            syncs.onCondition(health);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.seaworthy.storage.thread;
 
+import dev.seaworthy.engine.core.DiskCondition;
+
 /** Notified of every write of a replica's log that became durable, by the thread that writes it. Must not block. */
 @FunctionalInterface
 public interface SyncObserver {
@@ -14,4 +16,10 @@ public interface SyncObserver {
      * @param bytes their approximate size
      */
     void onSynced(long nanos, int batches, long bytes);
+
+    /**
+     * Called, on any thread but in order, when {@link StorageStatistics#condition} changes. Unlike the condition that
+     * the replica gets, that is {@code STALLED} also for a hung disk whose queue is full.
+     */
+    default void onCondition(DiskCondition condition) {}
 }

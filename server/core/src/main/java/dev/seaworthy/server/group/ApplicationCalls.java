@@ -2,6 +2,7 @@ package dev.seaworthy.server.group;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.HostedApplication;
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.session.SessionCommand;
@@ -54,8 +55,17 @@ public final class ApplicationCalls {
         observer.onProposed(request, command);
         host.requests().propose(groupId, command, outcome -> {
             observer.onProposalEnded(request, outcome);
-            done.accept(GroupReply.of(groupId, outcome, result -> new Submitted(SessionReply.decode(result), 0)));
+            done.accept(namingFullDisk(
+                    GroupReply.of(groupId, outcome, result -> new Submitted(SessionReply.decode(result), 0))));
         });
+    }
+
+    /** A client reports its last failure, which may be the redirection of a follower. */
+    private <T> GroupReply<T> namingFullDisk(GroupReply<T> reply) {
+        return reply instanceof GroupReply.Failed<T> failed && host.disk() == DiskCondition.FULL
+                ? new GroupReply.Failed<>(
+                        failed.failure(), failed.message() + " (this host's disk is full)", failed.nextNodeId())
+                : reply;
     }
 
     /** A group begins at version 1, and its leader raises that when all replicas support more. */

@@ -11,8 +11,10 @@ import dev.seaworthy.etcd.groups.HostStatusResponse;
 import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.server.group.CatalogCalls;
+import dev.seaworthy.service.ops.Health;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /** Converts the state of hosts and groups to responses. */
 final class GroupMessages {
@@ -89,6 +91,10 @@ final class GroupMessages {
                 .addAllHosts(nodeIds(host.hosts().members()))
                 .addAllReachable(host.reachable())
                 .setGroups(host.groups())
+                .setDiskTrouble(
+                        Health.isDiskUsable(host.disk())
+                                ? ""
+                                : host.disk().name().toLowerCase(Locale.ROOT))
                 .setLeaders(host.leaders())
                 .setLeaderless(host.leaderless())
                 .setQuiet(host.quiet())

@@ -11,6 +11,7 @@ import dev.seaworthy.service.call.GrpcCall;
 import dev.seaworthy.service.ops.Health;
 import dev.seaworthy.service.protocol.CallResults;
 import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.storage.thread.SyncObserver;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -22,6 +23,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -95,10 +97,26 @@ public final class HealthTracker implements NodeListener {
         publish();
     }
 
-    @Override
-    public synchronized void onDisk(DiskCondition condition) {
+    synchronized void onDiskHealth(DiskCondition condition) {
         disk = condition;
         publish();
+    }
+
+    /**
+     * Returns an observer of the log that also reports the disk's condition to this tracker, through a serial executor.
+     */
+    public SyncObserver observing(SyncObserver syncs, Executor executor) {
+        return new SyncObserver() {
+            @Override
+            public void onSynced(long nanos, int batches, long bytes) {
+                syncs.onSynced(nanos, batches, bytes);
+            }
+
+            @Override
+            public void onCondition(DiskCondition condition) {
+                executor.execute(() -> onDiskHealth(condition));
+            }
+        };
     }
 
     @Override

@@ -1,21 +1,25 @@
 package dev.seaworthy.service.ops;
 
+import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.node.NodeStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Judges a member's health by its status. Pure functions. */
+/** Judges the health of a member or a host by its status. Pure functions. */
 public final class Health {
     static final String LINEARIZABLE_READ = "linearizable_read";
     static final String SERIALIZABLE_READ = "serializable_read";
 
     /** The checks that {@code /readyz} consists of. */
-    static final Set<String> READINESS = Set.of("replica", "member", "leader", "disk", LINEARIZABLE_READ);
+    static final Set<String> READINESS = Set.of("replica", "member", "leader", "disk", "groups", LINEARIZABLE_READ);
 
     /** The checks that are made only on request. */
     static final Set<String> OPTIONAL = Set.of(SERIALIZABLE_READ, "data_corruption", "non_learner");
@@ -34,7 +38,7 @@ public final class Health {
     }
 
     /** Whether the replica's loop is running and has not halted. */
-    static HealthCheckResult replica(NodeStatus now) {
+    private static HealthCheckResult replica(NodeStatus now) {
         if (now.halt() != null) {
             return new HealthCheckResult(
                     "replica", "it has halted: " + now.halt().code());
@@ -43,12 +47,41 @@ public final class Health {
     }
 
     /** The conditions for sending clients to this member, except for the linearizable read that proves them. */
-    static List<HealthCheckResult> ready(NodeStatus now) {
-        return List.of(replica(now), member(now.replica()), leader(now.replica()), disk(now.replica()));
+    static HealthReport ofMember(NodeStatus now, boolean isStoreFull) {
+        Status replica = now.replica();
+        DiskCondition disk = now.storage().condition();
+        List<HealthCheckResult> checks =
+                new ArrayList<>(List.of(replica(now), member(replica), leader(replica), disk(disk)));
+        checks.addAll(ofEtcd(now));
+        return new HealthReport(checks, disk == DiskCondition.FULL || isStoreFull);
+    }
+
+    /** The same for a host. A few failed groups, or the catalog, must not take the other groups out of service. */
+    static HealthReport ofHost(HostStatus now) {
+        boolean knowsLeader =
+                now.groups() == 0 ? now.catalogLeaderId() != 0 : now.groups() > now.halted() + now.leaderless();
+        return new HealthReport(
+                List.of(
+                        HealthCheckResult.passed("replica"),
+                        member(now.self(), now.hosts()),
+                        new HealthCheckResult("leader", knowsLeader ? "" : "no replica knows a leader"),
+                        disk(now.disk()),
+                        groups(now)),
+                now.disk() == DiskCondition.FULL);
+    }
+
+    private static HealthCheckResult groups(HostStatus now) {
+        String ofAll = " of " + now.groups() + " replicas ";
+        if (now.opening() > 0) {
+            return new HealthCheckResult("groups", now.opening() + ofAll + "are being opened");
+        }
+        int failed = now.halted() + now.recovering();
+        return new HealthCheckResult(
+                "groups", failed > now.groups() / 2 ? failed + ofAll + "have halted or lost data" : "");
     }
 
     /** The checks that etcd has at {@code /readyz/NAME}, other than the linearizable read. */
-    static List<HealthCheckResult> ofEtcd(NodeStatus now) {
+    private static List<HealthCheckResult> ofEtcd(NodeStatus now) {
         // Local reads work as long as the replica runs, and it halts when it finds its data damaged.
         String trouble = replica(now).trouble();
         boolean learner =
@@ -63,12 +96,15 @@ public final class Health {
         if (replica.recovering()) {
             return new HealthCheckResult("member", "its disk has lost entries that it is being given back");
         }
-        return replica.configuration().contains(replica.self())
+        return member(replica.self(), replica.configuration());
+    }
+
+    private static HealthCheckResult member(Member self, Configuration members) {
+        return members.contains(self)
                 ? HealthCheckResult.passed("member")
                 : new HealthCheckResult(
                         "member",
-                        "node " + replica.self().nodeId() + " on disk "
-                                + replica.self().diskId() + " is no member, as far as it knows");
+                        "node " + self.nodeId() + " on disk " + self.diskId() + " is no member, as far as it knows");
     }
 
     private static HealthCheckResult leader(Status replica) {
@@ -77,10 +113,10 @@ public final class Health {
                 : HealthCheckResult.passed("leader");
     }
 
-    private static HealthCheckResult disk(Status replica) {
-        return isDiskUsable(replica.disk())
+    private static HealthCheckResult disk(DiskCondition disk) {
+        return isDiskUsable(disk)
                 ? HealthCheckResult.passed("disk")
-                : new HealthCheckResult("disk", "it is " + replica.disk().name().toLowerCase(Locale.ROOT));
+                : new HealthCheckResult("disk", "it is " + disk.name().toLowerCase(Locale.ROOT));
     }
 
     /**

@@ -1,46 +1,51 @@
 package dev.seaworthy.service.ops;
 
-import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.host.ReadOutcome;
-import dev.seaworthy.node.NodeStatus;
-import dev.seaworthy.node.RaftNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * Answers probes by asking the replica. However many probes arrive, at most one status request and one read are pending
- * at a time. A probe waits at most {@value #STATUS_MILLIS} ms for the status and {@value #READ_MILLIS} ms for the read.
- * Thread-safe.
+ * Answers the probes of a member or a host by asking its loop. However many probes arrive, at most one status request
+ * and one read are pending at a time. A probe waits a limited time for the status, and {@value #READ_MILLIS} ms for the
+ * read. Thread-safe.
+ *
+ * @param <S> the status
  */
-final class HealthProbes {
-    /** How long a probe waits for the status from the loop. */
-    private static final long STATUS_MILLIS = 500;
+final class HealthProbes<S> {
+
     /** How long a probe waits for a linearizable read, for which the leader must contact a quorum. */
     private static final long READ_MILLIS = 2_000;
     /** A loop that makes no progress for this long is stuck, because a single round takes less. */
     private static final long DEAD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final byte[] question;
-    private final BooleanSupplier isStoreFull;
-    private volatile RaftNode node;
+    /**
+     * A running member or host.
+     *
+     * @param status yields null if the request is refused
+     * @param statusMillis how long a probe waits for the status
+     * @param read makes a linearizable read; empty for a host, whose groups that would wake
+     */
+    record Subject<S>(
+            Supplier<CompletableFuture<S>> status,
+            long statusMillis,
+            Function<S, HealthReport> judge,
+            Optional<Supplier<CompletableFuture<ReadOutcome>>> read) {}
+
+    private volatile Subject<S> subject;
     private volatile boolean stopping;
-    private CompletableFuture<NodeStatus> asked;
+    private CompletableFuture<S> asked;
     private long askedNanos;
     private CompletableFuture<ReadOutcome> reading;
 
-    /** @param question a query that the state machine answers quickly */
-    HealthProbes(byte[] question, BooleanSupplier isStoreFull) {
-        this.isStoreFull = isStoreFull;
-        this.question = question;
-    }
-
     /** Called when the member has read its log and started. */
-    void onStarted(RaftNode running) {
-        node = running;
+    void onStarted(Subject<S> running) {
+        subject = running;
     }
 
     /** Called when the member begins to stop: clients should no longer be sent to it. */
@@ -48,32 +53,32 @@ final class HealthProbes {
         stopping = true;
     }
 
-    /** The node's status; null if it has not started, has stopped, or does not respond in time. */
-    CompletableFuture<NodeStatus> status() {
-        RaftNode running = node;
+    /** The status; null if it has not started, has stopped, or does not respond in time. */
+    CompletableFuture<S> status() {
+        Subject<S> running = subject;
         if (running == null) {
             return CompletableFuture.completedFuture(null);
         }
-        CompletableFuture<NodeStatus> answer;
+        CompletableFuture<S> answer;
         synchronized (this) {
             if (asked == null || asked.isDone()) {
                 askedNanos = System.nanoTime();
-                asked = running.status();
+                asked = running.status().get();
             }
             answer = asked.copy();
         }
-        return answer.completeOnTimeout(null, STATUS_MILLIS, TimeUnit.MILLISECONDS);
+        return answer.completeOnTimeout(null, running.statusMillis(), TimeUnit.MILLISECONDS);
     }
 
     private synchronized long unansweredNanos() {
         return asked == null || asked.isDone() ? 0 : System.nanoTime() - askedNanos;
     }
 
-    private CompletableFuture<ReadOutcome> read(RaftNode running) {
+    private CompletableFuture<ReadOutcome> read(Subject<S> running) {
         CompletableFuture<ReadOutcome> answer;
         synchronized (this) {
             if (reading == null || reading.isDone()) {
-                reading = running.read(question);
+                reading = running.read().orElseThrow().get();
             }
             answer = reading.copy();
         }
@@ -85,7 +90,7 @@ final class HealthProbes {
         return status().thenApply(now -> {
             HealthCheckResult replica;
             if (now != null) {
-                replica = Health.replica(now);
+                replica = subject.judge().apply(now).check("replica");
             } else {
                 long seconds = TimeUnit.NANOSECONDS.toSeconds(unansweredNanos());
                 replica = TimeUnit.SECONDS.toNanos(seconds) < DEAD_NANOS
@@ -106,7 +111,7 @@ final class HealthProbes {
     }
 
     private CompletableFuture<List<HealthCheckResult>> checks(Set<String> names) {
-        RaftNode running = node;
+        Subject<S> running = subject;
         if (running == null || stopping) {
             String why = stopping ? "it is shutting down" : "it is starting: its log is being read";
             return CompletableFuture.completedFuture(List.of(new HealthCheckResult("replica", why)));
@@ -116,10 +121,12 @@ final class HealthProbes {
                 return CompletableFuture.completedFuture(
                         List.of(new HealthCheckResult("replica", "its loop does not answer")));
             }
-            List<HealthCheckResult> checks = new ArrayList<>(Health.ready(now));
-            checks.addAll(Health.ofEtcd(now));
+            List<HealthCheckResult> checks =
+                    new ArrayList<>(running.judge().apply(now).checks());
             checks.removeIf(check -> !names.contains(check.name()));
-            if (!names.contains(Health.LINEARIZABLE_READ) || checks.stream().anyMatch(check -> !check.isPassed())) {
+            if (!names.contains(Health.LINEARIZABLE_READ)
+                    || running.read().isEmpty()
+                    || checks.stream().anyMatch(check -> !check.isPassed())) {
                 return CompletableFuture.completedFuture(checks);
             }
             return read(running).thenApply(outcome -> {
@@ -136,20 +143,22 @@ final class HealthProbes {
      * @param serializable whether a known leader is sufficient, without a read
      */
     CompletableFuture<OpsResponse> health(Set<String> excluded, boolean serializable) {
-        RaftNode running = node;
+        Subject<S> running = subject;
         return status().thenCompose(now -> {
-            if (now == null || running == null || now.halt() != null || !now.running()) {
+            HealthReport report =
+                    now == null || running == null ? null : running.judge().apply(now);
+            if (report == null || !report.check("replica").isPassed()) {
                 return CompletableFuture.completedFuture(OpsResponse.health("STOPPED"));
             }
-            boolean full = now.replica().disk() == DiskCondition.FULL || isStoreFull.getAsBoolean();
-            if (full && !excluded.contains("NOSPACE")) {
+            if (report.outOfSpace() && !excluded.contains("NOSPACE")) {
                 return CompletableFuture.completedFuture(OpsResponse.health("ALARM NOSPACE"));
             }
-            if (now.replica().leaderId() == 0) {
+            if (!report.check("leader").isPassed()) {
                 return CompletableFuture.completedFuture(OpsResponse.health("RAFT NO LEADER"));
             }
-            if (serializable) {
-                return CompletableFuture.completedFuture(OpsResponse.health(""));
+            if (serializable || running.read().isEmpty()) {
+                return CompletableFuture.completedFuture(
+                        OpsResponse.health(report.check("groups").trouble()));
             }
             return read(running).thenApply(outcome -> {
                 HealthCheckResult read = Health.read(outcome);

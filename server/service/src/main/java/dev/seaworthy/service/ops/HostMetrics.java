@@ -59,7 +59,13 @@ public final class HostMetrics {
                         "seaworthy_certificate_expiry_timestamp_seconds",
                         "When this host's certificate expires, in Unix time; 0 without TLS.",
                         certificateExpiry.getAsLong());
+        metrics.gauge("seaworthy_node_answers", "The same as seaworthy_host_answers.", now != null);
         if (now != null) {
+            NodeMetrics.disk(metrics, now.disk(), now.usableBytes());
+            metrics.gauge(
+                    "seaworthy_raft_recovering",
+                    "Whether a replica is still getting back entries that the disk has lost.",
+                    now.recovering() > 0);
             metrics.gauge("seaworthy_host_groups", "Replicas on this host, without the catalog's.", now.groups())
                     .gauge("seaworthy_host_groups_led", "Replicas that lead their group.", now.leaders())
                     .gauge("seaworthy_host_groups_leaderless", "Replicas that know no leader.", now.leaderless())

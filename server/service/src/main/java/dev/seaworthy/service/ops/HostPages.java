@@ -10,17 +10,15 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 
-/** The HTTP pages of a host of many groups: {@code /livez}, {@code /readyz} and {@code /metrics}. Thread-safe. */
+/** The HTTP pages of a host of many groups: the probes of a member, and {@code /metrics}. Thread-safe. */
 public final class HostPages implements PageProvider, AutoCloseable {
     private static final long STATUS_MILLIS = 2_000;
 
-    private final RaftHost host;
+    private final HealthProbes<HostStatus> probes = new HealthProbes<>();
     private final HostMetrics metrics;
     private final MetricsWriter writer = new MetricsWriter();
     private final ExecutorService scrapes;
@@ -31,9 +29,10 @@ public final class HostPages implements PageProvider, AutoCloseable {
 
     /** Creates the pages, which a client port can serve. */
     public HostPages(RaftHost host, HostMetrics metrics) {
-        this.host = host;
+        probes.onStarted(new HealthProbes.Subject<>(
+                () -> host.status().exceptionally(refused -> null), STATUS_MILLIS, Health::ofHost, Optional.empty()));
         this.metrics = metrics;
-        collector = () -> new MetricSnapshots(metrics.snapshot(status().join()));
+        collector = () -> new MetricSnapshots(metrics.snapshot(probes.status().join()));
         scrapes = Executors.newSingleThreadExecutor(
                 DaemonThreads.factory("seaworthy-metrics-" + host.self().nodeId()));
     }
@@ -47,33 +46,16 @@ public final class HostPages implements PageProvider, AutoCloseable {
         server = new OpsServer(address, tls.orElse(null), this, refused);
     }
 
-    /** Yields null if the host does not answer in time. */
-    private CompletableFuture<HostStatus> status() {
-        return host.status()
-                .exceptionally(failure -> null)
-                .completeOnTimeout(null, STATUS_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
     @Override
     public CompletionStage<OpsResponse> answer(QueryStringDecoder wanted, String accept) {
-        return switch (wanted.path()) {
-            case "/livez" -> status().thenApply(now -> probe(now, false));
-            case "/readyz" -> status().thenApply(now -> probe(now, true));
-            case "/metrics" -> status().thenApplyAsync(now -> writer.page(accept, metrics.snapshot(now)), scrapes);
-            default ->
-                CompletableFuture.completedFuture(
-                        OpsResponse.text(OpsResponse.NOT_FOUND, "there are /livez, /readyz and /metrics\n"));
-        };
+        return wanted.path().equals("/metrics")
+                ? probes.status().thenApplyAsync(now -> writer.page(accept, metrics.snapshot(now)), scrapes)
+                : new ProbeRoutes(probes).answer(wanted, "there are /livez, /readyz, /health and /metrics\n");
     }
 
-    /** Readiness does not depend on the groups: one of them must not take the others out of service. */
-    private static OpsResponse probe(HostStatus now, boolean needsCatalog) {
-        if (now == null) {
-            return OpsResponse.text(OpsResponse.UNAVAILABLE, "the host does not answer\n");
-        }
-        return needsCatalog && now.catalogLeaderId() == 0
-                ? OpsResponse.text(OpsResponse.UNAVAILABLE, "the host knows no leader of the catalog\n")
-                : OpsResponse.text(OpsResponse.FINE, "ok\n");
+    /** Called when the host begins to stop: it is no longer ready. */
+    public void onStopping() {
+        probes.stopping();
     }
 
     /** The metrics for another registry, which has those of the process already. */

@@ -171,16 +171,27 @@ final class NodeMetrics {
                 name, help, "peer", peer -> Long.toString(peer.member().nodeId()));
     }
 
-    private static void storage(MetricBuilder to, StorageStatistics disk, Status replica) {
+    /** The metrics of the disk that hosts have, too. */
+    static void disk(MetricBuilder to, DiskCondition condition, long usableBytes) {
         to.gauges(
-                        new MetricBuilder.Named<>(
-                                "seaworthy_storage_disk_condition",
-                                "1 for the disk's current condition.",
-                                "condition",
-                                it -> it.name().toLowerCase(Locale.ROOT)),
-                        List.of(DiskCondition.values()),
-                        it -> it == disk.condition() ? 1 : 0)
-                .gauge(
+                new MetricBuilder.Named<>(
+                        "seaworthy_storage_disk_condition",
+                        "1 for the disk's current condition.",
+                        "condition",
+                        it -> it.name().toLowerCase(Locale.ROOT)),
+                List.of(DiskCondition.values()),
+                it -> it == condition ? 1 : 0);
+        if (usableBytes != Long.MAX_VALUE) {
+            to.gauge(
+                    "seaworthy_storage_usable_bytes",
+                    "How many bytes can be written before the member refuses writes, as of the last check of the disk.",
+                    usableBytes);
+        }
+    }
+
+    private static void storage(MetricBuilder to, StorageStatistics disk, Status replica) {
+        disk(to, disk.condition(), disk.usableBytes());
+        to.gauge(
                         "seaworthy_storage_log_entries",
                         "Number of entries in the log.",
                         replica.lastIndex() - replica.firstIndex() + 1)
@@ -211,12 +222,6 @@ final class NodeMetrics {
                         "seaworthy_storage_snapshots_postponed",
                         "How many times a snapshot had to wait for disk space.",
                         disk.snapshotsPostponed());
-        if (disk.usableBytes() != Long.MAX_VALUE) {
-            to.gauge(
-                    "seaworthy_storage_usable_bytes",
-                    "How many bytes can be written before the member refuses writes, as of the last check of the disk.",
-                    disk.usableBytes());
-        }
     }
 
     private static void transport(MetricBuilder to, TransportStatus network, long refusedFrames) {

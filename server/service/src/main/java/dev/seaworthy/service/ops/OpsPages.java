@@ -1,5 +1,6 @@
 package dev.seaworthy.service.ops;
 
+import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
@@ -9,10 +10,7 @@ import io.netty.handler.ssl.SslContext;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -25,11 +23,12 @@ import java.util.concurrent.Executors;
  */
 public final class OpsPages implements PageProvider, AutoCloseable {
 
-    private static final String READY_CHECK = "/readyz/";
+    private static final long STATUS_MILLIS = 500;
     private static final String CONTENTS =
             "there are /livez, /readyz (both with ?verbose), /health, /metrics and /version\n";
 
-    private final HealthProbes probes;
+    private final MonitoredMember subject;
+    private final HealthProbes<NodeStatus> probes = new HealthProbes<>();
     private final MetricsExporter exposition;
     private final MultiCollector collector;
     private final ExecutorService scrapes;
@@ -70,8 +69,7 @@ public final class OpsPages implements PageProvider, AutoCloseable {
 
     /** @param listen null for no server */
     private OpsPages(HostPort listen, SslContext tls, Meters meters, MonitoredMember subject) throws IOException {
-        probes =
-                new HealthProbes(subject.question(), () -> subject.store().get().footprint() > StoreQuota.BYTES_MAX);
+        this.subject = subject;
         exposition = new MetricsExporter(meters, subject);
         collector = () -> new MetricSnapshots(exposition.own(probes.status().join()));
         version = OpsResponse.version(subject.etcdVersion(), subject.version());
@@ -86,35 +84,11 @@ public final class OpsPages implements PageProvider, AutoCloseable {
 
     @Override
     public CompletionStage<OpsResponse> answer(QueryStringDecoder wanted, String accept) {
-        boolean verbose = wanted.parameters().containsKey("verbose");
-        Set<String> excluded = new HashSet<>(wanted.parameters().getOrDefault("exclude", List.of()));
-        String check = wanted.path().startsWith(READY_CHECK) ? wanted.path().substring(READY_CHECK.length()) : "";
-        if (Health.READINESS.contains(check) || Health.OPTIONAL.contains(check)) {
-            return probes.ready(Set.of(check), verbose);
-        }
         return switch (wanted.path()) {
-            case "/livez", "/livez/replica", "/livez/" + Health.SERIALIZABLE_READ -> probes.live(verbose);
-            case "/readyz" -> probes.ready(readinessChecks(excluded), verbose);
-            case "/health" ->
-                probes.health(
-                        excluded,
-                        wanted.parameters()
-                                .getOrDefault("serializable", List.of())
-                                .contains("true"));
             case "/metrics" -> probes.status().thenApplyAsync(now -> exposition.page(accept, now), scrapes);
             case "/version" -> CompletableFuture.completedFuture(version);
-            default -> CompletableFuture.completedFuture(OpsResponse.text(OpsResponse.NOT_FOUND, CONTENTS));
+            default -> new ProbeRoutes(probes).answer(wanted, CONTENTS);
         };
-    }
-
-    private static Set<String> readinessChecks(Set<String> excluded) {
-        Set<String> checks = new HashSet<>(Health.READINESS);
-        checks.removeAll(excluded);
-        if (excluded.contains(Health.LINEARIZABLE_READ)) {
-            // In etcd, this is the only check that needs a leader.
-            checks.remove("leader");
-        }
-        return checks;
     }
 
     /** The metrics for another registry, which has those of the process already. */
@@ -129,7 +103,11 @@ public final class OpsPages implements PageProvider, AutoCloseable {
 
     /** Called when the member has started. */
     public void onStarted(RaftNode node) {
-        probes.onStarted(node);
+        probes.onStarted(new HealthProbes.Subject<>(
+                node::status,
+                STATUS_MILLIS,
+                now -> Health.ofMember(now, subject.store().get().footprint() > StoreQuota.BYTES_MAX),
+                Optional.of(() -> node.read(subject.question()))));
     }
 
     /** Called when the member begins to stop: it is no longer ready. */

@@ -1,0 +1,16 @@
+package dev.seaworthy.service.ops;
+
+import java.util.List;
+
+/**
+ * What the probes need of the status of a member or a host.
+ *
+ * @param checks all checks except the linearizable read
+ * @param outOfSpace whether the disk or the store is full
+ */
+record HealthReport(List<HealthCheckResult> checks, boolean outOfSpace) {
+    /** The result of a check. One that does not apply to this kind of process has passed. */
+    HealthCheckResult check(String name) {
+        return checks.stream().filter(it -> it.name().equals(name)).findAny().orElse(HealthCheckResult.passed(name));
+    }
+}
