@@ -49,6 +49,10 @@ final class DatabaseScheduler {
         return batches.lastCommand();
     }
 
+    long writingSinceNanos() {
+        return writes.runningSinceNanos();
+    }
+
     /** Applies the next batch of these entries, if the database is free for it. */
     void apply(Iterable<LogEntry> entries) {
         // First, or under load the database would never be level with the replica.

@@ -85,6 +85,11 @@ final class DurableExtension implements ExternalState {
     }
 
     @Override
+    public long busySinceNanos() {
+        return scheduler == null ? Long.MAX_VALUE : scheduler.writingSinceNanos();
+    }
+
+    @Override
     public void beforeSnapshot(Runnable save) {
         receiver.deleteLeftovers();
         scheduler.sync(() -> {

@@ -21,6 +21,7 @@ final class JobLane {
     private final StateWorkers.Lane lane;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private int running;
+    private long startedNanos;
     private boolean failed;
 
     JobLane(ExtensionHost host, DurablePorts ports, StateWorkers.Lane lane) {
@@ -82,12 +83,18 @@ final class JobLane {
     private void startWaiting() {
         while (!failed && !waiting.isEmpty() && (running == 0 || lane == StateWorkers.Lane.QUERY)) {
             running++;
+            startedNanos = host.now();
             waiting.remove().run();
         }
     }
 
     boolean isRunning() {
         return running > 0;
+    }
+
+    /** When the last job was started; {@link Long#MAX_VALUE} if none runs. */
+    long runningSinceNanos() {
+        return isRunning() ? startedNanos : Long.MAX_VALUE;
     }
 
     /** The number of jobs that wait or run. */

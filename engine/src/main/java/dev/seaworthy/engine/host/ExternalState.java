@@ -23,6 +23,11 @@ public interface ExternalState extends ReplicaExtension {
     /** Whether so many entries wait to be applied that a leader must refuse proposals. */
     boolean isBacklogged();
 
+    /** Since when a call that changes this state has not returned; {@link Long#MAX_VALUE} if there is none. */
+    default long busySinceNanos() {
+        return Long.MAX_VALUE;
+    }
+
     /** Runs {@code save} when the log may be compacted up to the applied index. */
     void beforeSnapshot(Runnable save);
 

@@ -54,6 +54,10 @@ final class InputHandler implements Input.Handler {
             return;
         }
         Message message = frame.message();
+        if (message instanceof Message.TimeoutNow && replica.hasHungDatabase()) {
+            // As the leader, this replica could answer no write.
+            return;
+        }
         ports.observer().onReceived(message);
         effects.onMessage(message);
         core.onMessage(replica.nowNanos(), message, frame.capabilities());

@@ -259,6 +259,7 @@ public final class Replica {
             ports.observer().onProbe(ReplicaProbe.TRANSFER_FOR_SNAPSHOT_LOAD);
             carryOut();
         }
+        applyLoop.transferIfHung(now);
         acceptReads();
         applyLoop.expireReads(now);
         changes.admit(now);
@@ -328,6 +329,10 @@ public final class Replica {
 
     long nowNanos() {
         return nowNanos;
+    }
+
+    boolean hasHungDatabase() {
+        return nowNanos >= applyLoop.hungFromNanos();
     }
 
     long clusterNanos() {
