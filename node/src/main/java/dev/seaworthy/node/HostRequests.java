@@ -58,6 +58,11 @@ final class HostRequests {
         return (O) outcome;
     }
 
+    /** See {@link PendingRequests#executeInOrder}. */
+    void executeInOrder(Runnable task) {
+        pending.executeInOrder(task);
+    }
+
     /** Accepts no more requests, and waits until none is pending or the time is over. */
     void closeAndAwait(long nanos) throws InterruptedException {
         pending.close();

@@ -81,6 +81,11 @@ final class PendingRequests<T, O> {
         return request.future;
     }
 
+    /** Runs a task on the loop, after the requests so far have reached the replica. */
+    void executeInOrder(Runnable task) {
+        inbox.addRequest(replica -> task.run());
+    }
+
     /** Accepts no more requests. */
     synchronized void close() {
         closed = true;

@@ -81,7 +81,13 @@ public final class RaftGroup {
 
     /** See {@link RaftNode#readAt}. */
     public CompletableFuture<ReadOutcome> readAt(byte[] query, long minIndex) {
-        return read(query, (it, listener) -> it.requests().readAt(id, query, minIndex, listener));
+        ReadCancellation cancellation = new ReadCancellation();
+        return cancellation.watch(
+                read(
+                        query,
+                        (it, listener) -> cancellation.start(
+                                waiter -> it.requests().readAt(id, query, minIndex, waiter), listener)),
+                requests::executeInOrder);
     }
 
     private CompletableFuture<ReadOutcome> read(byte[] query, BiConsumer<GroupHost, ReadOutcome.Listener> ask) {

@@ -300,11 +300,25 @@ public final class RaftNode implements AutoCloseable {
         return readAt(query, 0);
     }
 
-    /** Queries this node's own state machine once it has applied entry {@code minIndex}, without a timeout. */
+    /**
+     * Queries this node's own state machine once it has applied entry {@code minIndex}, without a timeout. Cancelling
+     * or completing the future ends the wait.
+     */
     public CompletableFuture<ReadOutcome> readAt(byte[] query, long minIndex) {
         Objects.requireNonNull(query, "query");
+        ReadCancellation cancellation = new ReadCancellation();
         // Reads of an index that never comes must not take the places of all others.
-        return read(minIndex > 0 ? readsAt : reads, query, (it, listener) -> it.readAt(query, minIndex, listener));
+        return cancellation.watch(
+                read(
+                        minIndex > 0 ? readsAt : reads,
+                        query,
+                        (it, listener) -> cancellation.start(
+                                waiter -> {
+                                    it.readAt(query, minIndex, waiter);
+                                    return () -> it.cancelReadAt(waiter);
+                                },
+                                listener)),
+                readsAt::executeInOrder);
     }
 
     private CompletableFuture<ReadOutcome> read(

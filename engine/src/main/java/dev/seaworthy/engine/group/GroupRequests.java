@@ -52,12 +52,19 @@ public final class GroupRequests {
         }
     }
 
-    /** See {@link Replica#readAt}. */
-    public void readAt(long groupId, byte[] query, long minIndex, ReadOutcome.Listener listener) {
+    /** See {@link Replica#readAt}. Returns what cancels the read, on the host's thread. */
+    public Runnable readAt(long groupId, byte[] query, long minIndex, ReadOutcome.Listener listener) {
         Group group = userGroup(groupId);
-        if (admitRead(groupId, group, query, listener)) {
-            group.input().readAt(query, minIndex, releasing(group, query, listener));
+        if (!admitRead(groupId, group, query, listener)) {
+            return () -> {};
         }
+        ReadOutcome.Listener admitted = releasing(group, query, listener);
+        group.input().readAt(query, minIndex, admitted);
+        return () -> {
+            if (group.isRunning()) {
+                group.input().cancelReadAt(admitted);
+            }
+        };
     }
 
     /** Answers when this host's copy of the catalog has every change that was committed before this call. */

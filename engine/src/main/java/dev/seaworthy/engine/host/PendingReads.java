@@ -49,6 +49,13 @@ final class PendingReads {
         atIndex.add(new ReadAt(minIndex, read));
     }
 
+    /** Fails the read with this listener, if it still waits for its index. */
+    void cancelAt(ReadOutcome.Listener listener) {
+        if (atIndex.removeIf(waiting -> waiting.read().listener().equals(listener))) {
+            listener.onOutcome(new ReadOutcome.Failed(Reason.READ_TIMED_OUT, HardState.NOBODY));
+        }
+    }
+
     boolean haveArrived() {
         return !arrived.isEmpty();
     }

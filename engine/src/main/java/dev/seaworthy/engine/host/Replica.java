@@ -133,6 +133,11 @@ public final class Replica {
         inbox.add(new Input.ReadAt(new PendingReads.Read(query, listener), minIndex));
     }
 
+    /** Fails the {@link #readAt} with this listener, if it still waits for its entry. */
+    public void cancelReadAt(ReadOutcome.Listener listener) {
+        execute(() -> waiting.reads().cancelAt(listener));
+    }
+
     /**
      * Changes the membership. The listener is called once with the outcome: {@link ProposalOutcome.Committed} when the
      * target configuration is in force and committed.
