@@ -13,6 +13,11 @@ public interface HostedApplication extends StateMachine {
     /** The version, timers and events after the last command. */
     ApplicationView view();
 
+    /** Whether the {@link #view} includes commands that the replica has not applied yet. */
+    default boolean isAheadOfReplica() {
+        return false;
+    }
+
     /** The newest version that this member's code supports. */
     int supportedVersion();
 

@@ -133,6 +133,11 @@ public final class DurableApplication implements HostedApplication {
     }
 
     @Override
+    public boolean isAheadOfReplica() {
+        return batches.lastCommand() > lastApplied;
+    }
+
+    @Override
     public int supportedVersion() {
         return supportedVersion;
     }

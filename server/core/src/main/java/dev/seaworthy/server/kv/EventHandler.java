@@ -60,6 +60,10 @@ public final class EventHandler {
             return;
         }
         wakeWaiting();
+        if (server.store().application().isAheadOfReplica()) {
+            // The roles are older than the events.
+            return;
+        }
         int work = 0;
         while (!ready.isEmpty() && work < server.limits().responses().shortPairsMax()) {
             Poll poll = ready.iterator().next();

@@ -21,6 +21,9 @@ public final class ReplicaRead {
     private final Consumer<Outcome<byte[]>> listener;
     private boolean ended;
 
+    /** Waits for the replica to reach the state that has answered; null if nothing does. */
+    private ReadOutcome.Listener catchingUp;
+
     private ReplicaRead(
             ServerContext server, Scope scope, byte[] query, boolean serializable, Consumer<Outcome<byte[]>> listener) {
         this.server = server;
@@ -88,8 +91,9 @@ public final class ReplicaRead {
     }
 
     private void onOutcome(ReadOutcome outcome) {
+        catchingUp = null;
         if (outcome instanceof ReadOutcome.Answered answered) {
-            complete(server.done(answered.result()));
+            completeWhenApplied(answered);
             return;
         }
         Outcome<byte[]> failure = new Outcome.Rejected<>(RetryPolicy.causeOf(((ReadOutcome.Failed) outcome).reason()));
@@ -98,9 +102,22 @@ public final class ReplicaRead {
         }
     }
 
+    /** A database can be ahead of its replica, and so of the roles by which the caller may see the answer. */
+    private void completeWhenApplied(ReadOutcome.Answered answered) {
+        if (answered.appliedIndex() <= server.replica().appliedIndex()) {
+            complete(server.done(answered.result()));
+        } else if (!ended) {
+            catchingUp = outcome -> onOutcome(outcome instanceof ReadOutcome.Answered ? answered : outcome);
+            server.replica().readAt(BARRIER, answered.appliedIndex(), catchingUp);
+        }
+    }
+
     private void complete(Outcome<byte[]> outcome) {
         if (!ended) {
             ended = true;
+            if (catchingUp != null) {
+                server.replica().cancelReadAt(catchingUp);
+            }
             listener.accept(outcome);
         }
     }

@@ -71,6 +71,13 @@ final class ApplicationOracle {
             if (count < least || count > most) {
                 String range = ", not " + least + " to " + most;
                 call.report(cluster, HistoryRecorder.LINEARIZABILITY, "STALE_READ", "counted ", count, range);
+            } else if (count
+                    > countAt.floorEntry(cluster.appliedIndex(call.node)).getValue()) {
+                call.report(
+                        cluster,
+                        AuthorizationOracle.AUTHORIZATION,
+                        "AHEAD_OF_ROLES",
+                        "was answered from a later state than the one whose roles have permitted it");
             }
         } else if (done != null
                 && call.request() instanceof ApplicationRequest.Submit submit
