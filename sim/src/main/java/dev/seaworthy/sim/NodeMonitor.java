@@ -37,6 +37,7 @@ final class NodeMonitor implements ReplicaObserver {
 
     private final SimNode node;
     private final World world;
+    private long restoredNanos = -1;
     private final MessageIdentity identity = new MessageIdentity();
     private final EventEmitter emitter;
     /** The numbers of frames that have arrived and are not handled yet; kept only if anyone listens to the run. */
@@ -286,6 +287,7 @@ final class NodeMonitor implements ReplicaObserver {
 
     @Override
     public void onRestored(SnapshotMeta snapshot) {
+        restoredNanos = world.now();
         world.emit(() ->
                 new ProtocolEvent.SnapshotRestored(node.id(), snapshot.last().index()));
         StateDigest state = node.process().stateDigest();
@@ -298,6 +300,10 @@ final class NodeMonitor implements ReplicaObserver {
             snapshotDemand.restored(node.process().server().store());
         }
         reportSessions();
+    }
+
+    long restoredNanos() {
+        return restoredNanos;
     }
 
     @Override

@@ -66,6 +66,11 @@ final class ServedCluster implements Environment {
         world.calm().faultEnds();
     }
 
+    @Override
+    public long restoredNanos(int node) {
+        return world.node(node).monitor().restoredNanos();
+    }
+
     ServedClients clients() {
         return clients;
     }

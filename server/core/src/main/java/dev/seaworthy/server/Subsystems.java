@@ -25,6 +25,7 @@ import dev.seaworthy.server.lease.LeaseExpiry;
 import dev.seaworthy.server.lease.LeaseHandler;
 import dev.seaworthy.server.lock.KeyWaiters;
 import dev.seaworthy.server.lock.LockHandler;
+import dev.seaworthy.server.lock.UnresolvedJoins;
 import dev.seaworthy.server.maintenance.MaintenanceHandler;
 import dev.seaworthy.server.maintenance.QuotaMonitor;
 import dev.seaworthy.server.membership.MemberChangeExecution;
@@ -34,6 +35,7 @@ import dev.seaworthy.server.port.CompactionPolicy;
 import dev.seaworthy.server.read.QueryExecutor;
 import dev.seaworthy.server.state.ServerContext;
 import dev.seaworthy.server.write.Writer;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The parts of a started core, wired together. */
@@ -82,14 +84,15 @@ final class Subsystems {
         events = new EventHandler(server, application);
         router.addApplication(application, events);
         router.addLeases(new LeaseHandler(server, writer, keepAlives, ids));
-        router.addLocks(new LockHandler(server, writer, lockWaiters, ids));
+        UnresolvedJoins joins = new UnresolvedJoins();
+        router.addLocks(new LockHandler(server, writer, lockWaiters, joins, ids));
         router.addUsers(new AuthHandler(server, writer), passwords);
         router.addMembers(new MemberHandler(server, writer));
         router.addMaintenance(new MaintenanceHandler(server));
         router.addStreams();
         assert router.covers(Request.class);
 
-        server.store().start(forwarding);
+        server.store().start(List.of(forwarding, joins));
         startup.start();
         server.timers().scheduleEvery(server.taskIntervalNanos(), expiry::check);
         server.timers().scheduleEvery(server.taskIntervalNanos(), new MemberReconciler(server, writer)::check);

@@ -31,6 +31,14 @@ public final class RetryPolicy {
     }
 
     /**
+     * The same for a request that this member makes as root. It may not have applied the latest change of the users
+     * yet.
+     */
+    public static boolean retriesAsRoot(Outcome<?> outcome) {
+        return retriesIdempotent(outcome) || STALE_CREDENTIALS.contains(outcome.cause());
+    }
+
+    /**
      * Whether renewals are retried. etcd renews leases outside its log, so its clients expect neither an unknown
      * outcome nor backpressure. They do expect to hear that there is no leader, and then try another member.
      */

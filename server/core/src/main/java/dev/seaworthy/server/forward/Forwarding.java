@@ -102,7 +102,7 @@ public final class Forwarding implements ServedStore.Listener {
     }
 
     @Override
-    public void onApplied(byte[] command) {
+    public void onApplied(byte[] command, byte[] result) {
         for (LeaderLink link : leaders.values()) {
             link.onApplied(command);
         }

@@ -19,7 +19,6 @@ import dev.seaworthy.server.state.ServerContext;
 import dev.seaworthy.server.write.Write;
 import dev.seaworthy.server.write.Writer;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * One call that waits for a lock or campaigns in an election.
@@ -41,9 +40,16 @@ final class LockAcquisition {
         LEAVING
     }
 
+    /**
+     * What all acquisitions of a member use.
+     *
+     * @param leaseIds for a lease of its own: clients that share a lease share their entry
+     */
+    record Shared(KeyWaiters waiters, AbandonedEntries abandoned, SeededIds leaseIds, SeededIds nonces) {}
+
     private final ServerContext server;
     private final Writer writer;
-    private final KeyWaiters waiters;
+    private final Shared shared;
     private final LockRequest.Acquire request;
     private final ActiveCall<QueueEntry> call;
     private Phase phase = Phase.JOINING;
@@ -54,24 +60,23 @@ final class LockAcquisition {
     LockAcquisition(
             ServerContext server,
             Writer writer,
-            KeyWaiters waiters,
+            Shared shared,
             LockRequest.Acquire request,
             ActiveCall<QueueEntry> call) {
         this.server = server;
         this.writer = writer;
-        this.waiters = waiters;
+        this.shared = shared;
         this.request = request;
         this.call = call;
     }
 
-    /** @param ids for a lease of its own: clients that share a lease share their entry */
-    void start(SeededIds ids) {
+    void start() {
         call.scope().onAbort(this::onAbort);
         if (request.lease() != 0) {
             join(request.lease());
             return;
         }
-        long lease = ids.next();
+        long lease = shared.leaseIds().next();
         writer.writeDetached(
                 LeaseWrites.grant(lease, server.limits().leases().lockTtlSeconds(), call.user()), granted -> {
                     if (granted.cause() == null) {
@@ -90,21 +95,23 @@ final class LockAcquisition {
             return;
         }
         byte[] key = LockQueue.key(request.name(), lease);
-        // A scope of its own, because the entry can only be deleted if the outcome of this write is known.
-        write(LockQueue.join(key, lease, request.value()), outcome -> onJoined(key, lease, outcome));
+        Transaction transaction =
+                LockQueue.join(key, lease, request.value(), shared.nonces().next());
+        Write<KvReply> write = Write.of(new KvRequest.Write(transaction), call.user());
+        // A scope of its own, so that the call's end does not make the outcome unknown.
+        writer.writeDetached(
+                write,
+                shared.abandoned().watch(write, request.name(), lease).andThen(outcome -> onJoined(lease, outcome)));
     }
 
-    private void onJoined(byte[] key, long lease, Outcome<KvReply> outcome) {
+    private void onJoined(long lease, Outcome<KvReply> outcome) {
         if (!(outcome instanceof Outcome.Done<KvReply> done)) {
             call.end(outcome.asFailure());
             return;
         }
         KvReply.TransactionReply reply = (KvReply.TransactionReply) done.value();
         joinedRevision = reply.revision();
-        long createRevision = reply.succeeded()
-                ? joinedRevision
-                : ((KvReply.RangeReply) reply.replies().get(0)).pairs().get(0).createRevision();
-        entry = new QueueEntry(request.name(), key, lease, createRevision);
+        entry = LockQueue.entryOf(request.name(), lease, reply);
         call.leaveAdmission();
         if (call.scope().aborted() == null) {
             check();
@@ -146,7 +153,7 @@ final class LockAcquisition {
         } else {
             // Only for the predecessor, so that not all are woken whenever one leaves.
             phase = Phase.WAITING;
-            waiter = waiters.await(KeyRange.single(ahead.get(0).key()), true, call.user(), this::check);
+            waiter = shared.waiters().await(KeyRange.single(ahead.get(0).key()), true, call.user(), this::check);
         }
     }
 
@@ -163,24 +170,15 @@ final class LockAcquisition {
         }
     }
 
-    /** An abandoned entry would block the queue for as long as its lease is kept alive, so this is retried. */
     private void leave(Cause cause) {
         phase = Phase.LEAVING;
-        write(LockQueue.abandon(entry, joinedRevision), outcome -> {
-            if (outcome.cause() == null) {
+        shared.abandoned().delete(entry, joinedRevision, deleted -> {
+            if (deleted) {
                 call.reject(cause);
                 return;
             }
             boolean isFinal = !RetryPolicy.retriesIdempotent(new Outcome.Rejected<>(cause));
             call.end(new Outcome.Unknown<>(isFinal ? cause : Cause.OUTCOME_UNKNOWN));
-            if (RetryPolicy.retriesIdempotent(outcome)) {
-                server.observer().onProbe(ServerProbe.LOCK_ENTRY_DELETION_RETRIED);
-                server.timers().scheduleAfter(server.taskIntervalNanos(), () -> leave(cause));
-            }
         });
-    }
-
-    private void write(Transaction transaction, Consumer<Outcome<KvReply>> listener) {
-        writer.writeDetached(Write.of(new KvRequest.Write(transaction), call.user()), listener);
     }
 }

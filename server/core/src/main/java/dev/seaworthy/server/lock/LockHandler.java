@@ -23,19 +23,23 @@ public final class LockHandler {
     private final ServerContext server;
     private final Writer writer;
     private final KeyWaiters waiters;
-    private final SeededIds ids;
+    private final LockAcquisition.Shared shared;
 
     /** Creates a handler that takes the ids of new leases from {@code ids}. */
-    public LockHandler(ServerContext server, Writer writer, KeyWaiters waiters, SeededIds ids) {
+    public LockHandler(ServerContext server, Writer writer, KeyWaiters waiters, UnresolvedJoins joins, SeededIds ids) {
         this.server = server;
         this.writer = writer;
         this.waiters = waiters;
-        this.ids = ids;
+        shared = new LockAcquisition.Shared(
+                waiters,
+                new AbandonedEntries(server, writer, joins),
+                ids,
+                new SeededIds(~server.options().seed()));
     }
 
     /** Joins a queue and waits. */
     public void acquire(LockRequest.Acquire request, ActiveCall<QueueEntry> call) {
-        new LockAcquisition(server, writer, waiters, request, call).start(ids);
+        new LockAcquisition(server, writer, shared, request, call).start();
     }
 
     /** Changes the value of an entry. */

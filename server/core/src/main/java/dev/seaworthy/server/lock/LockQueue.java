@@ -4,6 +4,7 @@ import dev.seaworthy.kv.Compare;
 import dev.seaworthy.kv.DeleteRange;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KvOperation;
+import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Transaction;
@@ -33,11 +34,22 @@ final class LockQueue {
     /**
      * Creates the key, or reads it if this lease has one. Writes it in any case, so that it belongs to the latest call;
      * see {@link #abandon}.
+     *
+     * @param nonce a positive number that makes the command unique, and has no effect
      */
-    static Transaction join(byte[] key, long lease, byte[] value) {
+    static Transaction join(byte[] key, long lease, byte[] value, long nonce) {
+        Compare unique = Compare.number(KeyRange.single(key), Compare.Target.VERSION, Compare.Relation.LESS, nonce);
         Put put = new Put(key, value, false, lease, false);
         Range existing = new Range(KeyRange.single(key), 0, 0, Range.Form.KEYS, Range.Filter.NONE, Range.Order.BY_KEY);
-        return new Transaction(List.of(isCreatedAt(key, 0)), List.of(put), List.of(existing, put));
+        return new Transaction(List.of(isCreatedAt(key, 0), unique), List.of(put), List.of(existing, put));
+    }
+
+    /** The entry that a {@link #join} has written. */
+    static QueueEntry entryOf(byte[] name, long lease, KvReply.TransactionReply joined) {
+        long createRevision = joined.succeeded()
+                ? joined.revision()
+                : ((KvReply.RangeReply) joined.replies().get(0)).pairs().get(0).createRevision();
+        return new QueueEntry(name, key(name, lease), lease, createRevision);
     }
 
     /** Executes an operation if an entry is still there. */

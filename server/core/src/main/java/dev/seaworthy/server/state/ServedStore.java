@@ -15,6 +15,7 @@ import dev.seaworthy.server.port.ServerObserver;
 import dev.seaworthy.server.port.ServerProbe;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 
 /**
  * The replica's state machine as the core sees it: the store, the member records and the application, with an estimate
@@ -24,7 +25,7 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     /** Learns what the replica applies. */
     public interface Listener {
         /** A command was applied. */
-        void onApplied(byte[] command);
+        void onApplied(byte[] command, byte[] result);
 
         /** A snapshot has replaced the state, so commands may have been skipped. */
         void onRestored();
@@ -37,7 +38,7 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     private final Timers timers;
     private final ApplyClock applyClock;
     private final ServerObserver observer;
-    private Listener listener;
+    private List<Listener> listeners = List.of();
     private StoreView view;
 
     /** When the last command was applied, or a snapshot restored, on the core's clock. */
@@ -58,8 +59,8 @@ public final class ServedStore implements StateMachine, IncrementalWork {
     }
 
     /** Called when the core starts, possibly after a snapshot was restored. */
-    public void start(Listener first) {
-        listener = first;
+    public void start(List<Listener> all) {
+        listeners = all;
         appliedNanos = timers.now();
     }
 
@@ -171,8 +172,8 @@ public final class ServedStore implements StateMachine, IncrementalWork {
         byte[] result = machine.apply(index, timeNanos, command);
         publish();
         snapshotWanted |= requiredCapabilities != required || view.auth().enabled() != hadAuth;
-        if (listener != null) {
-            listener.onApplied(command);
+        for (Listener listener : listeners) {
+            listener.onApplied(command, result);
         }
         return result;
     }
@@ -219,9 +220,7 @@ public final class ServedStore implements StateMachine, IncrementalWork {
         machine.requireApplicationIfUsed();
 
         publish();
-        if (listener != null) {
-            listener.onRestored();
-        }
+        listeners.forEach(Listener::onRestored);
     }
 
     private void publish() {

@@ -28,6 +28,9 @@ public interface ClusterFacts extends ViolationSink {
     /** The index of the last entry that a node has applied; 0 while it is down. */
     long appliedIndex(int node);
 
+    /** When a node last replaced its state by a snapshot; negative if it never has. */
+    long restoredNanos(int node);
+
     /** The leader as far as a running node knows; 0 if it knows none. */
     long leaderKnownTo(int node);
 

@@ -10,7 +10,6 @@ import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.server.api.Cause;
-import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.nio.ByteBuffer;
@@ -20,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -44,22 +42,21 @@ final class LockOracle {
 
     private final ClusterFacts cluster;
     private final CommittedLog log;
-    private final LoginRegistry logins;
+
     /** By their value, the calls that have ended without the lock. */
     private final TreeMap<ByteBuffer, Abandoned> abandoned = new TreeMap<>();
 
     /** By their value, the calls that have arrived and are not known to have learned of their entry. */
     private final TreeMap<ByteBuffer, CallRecord<?>> joining = new TreeMap<>();
 
-    /** The keys of the entries whose deletion a leader has rejected. */
-    private final TreeSet<ByteBuffer> notDeleted = new TreeSet<>();
+    /** By their value, when the entries were first seen in a queue. */
+    private final TreeMap<ByteBuffer, Long> writtenNanos = new TreeMap<>();
 
     private record Abandoned(CallRecord<?> call, byte[] name, long sinceNanos) {}
 
-    LockOracle(ClusterFacts cluster, CommittedLog log, LoginRegistry logins) {
+    LockOracle(ClusterFacts cluster, CommittedLog log) {
         this.cluster = cluster;
         this.log = log;
-        this.logins = logins;
     }
 
     /** Whether a command is one with which the server joins, changes or leaves a queue. */
@@ -103,20 +100,6 @@ final class LockOracle {
         }
     }
 
-    /**
-     * A relayed deletion compares the whole queue, and counts as a client's transaction. It is rejected if the queue
-     * exceeds the scan limit, which the simulator lowers to as little as one pair.
-     */
-    void relayedCallEnded(CallRecord<?> call) {
-        if (call.rejection() == Cause.SCAN_TOO_LARGE
-                && call.request() instanceof KvRequest.Write write
-                && write.operation() instanceof Transaction transaction
-                && isQueueing(transaction)) {
-            notDeleted.add(
-                    ByteBuffer.wrap(transaction.conditions().get(0).keys().first()));
-        }
-    }
-
     private void checkHead(CallRecord<?> call, long sinceIndex, byte[] name, Predicate<KeyValue> isReported) {
         if (log.since(sinceIndex).stream().noneMatch(state -> isReported.test(head(state, name)))) {
             call.report(
@@ -150,6 +133,7 @@ final class LockOracle {
         for (KeyValue pair : pairs(log.latest(), QUEUES)) {
             ByteBuffer value = ByteBuffer.wrap(pair.value());
             joining.computeIfPresent(value, (same, call) -> hasJoined(call) ? null : call);
+            writtenNanos.putIfAbsent(value, cluster.now());
             Abandoned owner = abandoned.get(value);
             if (owner != null && isOverdue(owner, value) && !mayStay(owner, pair)) {
                 owner.call()
@@ -165,8 +149,8 @@ final class LockOracle {
     }
 
     /**
-     * A member that does not learn the outcome of the write that joins the queue cannot delete the entry: it could be
-     * that of the client's next call, which may hold the lock. In a calm cluster, the member does learn it.
+     * Whether the member has certainly learned the outcome of the write that joins the queue, as it does in a calm
+     * cluster. Otherwise it finds the write in its log, unless a snapshot takes its place.
      */
     private boolean hasJoined(CallRecord<?> call) {
         long timeoutNanos = cluster.spec().limits().calls().timeoutNanos();
@@ -187,26 +171,16 @@ final class LockOracle {
         int node = owner.call().node;
         return owner.call().rejection() != null
                 || cluster.now() - removalNanos > Math.max(owner.sinceNanos(), cluster.calmSinceNanos())
-                        && !joining.containsKey(value)
+                        && (!joining.containsKey(value)
+                                || cluster.restoredNanos(node) < owner.call().arrivedNanos
+                                        && cluster.now() - removalNanos > writtenNanos.get(value))
                         && cluster.isMember(node)
                         && cluster.appliedIndex(node) >= cluster.committedIndex();
     }
 
-    /**
-     * An entry that calls with one lease share stays while it is the head, since another of them may hold the lock. The
-     * server removes entries as their user, who may have lost the permission.
-     */
+    /** An entry that calls with one lease share stays while it is the head, since another of them may hold the lock. */
     private boolean mayStay(Abandoned owner, KeyValue pair) {
-        CallRecord<?> call = owner.call();
-        if (notDeleted.contains(ByteBuffer.wrap(pair.key()))
-                || pair.version() > 1 && pair.equals(head(log.latest(), owner.name()))) {
-            return true;
-        }
-        return log.since(call.authenticatedIndex).stream()
-                        .anyMatch(state -> state.store().auth().enabled())
-                && (log.at(call.authenticatedIndex).store().auth().revision()
-                                != log.latest().store().auth().revision()
-                        || logins.user(call) == null);
+        return pair.version() > 1 && pair.equals(head(log.latest(), owner.name()));
     }
 
     /** A process has ended, and cannot remove the entries of its calls any more. */

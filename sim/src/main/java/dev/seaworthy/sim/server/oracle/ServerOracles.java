@@ -55,7 +55,7 @@ public final class ServerOracles {
         reads = new ReadOracle(cluster, log, logins);
         leases = new HeldLeaseOracle(cluster.scenario(), cluster.spec().limits(), cluster);
         keepAlives = new KeepAliveOracle(cluster, log, leases);
-        locks = new LockOracle(cluster, log, logins);
+        locks = new LockOracle(cluster, log);
         handovers = new LockHandoverOracle(cluster, log);
         standby = new StandbyOracle(cluster);
         retention = new RetentionOracle(cluster, log);
@@ -211,7 +211,6 @@ public final class ServerOracles {
     /** A leader has ended a call that another member has relayed to it. */
     void relayedCallEnded(CallRecord<?> call) {
         scans.ended(call);
-        locks.relayedCallEnded(call);
     }
 
     /** The core has ended a call in the run in which it first saw it. */
