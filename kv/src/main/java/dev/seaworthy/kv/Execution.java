@@ -8,6 +8,7 @@ import dev.seaworthy.kv.tree.CountedTree;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Executes one command or query on a view of the store. All writes of a command become one revision, and a command
@@ -27,6 +28,14 @@ final class Execution {
     /** How much more the replies to ranges may occupy, in bytes; negative if they exceed the bound. */
     private long footprintLeft;
 
+    private KvOperation root;
+
+    /** Null unless the operation is a transaction. */
+    private TransactionPlanner planner;
+
+    /** Null until the plan is complete. */
+    private Branch outermost;
+
     Execution(StoreView store) {
         this(store, Long.MAX_VALUE);
     }
@@ -38,22 +47,38 @@ final class Execution {
         live = store.live();
     }
 
-    /** Executes an operation, if there is nothing against it. Must be called only once. */
+    /** Executes an operation at once, if there is nothing against it. Must be called only once. */
     KvReply run(KvOperation operation) {
-        boolean alone = !(operation instanceof Transaction);
-        TransactionPlan plan =
-                alone ? TransactionPlan.of(operation, store) : TransactionPlan.of((Transaction) operation, store);
-        Reason objection = plan.rejectionReason(store);
-        if (objection != null) {
-            return store.refusal(objection);
+        begin(operation);
+        return step(new ScanBudget(Long.MAX_VALUE));
+    }
+
+    /** The same in {@linkplain #step steps}. */
+    void begin(KvOperation operation) {
+        root = operation;
+        planner = operation instanceof Transaction transaction ? new TransactionPlanner(transaction, live) : null;
+    }
+
+    /** Returns the reply, or null if the budget has ended first. */
+    KvReply step(ScanBudget budget) {
+        if (outermost == null) {
+            TransactionPlan plan = planner == null ? TransactionPlan.of(root) : planner.step(budget);
+            if (plan == null) {
+                return null;
+            }
+            Reason objection = plan.rejectionReason(store);
+            if (objection != null) {
+                return store.refusal(objection);
+            }
+            outermost = new Branch(plan);
         }
-        TransactionReply reply = run(plan);
+        TransactionReply reply = outermost.step(budget);
         if (isTooLarge()) {
             puts.clear();
             deletes.clear();
             return store.refusal(Reason.REPLY_TOO_LARGE);
         }
-        return alone ? reply.replies().get(0) : reply;
+        return reply == null || planner != null ? reply : reply.replies().get(0);
     }
 
     /** Returns the {@linkplain KvReply#footprint footprint} of the reply to a range, without building the reply. */
@@ -89,24 +114,53 @@ final class Execution {
         return live;
     }
 
-    private TransactionReply run(TransactionPlan plan) {
-        List<KvReply> replies = new ArrayList<>(plan.operations().size());
-        int transactions = 0;
-        for (KvOperation operation : plan.operations()) {
-            if (isTooLarge()) {
-                break;
-            }
-            if (operation instanceof Put put) {
-                replies.add(put(put));
-            } else if (operation instanceof DeleteRange delete) {
-                replies.add(delete(delete));
-            } else if (operation instanceof Range range) {
-                replies.add(range(range));
-            } else {
-                replies.add(run(plan.inner().get(transactions++)));
-            }
+    /** The chosen operations of one transaction. Its methods return null if the budget has ended first. */
+    private final class Branch {
+        private final TransactionPlan plan;
+        private final List<KvReply> replies;
+        private int transactions;
+
+        // Null unless the next operation has begun.
+        private Branch inner;
+        private RangeScan scan;
+
+        Branch(TransactionPlan plan) {
+            this.plan = plan;
+            replies = new ArrayList<>(plan.operations().size());
         }
-        return new TransactionReply(revision(), plan.succeeded(), replies);
+
+        TransactionReply step(ScanBudget budget) {
+            while (replies.size() < plan.operations().size() && !isTooLarge()) {
+                KvReply reply = execute(plan.operations().get(replies.size()), budget);
+                if (reply == null) {
+                    return null;
+                }
+                replies.add(reply);
+                inner = null;
+                scan = null;
+            }
+            return new TransactionReply(revision(), plan.succeeded(), replies);
+        }
+
+        private KvReply execute(KvOperation operation, ScanBudget budget) {
+            if (operation instanceof Put put) {
+                return put(put);
+            } else if (operation instanceof DeleteRange delete) {
+                return delete(delete);
+            } else if (operation instanceof Range range) {
+                return read(range, budget);
+            }
+            inner = inner == null ? new Branch(plan.inner().get(transactions++)) : inner;
+            return inner.step(budget);
+        }
+
+        private KvReply read(Range range, ScanBudget budget) {
+            if (scan == null && budget.tryTake(range, live, store.versions())) {
+                return range(range, selector(range), () -> count(range));
+            }
+            scan = scan == null ? new RangeScan(range, live, store.versions()) : scan;
+            return scan.step(budget) ? range(range, scan.selector(), scan::count) : null;
+        }
     }
 
     /** Whether the reply exceeds its limit, in which case the execution was abandoned. */
@@ -156,8 +210,7 @@ final class Execution {
         return new DeleteReply(revision(), deleted.size(), previous);
     }
 
-    private KvReply range(Range range) {
-        RangeSelector selector = selector(range);
+    private KvReply range(Range range, RangeSelector selector, LongSupplier count) {
         List<StoredPair> selected = select(range, selector);
         if (isTooLarge()) {
             return store.refusal(Reason.REPLY_TOO_LARGE);
@@ -167,7 +220,7 @@ final class Execution {
         boolean more = selector.hasMore();
         boolean selectedAll =
                 !more && range.form() != Range.Form.COUNT && range.filter().isNone();
-        return new KvReply.RangeReply(revision(), pairs, more, selectedAll ? pairs.size() : count(range));
+        return new KvReply.RangeReply(revision(), pairs, more, selectedAll ? pairs.size() : count.getAsLong());
     }
 
     private RangeSelector selector(Range range) {

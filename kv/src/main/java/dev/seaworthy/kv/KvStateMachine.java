@@ -70,14 +70,14 @@ public final class KvStateMachine implements StateMachine, IncrementalWork, Dige
     public boolean prepare(long index, long timeNanos, byte[] command) {
         assert index > lastApplied : "applied " + index + " after " + lastApplied;
         if (preparedReply == null) {
-            preparedReply = begin(timeNanos, command);
+            preparedReply = store.isScanning() ? store.scan() : begin(timeNanos, command);
         }
-        return store.step();
+        return preparedReply != null && store.step();
     }
 
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
-        boolean incremental = preparedReply != null;
+        boolean incremental = preparedReply != null || store.isScanning();
         boolean complete = false;
         while (!complete) {
             complete = prepare(index, timeNanos, command);

@@ -21,6 +21,9 @@ final class KvStore {
     /** The state that readers see. The history is ahead of it from {@link #begin} to {@link #publish}. */
     private StoreView view;
 
+    /** The command that has no reply yet; null if there is none. */
+    private Execution scanning;
+
     KvStore(History history) {
         this(history, history.view());
     }
@@ -34,6 +37,8 @@ final class KvStore {
     /**
      * Begins a command at this cluster time, if its sender has permission. The caller then calls {@link #step} until it
      * returns true, and {@link #publish}.
+     *
+     * @return null if the command examines many pairs; {@link #scan} then comes first
      */
     KvReply begin(KvCommand command, long nowNanos) {
         boolean users = command instanceof UserCommand;
@@ -93,10 +98,25 @@ final class KvStore {
         if (command instanceof Transaction transaction && WrittenKeys.repeatIn(transaction)) {
             return refusal(Reason.DUPLICATE_KEY);
         }
-        Execution execution = new Execution(view());
-        KvReply reply = execution.run((KvOperation) command);
-        if (execution.hasChanges()) {
-            history.advance(execution.live(), execution.changes());
+        scanning = new Execution(view());
+        scanning.begin((KvOperation) command);
+        return scan();
+    }
+
+    boolean isScanning() {
+        return scanning != null;
+    }
+
+    /**
+     * Examines a bounded number of pairs for the command that was begun. Returns its reply; null if there is none yet.
+     */
+    KvReply scan() {
+        KvReply reply = scanning.step(new ScanBudget(history.limits().scanPairsPerStep()));
+        if (reply != null) {
+            if (scanning.hasChanges()) {
+                history.advance(scanning.live(), scanning.changes());
+            }
+            scanning = null;
         }
         return reply;
     }

@@ -40,7 +40,11 @@ record PastVersions(CountedTree<HistoricalVersion> index, ChangeQueue changes, l
 
     /** Bounds the steps that the walks from so many pairs take to reach a revision. Takes logarithmic time. */
     long walkStepsMax(long pairs, long at) {
-        return Math.min(pairs * (stride - 1), changes.end() - changes.indexOf(at + 1));
+        return Math.min(pairs * (stride - 1), changesAfter(at));
+    }
+
+    long changesAfter(long at) {
+        return changes.end() - changes.indexOf(at + 1);
     }
 
     /** Returns all versions since the compaction by key and end, given all current pairs. */

@@ -54,7 +54,8 @@ final class RangeSelector {
         return null;
     }
 
-    private static Iterator<StoredPair> sorted(Iterator<StoredPair> pairs, Range.Order order) {
+    /** Pairs that it takes for equal stay in ascending order of keys. */
+    static Comparator<StoredPair> comparator(Range.Order order) {
         Comparator<StoredPair> ascending = switch (order.target()) {
             case KEY -> StoredPair::compareKey;
             case VERSION -> Comparator.comparingLong(StoredPair::version);
@@ -62,9 +63,13 @@ final class RangeSelector {
             case MOD_REVISION -> Comparator.comparingLong(StoredPair::modRevision);
             case VALUE -> (a, b) -> a.compareValue(b.valueArray(), b.valueOffset());
         };
+        return order.descending() ? ascending.reversed() : ascending;
+    }
+
+    private static Iterator<StoredPair> sorted(Iterator<StoredPair> pairs, Range.Order order) {
         List<StoredPair> all = new ArrayList<>();
         pairs.forEachRemaining(all::add);
-        all.sort(order.descending() ? ascending.reversed() : ascending);
+        all.sort(comparator(order));
         return all.iterator();
     }
 }

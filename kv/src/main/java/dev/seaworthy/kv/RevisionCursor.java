@@ -26,27 +26,34 @@ final class RevisionCursor {
 
     /** Returns the next pair, or null if there is none. */
     StoredPair next() {
-        while (nextLive != null || nextPast != null) {
-            StoredPair candidate;
-            if (nextPast == null || nextLive != null && nextLive.compareKey(nextPast.before()) < 0) {
-                candidate = nextLive;
+        StoredPair present = null;
+        while (present == null && hasMoreKeys()) {
+            present = advance();
+        }
+        return present;
+    }
+
+    boolean hasMoreKeys() {
+        return nextLive != null || nextPast != null;
+    }
+
+    /** Moves on by at most one key, in bounded time. Returns null unless that was present. */
+    StoredPair advance() {
+        StoredPair candidate;
+        if (nextPast == null || nextLive != null && nextLive.compareKey(nextPast.before()) < 0) {
+            candidate = nextLive;
+            nextLive = Iterators.nextOrNull(live);
+        } else if (nextPast.revision() <= at) {
+            seekPast(at + 1);
+            return null;
+        } else {
+            candidate = nextPast.before();
+            seekPast(Long.MAX_VALUE);
+            if (nextLive != null && nextLive.compareKey(candidate) == 0) {
                 nextLive = Iterators.nextOrNull(live);
-            } else if (nextPast.revision() <= at) {
-                seekPast(at + 1);
-                continue;
-            } else {
-                candidate = nextPast.before();
-                seekPast(Long.MAX_VALUE);
-                if (nextLive != null && nextLive.compareKey(candidate) == 0) {
-                    nextLive = Iterators.nextOrNull(live);
-                }
-            }
-            StoredPair present = walkBack(candidate);
-            if (present != null) {
-                return present;
             }
         }
-        return null;
+        return walkBack(candidate);
     }
 
     /** Returns the pair that a key had, or null, given its first indexed or current pair that had not yet ended. */

@@ -23,12 +23,11 @@ public record StoreLimits(long replyBytesMax, int expiriesMax, int changesPerChu
     }
 
     /**
-     * How many pairs a command may compare, filter, sort or read at a past revision: 262,144 on a node. Members check
-     * it before they propose the command, so it is not part of the format. It follows the size of a reply, so that
-     * small stores reach it.
+     * How many pairs one step of a command may compare, filter, sort or read at a past revision. It follows the size of
+     * a reply, so that small stores reach it.
      */
-    public long scanPairsMax() {
-        return Math.max(1, replyBytesMax / 256);
+    long scanPairsPerStep() {
+        return Math.max(1, Math.min(4096, replyBytesMax / 256));
     }
 
     /** The capacity of a tree node. It follows the length of chunks, so that small stores have deep trees. */

@@ -302,11 +302,6 @@ public final class StoreView {
         return List.of(transaction.then(), transaction.otherwise());
     }
 
-    /** Whether an operation would examine more than {@link StoreLimits#scanPairsMax} pairs in this state. */
-    public boolean exceedsScanLimit(KvOperation operation) {
-        return ScanCost.of(operation, versions) > limits.scanPairsMax();
-    }
-
     /**
      * Whether an operation concerns at most {@code pairsMax} pairs, whichever branch of a transaction is taken; false
      * for ranges at earlier revisions. Visits no pairs.

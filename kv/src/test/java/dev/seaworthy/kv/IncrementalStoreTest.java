@@ -179,38 +179,63 @@ class IncrementalStoreTest {
     }
 
     @Test
-    void onlyRangesThatAreComparedFilteredSortedOrPastCountAgainstTheScanLimit() {
+    void onlyRangesThatAreComparedFilteredSortedOrPastAreScannedInSteps() {
         sliced = new KvStateMachine(new StoreLimits(10 * 256, 1, 4, 10));
-        for (int i = 0; i < 11; i++) {
+        for (int i = 0; i < 30; i++) {
             steps(put(i, new byte[1], 0));
         }
-        KeyRange ten = new KeyRange(key(0), key(10));
+        KeyRange one = KeyRange.single(key(0));
         KeyRange all = KeyRange.all();
         Range.Order descending = new Range.Order(Range.Target.KEY, true);
         Range.Filter recent = new Range.Filter(5, 0, 0, 0);
-        assertFalse(exceedsScanLimit(ten, Range.of(all)));
-        assertFalse(exceedsScanLimit(ten, new DeleteRange(all, true)));
-        assertTrue(exceedsScanLimit(all, put(0, new byte[1], 0)));
-        assertTrue(exceedsScanLimit(ten, Range.at(ten, 3)));
-        assertTrue(exceedsScanLimit(ten, new Range(ten, 0, 1, Range.Form.KEYS, Range.Filter.NONE, descending)));
-        assertTrue(exceedsScanLimit(ten, new Range(ten, 0, 1, Range.Form.KEYS, recent, Range.Order.BY_KEY)));
+        assertEquals(1, steps(one, Range.of(all)));
+        assertEquals(1, steps(one, Range.at(all, 29)));
+        assertEquals(3, steps(all, Range.of(one)));
+        assertEquals(3, steps(one, Range.at(all, 3)));
+        assertEquals(3, steps(one, new Range(all, 0, 1, Range.Form.KEYS, Range.Filter.NONE, descending)));
+        assertEquals(6, steps(all, new Range(all, 0, 1, Range.Form.KEYS, recent, Range.Order.BY_KEY)));
     }
 
-    @Test
-    void unindexedUpdatesCountAgainstTheScanLimit() {
-        sliced = new KvStateMachine(new StoreLimits(10 * 256, 1, 8, 10));
-        for (int i = 0; i < 4 * 8; i++) {
-            steps(put(i % 4, new byte[1], 0));
+    @Property(tries = 100)
+    void scanInStepsGivesTheReplyOfAQuery(@ForAll long seed) {
+        Random random = new Random(seed);
+        sliced = new KvStateMachine(new StoreLimits(3 * 256, 1, 1 + random.nextInt(8), 10));
+        for (int i = 0; i < 80; i++) {
+            int key = random.nextInt(25);
+            steps(
+                    i % 5 == 4
+                            ? new DeleteRange(KeyRange.single(key(key)), false)
+                            : put(key, new byte[] {(byte) random.nextInt(3)}, 0));
+            Transaction transaction = randomScans(random, 2);
+            KvReply expected = sliced.view().query(transaction);
+            assertEquals(
+                    expected, KvCodec.decodeReply(sliced.apply(++index, 0, KvCodec.encode((KvCommand) transaction))));
         }
-        KeyRange single = KeyRange.single(key(0));
-        assertFalse(exceedsScanLimit(single, Range.at(KeyRange.all(), sliced.revision() - 6)));
-        assertTrue(exceedsScanLimit(single, Range.at(KeyRange.all(), sliced.revision() - 7)));
-        assertFalse(exceedsScanLimit(single, Range.at(KeyRange.from(key(3)), 2)));
     }
 
-    private boolean exceedsScanLimit(KeyRange compared, KvOperation otherwise) {
+    private Transaction randomScans(Random random, int depth) {
+        KeyRange keys = KeyRange.from(key(random.nextInt(20)));
+        Range range = new Range(
+                keys,
+                random.nextBoolean() ? 0 : 1 + random.nextLong(sliced.revision()),
+                random.nextInt(5),
+                oneOf(Range.Form.values(), random),
+                new Range.Filter(random.nextBoolean() ? 0 : random.nextInt(40), 0, 0, 0),
+                new Range.Order(oneOf(Range.Target.values(), random), random.nextBoolean()));
+        Compare condition = Compare.number(keys, Compare.Target.VERSION, Compare.Relation.LESS, random.nextInt(8));
+        return new Transaction(
+                List.of(condition),
+                depth == 0 ? List.of(range) : List.of(randomScans(random, depth - 1), range, randomScans(random, 0)),
+                List.of(range));
+    }
+
+    private static <T> T oneOf(T[] values, Random random) {
+        return values[random.nextInt(values.length)];
+    }
+
+    private int steps(KeyRange compared, KvOperation then) {
         Compare exists = Compare.number(compared, Compare.Target.VERSION, Compare.Relation.GREATER, 0);
-        return sliced.view().exceedsScanLimit(new Transaction(List.of(exists), List.of(), List.of(otherwise)));
+        return steps(new Transaction(List.of(exists), List.of(then), List.of()));
     }
 
     /** Applies a command as a replica does, and returns the number of steps. */

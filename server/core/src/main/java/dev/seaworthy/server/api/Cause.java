@@ -22,8 +22,7 @@ public enum Cause {
     NO_SPACE,
     REQUEST_TOO_LARGE,
     TOO_MANY_OPERATIONS,
-    /** A write would examine so many pairs that applying it could delay heartbeats. */
-    SCAN_TOO_LARGE,
+
     /** The server has a bug, which it has reported to its observer. */
     INTERNAL_ERROR,
 

@@ -32,10 +32,7 @@ public final class KvHandler {
     }
 
     private void admit(KvRequest.Write request, ActiveCall<KvReply> call) {
-        if (server.view().exceedsScanLimit(request.operation())) {
-            call.reject(Cause.SCAN_TOO_LARGE);
-            return;
-        }
+
         queries.reserveFor(
                 request.operation(),
                 call,

@@ -3,7 +3,6 @@ package dev.seaworthy.service.protocol;
 import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.engine.core.Reason;
-import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
 import io.grpc.Status;
@@ -191,10 +190,7 @@ public final class EtcdErrors {
             case NO_SPACE -> NO_SPACE;
             case REQUEST_TOO_LARGE -> TOO_LARGE;
             case TOO_MANY_OPERATIONS -> TOO_MANY_OPERATIONS;
-            case SCAN_TOO_LARGE ->
-                invalid("a transaction that writes may compare, filter, sort or read the past of at most "
-                        + StoreLimits.DEFAULT.scanPairsMax()
-                        + " keys; narrow its ranges, or read in a separate request");
+
             case INTERNAL_ERROR -> INTERNAL_ERROR;
             case MEMBER_RUNS_OLDER_RELEASE -> memberRunsOlderRelease(nodeId);
             case MEMBER_UNHEARD -> memberCapabilitiesUnknown(nodeId);

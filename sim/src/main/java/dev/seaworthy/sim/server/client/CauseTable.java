@@ -30,7 +30,6 @@ public final class CauseTable {
                     TRANSFER_TIMED_OUT -> FailureKind.TRANSIENT;
             case REQUEST_TOO_LARGE,
                     TOO_MANY_OPERATIONS,
-                    SCAN_TOO_LARGE,
                     QUERY_FAILED,
                     VERSION_NOT_SUPPORTED,
                     AUTHENTICATION_FAILED,

@@ -81,9 +81,7 @@ public final class ProcessOracle {
         admission.ended(call);
         admission.checkOverloadAtStartup(call, () -> Stream.concat(open.stream(), arrived.stream()));
         changed.add(call);
-        if (call.call.relayed()) {
-            oracles.relayedCallEnded(call);
-        } else {
+        if (!call.call.relayed()) {
             localIndex = Math.max(localIndex, oracles.ended(call));
         }
     }

@@ -24,7 +24,7 @@ public final class ServerOracles {
     private final CommittedLog log;
     private final AuthorizationOracle authorization;
     private final WriteOracle writes;
-    private final ScanLimitOracle scans;
+
     private final ReadOracle reads;
     private final HeldLeaseOracle leases;
     private final KeepAliveOracle keepAlives;
@@ -50,7 +50,7 @@ public final class ServerOracles {
         log = new CommittedLog(cluster.spec().effectiveStoreLimits(), cluster);
         LoginRegistry logins = new LoginRegistry(cluster, log);
         authorization = new AuthorizationOracle(cluster, log, logins);
-        scans = new ScanLimitOracle(cluster, log);
+
         writes = new WriteOracle(cluster, log, logins);
         reads = new ReadOracle(cluster, log, logins);
         leases = new HeldLeaseOracle(cluster.scenario(), cluster.spec().limits(), cluster);
@@ -193,7 +193,7 @@ public final class ServerOracles {
     /** Judges an outcome. Returns the index of the write that it acknowledges; 0 if there is none. */
     long ended(CallRecord<?> call) {
         authorization.ended(call);
-        scans.ended(call);
+
         State executed = writes.ended(call);
         reads.ended(call);
         keepAlives.ended(call);
@@ -206,11 +206,6 @@ public final class ServerOracles {
         causes.ended(call);
         availability.ended(call);
         return executed != null && call.request() instanceof KvRequest.Write ? executed.index() : 0;
-    }
-
-    /** A leader has ended a call that another member has relayed to it. */
-    void relayedCallEnded(CallRecord<?> call) {
-        scans.ended(call);
     }
 
     /** The core has ended a call in the run in which it first saw it. */
