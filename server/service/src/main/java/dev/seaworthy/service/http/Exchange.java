@@ -33,7 +33,7 @@ final class Exchange {
     static final int UNREAD_SECONDS = 60;
 
     /** How long a client may take to send a body, or one message of a stream. */
-    private static final int REQUEST_SECONDS = 30;
+    static final int REQUEST_SECONDS = 30;
 
     /** How long the rest of a request is discarded after its response has ended. */
     private static final int LINGER_SECONDS = 2;
@@ -76,11 +76,16 @@ final class Exchange {
     private boolean lastPartWritten;
     private boolean responseSent;
 
-    /** @param attributes those of the connection */
-    Exchange(HttpGateway gateway, Transport transport, HttpRequest request, Attributes attributes) {
+    /** Attributes and memory are those of the connection. */
+    Exchange(
+            HttpGateway gateway,
+            Transport transport,
+            HttpRequest request,
+            Attributes attributes,
+            RequestMemory.Account memory) {
         this.transport = transport;
         this.request = request;
-        body = new RequestBodyBuffer(gateway.bodyBudget(), gateway.limits().jsonBytesMax());
+        body = new RequestBodyBuffer(memory, gateway.limits().jsonBytesMax());
         dispatch = new HttpDispatcher(this, gateway, attributes);
     }
 

@@ -25,10 +25,11 @@ import java.util.function.Supplier;
  * limits and shutdown, remains gRPC's. Used only by the connection's thread.
  */
 final class Http2Requests extends Http2FrameListenerDecorator {
-    private static final String GRPC = "application/grpc";
+    static final String GRPC = "application/grpc";
 
     private final Http2ConnectionHandler grpc;
     private final HttpGateway gateway;
+    private final RequestMemory.Account memory;
     private final Supplier<Attributes> greeting;
     private final Http2Connection.PropertyKey exchanges;
     /** Null until the first exchange. */
@@ -40,6 +41,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
         super(grpc.decoder().frameListener());
         this.grpc = grpc;
         this.gateway = gateway;
+        memory = gateway.requestMemory().newAccount();
         this.greeting = greeting;
         exchanges = grpc.connection().newKey();
     }
@@ -48,6 +50,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     static void install(Http2ConnectionHandler grpc, HttpGateway gateway, Supplier<Attributes> greeting) {
         Http2Requests requests = new Http2Requests(grpc, gateway, greeting);
         grpc.decoder().frameListener(requests);
+        IncompleteRequests.install(grpc, gateway.routes(), requests.memory);
         grpc.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
@@ -86,7 +89,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     }
 
     /** gRPC also refuses requests without a method or a path. */
-    private static boolean isForGrpc(Http2Headers headers) {
+    static boolean isForGrpc(Http2Headers headers) {
         CharSequence type = headers.get(HttpHeaderNames.CONTENT_TYPE);
         return AsciiString.regionMatchesAscii(type, true, 0, GRPC, 0, GRPC.length())
                 || headers.method() == null
@@ -111,7 +114,8 @@ final class Http2Requests extends Http2FrameListenerDecorator {
         if (attributes == null) {
             attributes = greeting.get();
         }
-        Exchange exchange = new Exchange(gateway, new Http2Transport(grpc, context, stream), request, attributes);
+        Exchange exchange =
+                new Exchange(gateway, new Http2Transport(grpc, context, stream), request, attributes, memory);
         stream.setProperty(exchanges, exchange);
         exchange.begin();
         return exchange;

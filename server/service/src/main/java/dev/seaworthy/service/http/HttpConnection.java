@@ -114,7 +114,8 @@ final class HttpConnection extends ChannelDuplexHandler implements Exchange.Tran
                 attributes = greeting.get();
             }
             request = head.setUri(HttpConventions.originForm(head.uri()));
-            exchange = new Exchange(gateway, this, head, attributes);
+            exchange = new Exchange(
+                    gateway, this, head, attributes, gateway.requestMemory().newAccount());
         }
         Exchange current = exchange;
         if (current == null) {

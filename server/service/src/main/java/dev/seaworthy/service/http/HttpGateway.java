@@ -22,15 +22,15 @@ public final class HttpGateway {
 
     private static final int PAGES_AT_ONCE_MAX = 32;
 
-    private static final long MEMORY_LEAST = 8L << 20;
-    private static final long MEMORY_MOST = 64L << 20;
+    /** One connection gets half of that part of the heap, which is what admission control lets wait. */
+    private static final int HEAP_DIVISOR = 8;
 
     private final PageProvider pages;
     private final Routes routes;
     private final List<ServerTransportFilter> filters;
     private final MessageLimits limits;
     private final JsonFactory parsers;
-    private final RequestBodyBuffer.MemoryBudget bodyBudget;
+    private final RequestMemory requestMemory;
     private final Semaphore pagesAtOnce = new Semaphore(PAGES_AT_ONCE_MAX);
 
     /**
@@ -52,10 +52,9 @@ public final class HttpGateway {
             MessageLimits limits) {
         this.limits = limits;
         parsers = GatewayJson.factory(limits);
-        long memory = Math.min(
-                MEMORY_MOST, Math.max(MEMORY_LEAST, Runtime.getRuntime().maxMemory() / 32));
-        bodyBudget = new RequestBodyBuffer.MemoryBudget(
-                Math.max(memory, limits.jsonBytesMax() + MessageLimits.DEFAULT.jsonBytesMax()));
+        requestMemory = new RequestMemory(Math.max(
+                Runtime.getRuntime().maxMemory() / HEAP_DIVISOR,
+                2 * (limits.jsonBytesMax() + MessageLimits.DEFAULT.jsonBytesMax())));
         this.pages = pages;
         this.routes = new Routes(services);
         this.filters = List.copyOf(filters);
@@ -95,7 +94,7 @@ public final class HttpGateway {
         return routes;
     }
 
-    RequestBodyBuffer.MemoryBudget bodyBudget() {
-        return bodyBudget;
+    RequestMemory requestMemory() {
+        return requestMemory;
     }
 }

@@ -3,38 +3,17 @@ package dev.seaworthy.service.http;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The part of a request's body that has arrived and has not been parsed. A body that is too large, or exceeds the free
  * memory budget, is read to its end and discarded, so that the client can read why it is refused. Not thread-safe.
  */
 final class RequestBodyBuffer {
-    /** A body up to this size needs no budget, so that small requests never wait for large ones. */
-    static final int FREE_BYTES = 4 << 10;
 
     private static final Status TOO_LARGE = Status.INVALID_ARGUMENT.withDescription("etcdserver: request is too large");
-    private static final Status TOO_MANY = Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests");
+    static final Status TOO_MANY = Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: too many requests");
 
-    /** The memory budget for the incoming bodies of all connections. Thread-safe. */
-    static final class MemoryBudget {
-        private final long bytesMax;
-        private final AtomicLong bytes = new AtomicLong();
-
-        MemoryBudget(long bytesMax) {
-            this.bytesMax = bytesMax;
-        }
-
-        private boolean append(int more) {
-            if (bytes.addAndGet(more) <= bytesMax) {
-                return true;
-            }
-            bytes.addAndGet(-more);
-            return false;
-        }
-    }
-
-    private final MemoryBudget budget;
+    private final RequestMemory.Account memory;
     private final long bytesMax;
     private ByteBuf content = Unpooled.EMPTY_BUFFER;
     private int taken;
@@ -47,9 +26,9 @@ final class RequestBodyBuffer {
     /** How many bytes of the content belong to messages that are known to be complete. */
     private int completeBytes;
 
-    RequestBodyBuffer(MemoryBudget budget, long bytesMax) {
+    RequestBodyBuffer(RequestMemory.Account memory, long bytesMax) {
         this.bytesMax = bytesMax;
-        this.budget = budget;
+        this.memory = memory;
     }
 
     boolean accepts(long bytes) {
@@ -64,10 +43,10 @@ final class RequestBodyBuffer {
         }
         if (!accepts(size)) {
             refuse(TOO_LARGE);
-        } else if (size > FREE_BYTES && !budget.append(size - taken)) {
+        } else if (!memory.tryTake(size - taken)) {
             refuse(TOO_MANY);
         } else {
-            taken = size > FREE_BYTES ? size : 0;
+            taken = size;
             content = content.isReadable() ? content : Unpooled.buffer(size);
             content.writeBytes(part);
         }
@@ -126,15 +105,14 @@ final class RequestBodyBuffer {
         content = Unpooled.buffer(0).writeBytes(content, bytes, content.readableBytes() - bytes);
         scannedBytes = content.readableBytes();
         completeBytes = 0;
-        int kept = content.readableBytes() > FREE_BYTES ? content.readableBytes() : 0;
-        budget.bytes.addAndGet(kept - taken);
-        taken = kept;
+        memory.release(bytes);
+        taken -= bytes;
         return messages;
     }
 
     /** Forgets the content and the refusal. */
     void release() {
-        budget.bytes.addAndGet(-taken);
+        memory.release(taken);
         taken = 0;
         content = Unpooled.EMPTY_BUFFER;
         scannedBytes = 0;

@@ -6,6 +6,8 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.AsciiString;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +90,7 @@ final class Routes {
         }
     }
 
+    private final List<AsciiString> grpcStreams = new ArrayList<>();
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, Method<?, ?>> methods = new HashMap<>();
 
@@ -98,6 +101,9 @@ final class Routes {
             for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
                 String name = method.getMethodDescriptor().getFullMethodName();
                 methods.put(name.substring(name.lastIndexOf('.') + 1), methodOf(method));
+                if (!method.getMethodDescriptor().getType().clientSendsOneMessage()) {
+                    grpcStreams.add(AsciiString.of("/" + name));
+                }
             }
         }
     }
@@ -126,6 +132,11 @@ final class Routes {
     /** Whether the target of a request calls a method that waits for other clients, without a time limit. */
     boolean waitsIndefinitely(String target) {
         return methodAt(target) != null && WAIT_INDEFINITELY.contains(nameOf(pathOf(target)));
+    }
+
+    /** Whether a path of gRPC names a method that takes a stream of messages. */
+    boolean takesGrpcStream(CharSequence path) {
+        return path != null && grpcStreams.contains(AsciiString.of(path));
     }
 
     /** The name of the method that a path calls; null if it calls none. */

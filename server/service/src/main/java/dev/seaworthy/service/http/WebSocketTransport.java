@@ -52,7 +52,8 @@ final class WebSocketTransport implements Exchange.Transport {
         takesOneMessage = gateway.routes().methodAt(upgrade.uri()).type().clientSendsOneMessage();
         HttpRequest post =
                 new DefaultHttpRequest(upgrade.protocolVersion(), HttpMethod.POST, upgrade.uri(), upgrade.headers());
-        exchange = new Exchange(gateway, this, post, attributes);
+        exchange = new Exchange(
+                gateway, this, post, attributes, gateway.requestMemory().newAccount());
     }
 
     /** Whether a request asks for a WebSocket to a streaming method. */
