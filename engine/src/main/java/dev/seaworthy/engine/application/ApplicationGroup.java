@@ -3,14 +3,17 @@ package dev.seaworthy.engine.application;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Runs an application, in memory or on disk, as one group of a host. Its commands have no {@link CommandPrefix}.
  *
+ * @param answers its share of the host's {@link AnswerBudget}
  * @param onClose called when the replica will not run again; must not block
  */
-public record ApplicationGroup(HostedApplication application, Runnable onClose) implements GroupApplication {
+public record ApplicationGroup(HostedApplication application, ReplicaExtension answers, Runnable onClose)
+        implements GroupApplication {
     @Override
     public StateMachine stateMachine() {
         // The snapshot of an application on disk is only an index. While one in memory is restored on another thread,
@@ -22,7 +25,9 @@ public record ApplicationGroup(HostedApplication application, Runnable onClose) 
 
     @Override
     public List<ReplicaExtension> extensions() {
-        return ApplicationRuntime.extensions(application, CommandPrefix.NONE);
+        List<ReplicaExtension> all = new ArrayList<>(ApplicationRuntime.extensions(application, CommandPrefix.NONE));
+        all.add(answers);
+        return all;
     }
 
     @Override

@@ -3,11 +3,11 @@ package dev.seaworthy.engine.application;
 import dev.seaworthy.engine.session.SessionLimits;
 
 /**
- * The bounds of an application. The first three affect the replicated state, so production always uses
- * {@link #DEFAULT}; the simulator lowers them on all replicas alike.
+ * The bounds of an application. The first three affect the replicated state, so production always uses {@link #DEFAULT}
+ * or {@link #OF_GROUPS}; the simulator lowers them on all replicas alike.
  *
- * @param eventsMax how many events are retained for subscribers
- * @param eventBytesMax the same in bytes; the newest event is always retained
+ * @param eventsMax how many events are retained for subscribers; 0 if there can be none
+ * @param eventBytesMax the same in bytes; the newest event may exceed it
  * @param timersPerEntryMax how many timers one log entry fires
  * @param idleNanosMax how long the log may be idle while timers wait, which is the cluster time that a change of the
  *     leader can lose
@@ -18,8 +18,14 @@ public record ApplicationLimits(
     public static final ApplicationLimits DEFAULT = new ApplicationLimits(
             new SessionLimits(10_000, 64, 64L << 20, 3_600_000_000_000L), 65_536, 8L << 20, 256, 1_000_000_000L);
 
+    /**
+     * For the groups of a host, whose events no client can read. A replica that retains them gives the same results.
+     */
+    public static final ApplicationLimits OF_GROUPS = new ApplicationLimits(
+            DEFAULT.sessions, 0, DEFAULT.eventBytesMax, DEFAULT.timersPerEntryMax, DEFAULT.idleNanosMax);
+
     public ApplicationLimits {
-        if (Math.min(Math.min(eventsMax, eventBytesMax), Math.min(timersPerEntryMax, idleNanosMax)) < 1) {
+        if (eventsMax < 0 || Math.min(eventBytesMax, Math.min(timersPerEntryMax, idleNanosMax)) < 1) {
             throw new IllegalArgumentException("every limit of an application must be positive");
         }
     }

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.CommandHandler;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.session.Digested;
+import dev.seaworthy.engine.session.RetainedAnswers;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.SnapshotOutput;
 import dev.seaworthy.engine.session.StateDigest;
@@ -142,7 +143,10 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
             in.reset();
         }
         sessions.restore(in);
-        view = restored;
+        view = limits.eventsMax() > 0
+                ? restored
+                : new ApplicationView(
+                        restored.version(), restored.timers(), restored.events().trimmedTo(limits));
     }
 
     @Override
@@ -158,6 +162,11 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
     @Override
     public ApplicationView view() {
         return view;
+    }
+
+    @Override
+    public RetainedAnswers answers() {
+        return RetainedAnswers.of(sessions);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.seaworthy.engine.application;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.session.RetainedAnswers;
 import java.util.List;
 
 /**
@@ -12,6 +13,9 @@ import java.util.List;
 public interface HostedApplication extends StateMachine {
     /** The version, timers and events after the last command. */
     ApplicationView view();
+
+    /** The answers that the sessions keep after the last command. */
+    RetainedAnswers answers();
 
     /** Whether the {@link #view} includes commands that the replica has not applied yet. */
     default boolean isAheadOfReplica() {

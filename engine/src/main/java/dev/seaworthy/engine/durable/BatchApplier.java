@@ -4,6 +4,7 @@ import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.session.RetainedAnswers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -23,6 +24,7 @@ final class BatchApplier {
     private final ArrayDeque<Result> results = new ArrayDeque<>();
     private long lastCommand;
     private ApplicationView view;
+    private RetainedAnswers retained;
     private boolean applying;
 
     BatchApplier(DatabaseHandle database, CommandPrefix prefix, DurableLimits limits, DurableObserver observer) {
@@ -37,6 +39,7 @@ final class BatchApplier {
     void refresh() {
         lastCommand = database.get().lastCommand();
         view = database.get().application().view();
+        retained = database.get().application().answers();
     }
 
     /** The index of the last command that the database has committed. */
@@ -46,6 +49,10 @@ final class BatchApplier {
 
     ApplicationView view() {
         return view;
+    }
+
+    RetainedAnswers answers() {
+        return retained;
     }
 
     boolean isApplying() {

@@ -9,6 +9,7 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.DurableStateMachine;
+import dev.seaworthy.engine.session.RetainedAnswers;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -130,6 +131,11 @@ public final class DurableApplication implements HostedApplication {
     @Override
     public ApplicationView view() {
         return batches.view();
+    }
+
+    @Override
+    public RetainedAnswers answers() {
+        return batches.answers();
     }
 
     @Override

@@ -196,6 +196,10 @@ public final class SessionedStateMachine implements StateMachine, Digested {
         return table.resultBytes();
     }
 
+    SessionTable.View tableView() {
+        return table.view();
+    }
+
     /** Takes constant time if the inner state machine is {@link Digested}; otherwise reads its whole state. */
     @Override
     public StateDigest digest() {

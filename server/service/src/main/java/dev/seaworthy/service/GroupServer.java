@@ -71,7 +71,7 @@ public final class GroupServer implements AutoCloseable {
 
     private final ServerThreads threads;
     private final Meters meters = new Meters();
-    private final RunningApplications running = new RunningApplications();
+    private final RunningApplications running;
     private final ClientListeners listeners = new ClientListeners();
     private final HostEventForwarder events;
     private final RaftHost host;
@@ -89,6 +89,10 @@ public final class GroupServer implements AutoCloseable {
     GroupServer(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
         threads = new ServerThreads(wanted.nodeId);
         ends.push(threads::shutdown);
+        // No less than a single group may keep.
+        running = new RunningApplications(Math.max(
+                wanted.options.memoryPartBytes(),
+                ApplicationLimits.OF_GROUPS.sessions().resultBytesMax()));
         try {
             Optional<ClientTls> tls = loadTls(wanted);
             HostMetrics metrics = new HostMetrics(
@@ -159,7 +163,10 @@ public final class GroupServer implements AutoCloseable {
             StateMachine machine = Objects.requireNonNull(
                     factory.apply(replica.groupId()), "the factory of state machines has returned null");
             return running.add(
-                    replica.groupId(), new ApplicationStateMachine(machine, ApplicationLimits.DEFAULT), () -> {});
+                    replica.groupId(),
+                    new ApplicationStateMachine(machine, ApplicationLimits.OF_GROUPS),
+                    tasks,
+                    () -> {});
         };
     }
 

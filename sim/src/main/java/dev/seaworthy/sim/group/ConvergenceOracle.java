@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.ReplicaId;
@@ -34,6 +35,7 @@ final class ConvergenceOracle {
         List<SimHost> hosts = world.hosts.stream().filter(SimHost::isInService).toList();
         return first(groups, ConvergenceOracle::ofGroup)
                 .or(() -> first(hosts, this::ofHost))
+                .or(() -> first(groups, this::ofAnswers))
                 .or(() -> first(groups, this::ofBalance));
     }
 
@@ -110,5 +112,14 @@ final class ConvergenceOracle {
         return world.groups.values().stream()
                 .filter(group -> group.placement() != null && group.oracles.leader() == node)
                 .count();
+    }
+
+    private Defect ofAnswers(GroupGhost group) {
+        HostProcess leader = world.host(group.oracles.leader()).process;
+        boolean exceeds = leader.replicas.get(group.id).state instanceof ApplicationStateMachine application
+                && application.sessions().resultBytes() > world.answerBytesMax();
+        return exceeds
+                ? new Defect(group, "ANSWERS_OVER_BUDGET", "its sessions keep more answers than a host may")
+                : null;
     }
 }

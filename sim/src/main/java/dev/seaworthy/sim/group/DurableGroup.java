@@ -30,7 +30,7 @@ final class DurableGroup implements AutoCloseable {
                 (int) draws.logUniform(1, 8),
                 (int) draws.logUniform(1, 4),
                 (int) draws.logUniform(2, 16));
-        workspace = new Workspace(code, ApplicationLimits.DEFAULT, limits, group);
+        workspace = new Workspace(code, ApplicationLimits.OF_GROUPS, limits, group);
         log = new ExecutionLog(execution -> group.history.onExecuted(execution.entry(), execution.result()));
         reference = new ReferenceDatabase(workspace, log);
     }

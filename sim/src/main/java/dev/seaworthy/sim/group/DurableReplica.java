@@ -31,7 +31,7 @@ final class DurableReplica implements NodeHost {
         replica = opened;
         tasks = itsTasks;
         opened.database = database;
-        return opened.process.applications.add(group.id, database.start(false), () -> end(false));
+        return opened.process.applications.add(group.id, database.start(false), tasks, () -> end(false));
     }
 
     void end(boolean powerFails) {

@@ -97,7 +97,7 @@ final class GroupGhost implements DurableView, ViolationSink {
         hasSessions = code != null || draws.percent(30);
         limits = code == null && draws.percent(SMALL_TABLE_PERCENT)
                 ? smallSessionTable(draws)
-                : ApplicationLimits.DEFAULT;
+                : ApplicationLimits.OF_GROUPS;
         history = isCatalog() ? null : new GroupHistory(world, this);
         durable = code instanceof ApplicationCode.Durable onDisk ? new DurableGroup(this, onDisk, draws) : null;
         calm = new GroupCalmMonitor(world, this);
@@ -105,7 +105,7 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     private static ApplicationLimits smallSessionTable(DrawSequence draws) {
-        ApplicationLimits usual = ApplicationLimits.DEFAULT;
+        ApplicationLimits usual = ApplicationLimits.OF_GROUPS;
         SessionLimits sessions = new SessionLimits(
                 (int) draws.logUniform(1, 16),
                 usual.sessions().outstandingMax(),

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.group.HostProbe;
 import dev.seaworthy.sim.ProbeHits;
 import dev.seaworthy.sim.Violation;
+import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.group.scenario.GroupScenario;
@@ -183,5 +184,11 @@ final class GroupWorld implements ServedWorld {
             violation = new Violation(violated, now());
             violatedGroupId = groupId;
         }
+    }
+
+    /** The hosts' budget for the answers in sessions. In some runs of the store, it is small enough to be reached. */
+    long answerBytesMax() {
+        DrawSequence budget = draws(RandomStream.DATABASE, NO_GROUP, 1);
+        return subject instanceof StoreSubject && budget.percent(10) ? budget.logUniform(100, 2_000) : Long.MAX_VALUE;
     }
 }

@@ -46,7 +46,7 @@ final class HostApplications implements GroupApplication.Factory {
             ApplicationStateMachine application = new ApplicationStateMachine(own, group.limits);
             replica.state = application;
             return FaultyStateMachine.installIn(
-                    machine.process.applications.add(id.groupId(), application, () -> {}), replica);
+                    machine.process.applications.add(id.groupId(), application, tasks, () -> {}), replica);
         }
         replica.state = own instanceof Digested digested ? digested : () -> digestOf(own);
         return FaultyStateMachine.installIn(GroupApplication.of(own), replica);

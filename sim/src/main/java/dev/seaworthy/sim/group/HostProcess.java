@@ -42,7 +42,7 @@ final class HostProcess implements HostObserver {
     final TurnBudget budget;
     final SnapshotRateOracle snapshotRate;
 
-    final RunningApplications applications = new RunningApplications();
+    final RunningApplications applications;
 
     /** The newest replica of each group that this process has opened. */
     final TreeMap<Long, ReplicaMonitor> replicas = new TreeMap<>();
@@ -68,6 +68,7 @@ final class HostProcess implements HostObserver {
         this.world = world;
         this.machine = machine;
         this.number = number;
+        applications = new RunningApplications(world.answerBytesMax());
         workers = new SimWorkers(world, this, number);
         budget = new TurnBudget(world.spec, world.draws(RandomStream.PACE, machine.id, number));
         snapshotRate = new SnapshotRateOracle(world, machine.id);

@@ -170,14 +170,14 @@ public final class DurableGroups implements GroupApplication.Factory {
         DurableEvents events =
                 new DurableEvents("group " + replica.groupId() + " on host " + host.nodeId(), ON_HALT, meters);
         DurablePorts ports = new DurablePorts(factories.apply(replica.groupId()), files, workers, events);
-        return DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, LIMITS);
+        return DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.OF_GROUPS, LIMITS);
     }
 
     @Override
     public GroupApplication open(ReplicaId replica, Consumer<Runnable> tasks) {
         GroupDatabase database = databases.get(replica);
         database.attach(tasks);
-        return host.running().add(replica.groupId(), database.application(), () -> {
+        return host.running().add(replica.groupId(), database.application(), tasks, () -> {
             CompletableFuture<Void> unused = database.close();
         });
     }

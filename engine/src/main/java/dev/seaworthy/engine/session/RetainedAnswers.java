@@ -1,0 +1,47 @@
+package dev.seaworthy.engine.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * The answers that the sessions of a state machine keep at one moment. Immutable. Internal: not part of the supported
+ * API.
+ */
+public final class RetainedAnswers {
+    private final SortedTree<Long, Session> sessions;
+    private final long bytes;
+
+    private RetainedAnswers(SortedTree<Long, Session> sessions, long bytes) {
+        this.sessions = sessions;
+        this.bytes = bytes;
+    }
+
+    /** Takes constant time. */
+    public static RetainedAnswers of(SessionedStateMachine machine) {
+        return new RetainedAnswers(machine.tableView().sessions(), machine.resultBytes());
+    }
+
+    /** Their total size. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /**
+     * The sessions to close so that at most so many bytes are left, beginning with the client that has been silent
+     * longest.
+     */
+    public List<Long> sessionsAbove(long bytesMax) {
+        TreeMap<Long, Session> bySilence = new TreeMap<>();
+        sessions.forEach(entry -> bySilence.put(entry.value().activeIndex(), entry.value()));
+        List<Long> clientIds = new ArrayList<>();
+        for (long left = bytes; left > bytesMax; ) {
+            Session session = bySilence.pollFirstEntry().getValue();
+            clientIds.add(session.clientId());
+            for (var answer : session.answers()) {
+                left -= answer.value().result().length;
+            }
+        }
+        return clientIds;
+    }
+}
