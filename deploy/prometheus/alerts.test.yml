@@ -91,3 +91,20 @@ tests:
           - {labels: '{alertname="SeaworthyMemberFallsBehind"}', value: 1}
           - {labels: '{alertname="SeaworthyCertificateExpires"}', value: 1}
           - {labels: '{alertname="SeaworthyDiskLostData"}', value: 2}
+
+  - name: hosts of many groups
+    interval: 1m
+    input_series:
+      - {series: 'seaworthy_host_groups_leaderless{job="seaworthy",instance="a"}', values: 0 3 0 3 3 3}
+      - {series: 'seaworthy_host_catalog_has_leader{job="seaworthy",instance="b"}', values: 1 1 1 0 0 0}
+      - {series: 'seaworthy_host_groups_halted{job="seaworthy",instance="a"}', values: 0 0 0 1 1 1}
+      - {series: 'seaworthy_host_groups_degraded{job="seaworthy",instance="b"}', values: 0 0 0 2 2 2}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 2m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="SeaworthyGroupsWithoutLeader"}', value: 2}
+          - {labels: '{alertname="SeaworthyGroupsDegraded"}', value: 2}

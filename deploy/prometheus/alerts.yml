@@ -132,3 +132,25 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }}: its certificate expires within two weeks; other members will then refuse it"
+
+      - alert: SeaworthyGroupsWithoutLeader
+        expr: >-
+          seaworthy_host_groups_leaderless{job="seaworthy"} > 0
+          or seaworthy_host_catalog_has_leader{job="seaworthy"} == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has replicas that know no leader"
+          description: Their groups lack a majority, or this host is cut off. Run `seaworthy status`.
+
+      - alert: SeaworthyGroupsDegraded
+        expr: >-
+          seaworthy_host_groups_halted{job="seaworthy"} > 0
+          or seaworthy_host_groups_degraded{job="seaworthy"} > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} reports replicas that have halted or are lost"
+          description: Its log and `seaworthy group list` name the groups. Correct the cause, or move them.

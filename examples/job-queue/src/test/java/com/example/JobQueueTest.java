@@ -1,6 +1,7 @@
 package com.example;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
@@ -9,8 +10,14 @@ import dev.seaworthy.junit.Trial;
 import dev.seaworthy.sim.testing.Call;
 import dev.seaworthy.sim.testing.Simulation;
 import dev.seaworthy.sim.testing.Turn;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JobQueueTest {
     private record Job(String status, int attempt) {}
@@ -27,6 +34,18 @@ class JobQueueTest {
                 .timers(id -> Call.timer("timeout").with(Long.valueOf(id)))
                 .model(new QueueModel())
                 .clients(3, 25));
+    }
+
+    @Test
+    void checkpointWithADamagedPageFailsItsVerification(@TempDir Path state, @TempDir Path copy) throws Exception {
+        JobQueue queue = new JobQueue(state);
+        queue.checkpoint(copy).write();
+        queue.verifyCheckpoint(copy);
+        byte[] pages = Files.readAllBytes(copy.resolve("jobs.db"));
+        Arrays.fill(pages, pages.length - 4096, pages.length, (byte) 0);
+        Files.write(copy.resolve("jobs.db"), pages);
+        assertThrows(SQLException.class, () -> queue.verifyCheckpoint(copy));
+        queue.close();
     }
 
     /** The workload: each client is a producer, and a worker that forgets some of its jobs. */

@@ -43,7 +43,7 @@ record PastVersions(CountedTree<HistoricalVersion> index, ChangeQueue changes, l
         return Math.min(pairs * (stride - 1), changesAfter(at));
     }
 
-    long changesAfter(long at) {
+    int changesAfter(long at) {
         return changes.end() - changes.indexOf(at + 1);
     }
 

@@ -158,9 +158,18 @@ class OutcomesTest {
         cluster.add(1);
         RaftNode node = cluster.node(1);
         for (int i = 0; i < 2; i++) {
-            assertTrue(node.readAt(HOW_MANY, 1_000_000).cancel(false));
+            assertFalse(node.readAt(HOW_MANY, 1_000_000).isDone());
         }
         assertInstanceOf(ReadOutcome.Answered.class, node.read(HOW_MANY).get());
+    }
+
+    @Test
+    void cancelledReadOfAnUnreachedIndexFreesItsSlot() throws Exception {
+        cluster.with(it -> it.requestsMax(1, 1 << 20)).startAll(1);
+        cluster.add(1);
+        RaftNode node = cluster.node(1);
+        assertTrue(node.readAt(HOW_MANY, 1_000_000).cancel(false));
+        Await.until(() -> node.readAt(HOW_MANY, 1).join() instanceof ReadOutcome.Answered);
     }
 
     @Test

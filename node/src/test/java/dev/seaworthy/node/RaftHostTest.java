@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.ServiceConfigurationError;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,20 @@ class RaftHostTest {
             for (long id = 1; id <= 12; id++) {
                 assertEquals(id, cluster.read(id));
             }
+        }
+    }
+
+    @Test
+    void cancelledReadOfAnUnreachedIndexFreesItsMemory() throws Exception {
+        try (HostCluster cluster = new HostCluster(home, 1, HostOptions.DEFAULT.withMemoryBytesMax(24 << 20))) {
+            cluster.createGroups(1, List.of(1L));
+            cluster.countTo(1, 1);
+            RaftGroup group = cluster.hosts().iterator().next().group(1);
+            CompletableFuture<ReadOutcome> waiting = group.readAt(new byte[5 << 20], 1_000_000);
+            assertInstanceOf(
+                    ReadOutcome.Failed.class, group.readLocal(new byte[0]).join());
+            waiting.cancel(false);
+            Await.until(() -> group.readLocal(new byte[0]).join() instanceof ReadOutcome.Answered);
         }
     }
 

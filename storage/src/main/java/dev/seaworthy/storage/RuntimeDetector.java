@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -70,13 +71,16 @@ final class RuntimeDetector {
 
     private static boolean hasSeenElection(Path data) {
         try {
-            HardStateRecord newest = HardStateCopies.newest(
-                    Files.readAllBytes(data.resolve(Slot.HARD_STATE_A.fileName())),
-                    Files.readAllBytes(data.resolve(Slot.HARD_STATE_B.fileName())));
+            HardStateRecord newest =
+                    HardStateCopies.newest(read(data, Slot.HARD_STATE_A), read(data, Slot.HARD_STATE_B));
             return newest == null || newest.state().term() > 0;
         } catch (IOException unknown) {
             return true;
         }
+    }
+
+    private static byte[] read(Path data, Slot slot) throws IOException {
+        return Arrays.copyOf(Files.readAllBytes(data.resolve(slot.fileName())), SlotStore.SLOT_BYTES);
     }
 
     /** A record begins with a node id and a disk id, and ends with a flag of 64 bits. */

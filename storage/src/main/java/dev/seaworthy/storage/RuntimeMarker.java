@@ -37,7 +37,8 @@ public final class RuntimeMarker {
         }
         if (!owner.equals(runtime)) {
             throw new StoreException("the data directory " + data + " belongs to a " + owner + ", whose commands a "
-                    + runtime + " cannot read: start it as a " + owner + ", or name another directory");
+                    + runtime + " cannot read: start it as a " + owner + ", or name another directory"
+                    + (Files.exists(file) ? "" : ". If its content is misjudged, write " + runtime + " into " + file));
         }
     }
 

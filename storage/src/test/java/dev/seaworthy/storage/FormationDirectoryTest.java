@@ -145,4 +145,15 @@ class FormationDirectoryTest {
         complete();
         DataDirectory.open(data, IDENTITY).close();
     }
+
+    @Test
+    void discardingAnInterruptedJoinLeavesNoMovedFile() throws IOException {
+        store(new FormationState(11, Optional.empty()));
+        format(data.resolve("formation/data"));
+        Files.move(data.resolve("formation/data/segments"), data.resolve("segments"));
+        try (FormationDirectory directory = FormationDirectory.open(data)) {
+            directory.discard();
+        }
+        assertTrue(Directories.isEmpty(data));
+    }
 }

@@ -21,6 +21,7 @@ import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code seaworthy recover} on data that the test writes; no node runs. */
 @Tag("e2e")
@@ -57,6 +60,7 @@ class RecoverCommandTest {
         Path node = ClusterInitializer.nodeFolder(home, 1);
         data = node.resolve("data");
         config = node.resolve(NodeConfigFile.NAME).toString();
+        RuntimeMarker.claim(data, RuntimeMarker.SERVER);
         before = DataDirectory.identityOf(data);
         try (DataDirectory directory = DataDirectory.open(data, before)) {
             for (int index = 1; index <= 3; index++) {
@@ -84,6 +88,22 @@ class RecoverCommandTest {
                     files.filter(it -> it.endsWith("CURRENT") || it.endsWith("native"))
                             .toList());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"the others are gone for good", "the others are permanently lost"})
+    void confirmationOfEveryReleaseIsAccepted(String words) {
+        Shell.run("recover", "--force-new-cluster", "--config", config, "--confirm", words)
+                .expect(0);
+        assertNotEquals(before, DataDirectory.identityOf(data));
+    }
+
+    @Test
+    void folderWithTheNameOfTheNewDataIsKept() throws IOException {
+        Files.writeString(
+                Files.createDirectory(data.resolveSibling("data-recovered")).resolve("mine"), "text");
+        recover().expect(0);
+        assertEquals("text", Files.readString(data.resolveSibling("data-recovered.set-aside/mine")));
     }
 
     @Test

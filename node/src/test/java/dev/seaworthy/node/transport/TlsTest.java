@@ -238,6 +238,19 @@ class TlsTest {
     }
 
     @Test
+    void expiredCertificateDoesNotReplaceAValidOne() throws Exception {
+        Certificates authority = new Certificates(made.resolve("replaced"));
+        TlsFiles valid = authority.certificate("valid", "");
+        TlsFiles expired = authority.certificateOfDaysAgo("expired", 5);
+        ReloadedTls<String> subject = ReloadedTls.load(
+                valid, parts -> parts.chain().get(0).getSubjectX500Principal().getName());
+        Files.write(valid.certificate(), Files.readAllBytes(expired.certificate()));
+        Files.write(valid.key(), Files.readAllBytes(expired.key()));
+        subject.reloadIfChanged();
+        assertEquals("CN=valid", subject.latest());
+    }
+
+    @Test
     void peerWithoutACertificateIsRefused() throws Exception {
         NettyTransport two = transport(TWO, TransportSecurity.tls(any));
         KeyStore trusted = KeyStore.getInstance("PKCS12");

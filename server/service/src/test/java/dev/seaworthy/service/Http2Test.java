@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.PutRequest;
@@ -30,7 +31,9 @@ import io.netty.handler.codec.http2.Http2StreamFrame;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +43,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** JSON, pages and gRPC on one connection of HTTP/2. */
 @Timeout(60)
@@ -211,6 +216,35 @@ class Http2Test {
             while (servers.answerBytes(1) > 0) {
                 Servers.pause();
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KV/Put", "Watch/Watch"})
+    void incompleteGrpcRequestsOfAConnectionAreBoundedAndFreed(String method) throws Exception {
+        // A message of 0x180001 bytes, without the last one.
+        String incomplete = "\0\0\030\0\001" + "x".repeat(0x180000);
+        long fitting = Runtime.getRuntime().maxMemory() / 16 / incomplete.length();
+        assumeTrue(fitting < 1_000, "with this heap, the limit of calls comes first");
+        for (int round = 0; round < 2; round++) {
+            List<Stream> calls = new ArrayList<>();
+            while (calls.size() < fitting + 4) {
+                Stream call = new Stream(
+                        "POST", "/etcdserverpb." + method, "content-type", "application/grpc", "te", "trailers");
+                calls.add(call);
+                call.stream
+                        .writeAndFlush(
+                                new DefaultHttp2DataFrame(Unpooled.copiedBuffer(incomplete, StandardCharsets.US_ASCII)))
+                        .await();
+            }
+            assertMatches("(200 )?8 ", calls.get(calls.size() - 1).rest());
+            assertTrue(calls.get((int) fitting / 2).stream.isActive());
+            servers.kv(1)
+                    .put(PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("a"))
+                            .setValue(ByteString.copyFrom(new byte[900_000]))
+                            .build());
+            calls.forEach(call -> call.stream.close().syncUninterruptibly());
         }
     }
 }

@@ -1,6 +1,8 @@
 package dev.seaworthy.service;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,6 +42,7 @@ class SnapshotDownloadTest {
 
     private final AtomicInteger rejections = new AtomicInteger();
     private Server server;
+    private volatile boolean overwritesFile;
 
     private final class Member extends MaintenanceGrpc.MaintenanceImplBase {
         @Override
@@ -47,6 +50,9 @@ class SnapshotDownloadTest {
             if (rejections.getAndDecrement() > 0) {
                 client.onError(EtcdErrors.NO_LEADER.asRuntimeException());
             } else {
+                if (overwritesFile) {
+                    assertDoesNotThrow(() -> Files.write(home.resolve("backup"), new byte[100]));
+                }
                 client.onNext(
                         SnapshotResponse.newBuilder().setBlob(EMPTY_SNAPSHOT).build());
                 client.onCompleted();
@@ -86,5 +92,11 @@ class SnapshotDownloadTest {
         rejections.set(Integer.MAX_VALUE);
         KvClientException failure = assertThrows(KvClientException.class, () -> save(Duration.ofMillis(300)));
         assertEquals(KvClientException.Kind.UNAVAILABLE, failure.kind());
+    }
+
+    @Test
+    void fileThatAnotherProgramHasChangedIsNotValid() throws IOException {
+        overwritesFile = true;
+        assertFalse(save(Duration.ofSeconds(30)));
     }
 }

@@ -45,6 +45,7 @@ class GroupStorageTest {
     private HostDirectory files;
     private GroupStorage storage;
     private StoreException backgroundFailure;
+    private long usableBytes = 1L << 40;
 
     @BeforeEach
     void open() {
@@ -56,7 +57,7 @@ class GroupStorageTest {
             work.run();
             done.run();
         });
-        storage = new GroupStorage(log, files.blobs(), workers, SpaceBudget.unlimited(), LIMITS);
+        storage = new GroupStorage(log, files.blobs(), workers, new SpaceBudget(() -> usableBytes, LIMITS), LIMITS);
     }
 
     @AfterEach
@@ -77,6 +78,32 @@ class GroupStorageTest {
 
         run(Lane.TRANSFER);
         assertEquals(DiskCondition.OK, receiver.condition());
+    }
+
+    @Test
+    void snapshotThatWouldFillTheDiskWaitsForSpace() {
+        SnapshotMeta snapshot = snapshotOf(new byte[9_000]);
+        usableBytes = LIMITS.fullBytes() + 8_999;
+        ReplicaStores receiver = attach(1);
+        receiver.snapshots().receive(snapshot, 0, new byte[6_000]);
+        run(Lane.TRANSFER);
+        assertEquals(DiskCondition.BUSY, receiver.condition());
+        usableBytes++;
+        storage.flush(0);
+        storage.flush(LIMITS.pollNanos());
+        run(Lane.TRANSFER);
+        assertEquals(DiskCondition.OK, receiver.condition());
+    }
+
+    @Test
+    void idleHostNoticesAFullDiskOnWhichOnlyTheCatalogGoesOn() {
+        usableBytes = 1 << 20;
+        storage.flush(LIMITS.markNanos());
+        run(Lane.LOG);
+        assertEquals(DiskCondition.FULL, attach(1).condition());
+        assertEquals(
+                DiskCondition.OK,
+                storage.attach(new ReplicaId(0, SELF), input -> {}).condition());
     }
 
     @Test

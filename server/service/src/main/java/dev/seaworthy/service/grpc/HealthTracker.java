@@ -97,7 +97,7 @@ public final class HealthTracker implements NodeListener {
         publish();
     }
 
-    synchronized void onDiskHealth(DiskCondition condition) {
+    private synchronized void onDiskHealth(DiskCondition condition) {
         disk = condition;
         publish();
     }

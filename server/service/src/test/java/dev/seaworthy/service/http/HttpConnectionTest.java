@@ -152,13 +152,12 @@ class HttpConnectionTest {
 
     @Test
     void bodiesOfAllConnectionsShareOneBudget() {
-        RequestBodyBuffer.MemoryBudget room = new RequestBodyBuffer.MemoryBudget(10_000);
-        RequestBodyBuffer first = new RequestBodyBuffer(room, 10_000);
-        RequestBodyBuffer second = new RequestBodyBuffer(room, 10_000);
-        first.add(Unpooled.wrappedBuffer(new byte[5_000]));
-        first.add(Unpooled.wrappedBuffer(new byte[2_000]));
-        second.add(Unpooled.wrappedBuffer(new byte[RequestBodyBuffer.FREE_BYTES]));
-        assertEquals(RequestBodyBuffer.FREE_BYTES, second.content().readableBytes());
+        RequestMemory memory = new RequestMemory(10_000);
+        RequestBodyBuffer first = new RequestBodyBuffer(memory.newAccount(), 20_000);
+        RequestBodyBuffer second = new RequestBodyBuffer(memory.newAccount(), 20_000);
+        first.add(Unpooled.wrappedBuffer(new byte[RequestMemory.FREE_BYTES + 10_000]));
+        second.add(Unpooled.wrappedBuffer(new byte[RequestMemory.FREE_BYTES]));
+        assertEquals(RequestMemory.FREE_BYTES, second.content().readableBytes());
         second.add(Unpooled.wrappedBuffer(new byte[1]));
         assertEquals("etcdserver: too many requests", second.refusal().getDescription());
         second.release();

@@ -11,6 +11,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.trace.Counters;
 import dev.seaworthy.node.NodeHalt;
@@ -50,6 +51,20 @@ class HealthTest {
     }
 
     @Test
+    void hostIsReadyWhileMostOfItsReplicasWorkEvenWithoutTheCatalog() {
+        assertEquals("", ofHost(1, 2, 0, DiskCondition.OK));
+        assertEquals("groups: 3 of 4 replicas have halted or lost data", ofHost(0, 3, 0, DiskCondition.OK));
+        assertEquals("groups: 1 of 4 replicas are being opened", ofHost(1, 0, 1, DiskCondition.OK));
+        assertEquals("leader: no replica knows a leader", ofHost(4, 0, 0, DiskCondition.OK));
+        assertEquals("disk: it is full", ofHost(0, 0, 0, DiskCondition.FULL));
+    }
+
+    private static String ofHost(int leaderless, int halted, int opening, DiskCondition disk) {
+        return troubles(Health.ofHost(
+                new HostStatus(SELF, ALONE, List.of(), 0, 4, 0, leaderless, 0, halted, 0, 0, opening, 0, disk, 0)));
+    }
+
+    @Test
     void readCheckPassesOnlyIfTheReadIsAnswered() {
         assertTrue(Health.read(new ReadOutcome.Answered(1, new byte[0])).isPassed());
         assertFalse(Health.read(null).isPassed());
@@ -71,7 +86,12 @@ class HealthTest {
     }
 
     private static String troubles(NodeStatus now) {
-        return Health.ready(now).stream()
+        return troubles(Health.ofMember(now, false));
+    }
+
+    private static String troubles(HealthReport report) {
+        return report.checks().stream()
+                .filter(it -> Health.READINESS.contains(it.name()))
                 .filter(it -> !it.isPassed())
                 .map(it -> it.name() + ": " + it.trouble())
                 .collect(Collectors.joining("; "));

@@ -1,0 +1,153 @@
+package dev.seaworthy.cli.embedded;
+
+import static dev.seaworthy.cli.embedded.CounterLogic.await;
+import static dev.seaworthy.cli.embedded.CounterLogic.metric;
+import static dev.seaworthy.cli.embedded.CounterLogic.propose;
+import static dev.seaworthy.cli.embedded.CounterLogic.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.service.EmbeddedCluster;
+import dev.seaworthy.service.RaftServer;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A database that is damaged, too large to copy, or hung costs the cluster no more than its own member. */
+@Tag("e2e")
+@Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class DegradedDatabaseTest {
+    private enum Defect {
+        DAMAGED,
+        UNOPENABLE,
+        TOO_LARGE
+    }
+
+    @TempDir
+    Path home;
+
+    private final AtomicLong damagedMember = new AtomicLong();
+    private final AtomicLong hungMember = new AtomicLong();
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+    /** What is wrong with the checkpoints that arrive; null for nothing. */
+    private volatile Defect defect;
+
+    private final class Counter extends LevelDbCounter {
+        private final long member;
+
+        Counter(long member, Path directory) throws IOException {
+            super(directory);
+            this.member = member;
+        }
+
+        @Override
+        public void commit(int slot, byte[] record) throws IOException {
+            if (member == hungMember.get()) {
+                released.join();
+            }
+            super.commit(slot, record);
+        }
+
+        @Override
+        public CheckpointWriter checkpoint(Path directory) {
+            CheckpointWriter writer = super.checkpoint(directory);
+            return () -> {
+                writer.write();
+                try (RandomAccessFile sparse =
+                        new RandomAccessFile(directory.resolve("sparse").toFile(), "rw")) {
+                    sparse.setLength(
+                            defect == Defect.TOO_LARGE ? directory.toFile().getTotalSpace() : 0);
+                }
+            };
+        }
+
+        @Override
+        public void verifyCheckpoint(Path directory) throws IOException {
+            if (member == damagedMember.get() || defect == Defect.DAMAGED && directory.endsWith("incoming")) {
+                throw new IOException("a page is damaged");
+            }
+        }
+    }
+
+    private EmbeddedCluster cluster() throws IOException {
+        return EmbeddedCluster.start(
+                home,
+                3,
+                (id, server) -> server.snapshotEntries(5)
+                        .requestTimeout(Duration.ofMinutes(1))
+                        .durableStateMachine(directory -> {
+                            if (defect == Defect.UNOPENABLE && directory.endsWith("incoming")) {
+                                throw new IOException("this is no database");
+                            }
+                            return new Counter(id, directory);
+                        }));
+    }
+
+    private static void leaveThirdMemberBehind(EmbeddedCluster cluster) {
+        propose(cluster.server(3), "add");
+        assertEquals(1, read(cluster.server(3)));
+        cluster.stop(3);
+        for (int i = 0; i < 29; i++) {
+            propose(cluster.server(1), "add");
+        }
+        for (long id = 1; id <= 2; id++) {
+            assertEquals(30, read(cluster.server(id)));
+            cluster.server(id).takeSnapshot().join();
+        }
+    }
+
+    private static long awaitLeader(EmbeddedCluster cluster, AtomicLong leader) throws InterruptedException {
+        await(() -> leader.updateAndGet(none -> cluster.server(1).leaderId()) != 0);
+        return leader.get();
+    }
+
+    @Test
+    void leaderWithADamagedCheckpointHaltsAndAnotherOneSendsItsOwn() throws Exception {
+        try (EmbeddedCluster cluster = cluster()) {
+            leaveThirdMemberBehind(cluster);
+            long damaged = awaitLeader(cluster, damagedMember);
+            assertEquals(30, read(cluster.restart(3)));
+            assertTrue(cluster.server(damaged).awaitHalt().evidence().contains("a page is damaged"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void receiverKeepsItsStateUntilItGetsAUsableCheckpoint(Defect first) throws Exception {
+        try (EmbeddedCluster cluster = cluster()) {
+            leaveThirdMemberBehind(cluster);
+            defect = first;
+            RaftServer receiver = cluster.restart(3);
+            await(() -> metric(receiver, "durable_failures") > 0);
+            assertEquals(0, metric(receiver, "durable_checkpoints_installed"));
+            defect = null;
+            // The leader would go on offering the same checkpoint.
+            cluster.restart(awaitLeader(cluster, new AtomicLong()));
+            assertEquals(30, read(receiver));
+        }
+    }
+
+    @Test
+    void leaderWhoseDatabaseHangsHandsOver() throws Exception {
+        try (EmbeddedCluster cluster = cluster()) {
+            propose(cluster.server(1), "add");
+            long hung = awaitLeader(cluster, hungMember);
+            try {
+                assertEquals(2, propose(cluster.server(hung % 3 + 1), "add"));
+            } finally {
+                released.complete(null);
+            }
+            assertEquals(2, read(cluster.server(hung)));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package dev.seaworthy.cli.embedded;
+
+import static dev.seaworthy.cli.embedded.CounterLogic.await;
+import static dev.seaworthy.cli.embedded.CounterLogic.bytes;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.seaworthy.cli.Shell;
+import dev.seaworthy.client.StateMachineException;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("e2e")
+@Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class DegradedHostTest {
+    @TempDir
+    Path home;
+
+    private GroupCluster cluster(int hosts) throws IOException {
+        return new GroupCluster(home, hosts, (id, server) -> server.durableStateMachines(group -> LevelDbCounter::new));
+    }
+
+    @Test
+    void databaseWhoseCreationTheLogHasLostIsSetAside() throws Exception {
+        try (GroupCluster cluster = cluster(3)) {
+            cluster.client.createGroup(7, List.of(3L)).join();
+            cluster.execute(7, "add");
+            cluster.stop(3);
+            Path log = cluster.directory(3)
+                    .resolve("log")
+                    .toFile()
+                    .listFiles((folder, name) -> name.endsWith(".log"))[0]
+                    .toPath();
+            byte[] content = Files.readAllBytes(log);
+            content[20] ^= 1;
+            Files.write(log, content);
+            cluster.restart(3);
+            cluster.restart(3);
+            LevelDbCounter kept = new LevelDbCounter(cluster.directory(3).resolve("state/7-1.set-aside/current"));
+            kept.close();
+            assertEquals(1, kept.value);
+        }
+    }
+
+    @Test
+    void stoppedHostThatAGroupNeedsIsRemovedOnlyByForce() throws Exception {
+        try (GroupCluster cluster = cluster(3)) {
+            cluster.client.createGroup(6, GroupCluster.ALL).join();
+            cluster.client.createGroup(7, List.of(2L, 3L)).join();
+            cluster.stop(3);
+            await(() -> Stream.of(1, 2)
+                    .noneMatch(
+                            id -> cluster.server(id).status().join().reachable().contains(3L)));
+            GroupCluster.assertFails(
+                    StateMachineException.Kind.REFUSED, "majority for good (1): [7]", cluster.client.removeHost(3));
+            Shell.run("member", "remove", "3", "--group", "0", "--force", "--endpoints", cluster.endpoints())
+                    .expect(0);
+        }
+    }
+
+    @Test
+    void hostWhoseReplicasHaveHaltedIsLiveButNotReady() throws Exception {
+        try (GroupCluster cluster = cluster(1)) {
+            cluster.client.createGroup(7, List.of(1L)).join();
+            await(() -> probe(cluster, "/readyz") == 200);
+            CompletableFuture<byte[]> unused = cluster.client.group(7).execute(bytes("bad"));
+            await(() -> cluster.server(1).status().join().halted() == 1);
+            assertEquals(503, probe(cluster, "/readyz"));
+            assertEquals(503, probe(cluster, "/health"));
+            assertEquals(200, probe(cluster, "/livez"));
+        }
+    }
+
+    private static int probe(GroupCluster cluster, String path) {
+        URI page = URI.create("http://" + cluster.clientAddress(1) + path);
+        return assertDoesNotThrow(
+                () -> ((HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY)).getResponseCode());
+    }
+
+    @Test
+    void groupsRetainNoEvents() throws Exception {
+        try (GroupCluster cluster =
+                new GroupCluster(home, 1, (id, server) -> server.stateMachines(group -> new MemoryCounter()))) {
+            cluster.client.createGroup(7, List.of(1L)).join();
+            cluster.execute(7, "add");
+            Shell.run("snapshot", "take", "--group", "7", "--endpoints", cluster.endpoints())
+                    .expect(0);
+            Path snapshot = cluster.directory(1)
+                    .resolve("snapshots")
+                    .toFile()
+                    .listFiles()[0]
+                    .toPath();
+            assertFalse(Files.readString(snapshot, StandardCharsets.ISO_8859_1)
+                    .replace("\0", "")
+                    .contains("values"));
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.seaworthy.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.LogStart;
+import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.thread.ReplicaStorage;
+import dev.seaworthy.storage.thread.StorageLimits;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Entries that a snapshot covers, but that no later batch has deleted yet. */
+@Timeout(60)
+class CompactedEntriesTest {
+    private static final StoreIdentity IDENTITY = new StoreIdentity(77, new Member(1, 11));
+    private static final int ENTRIES = 2_000;
+    private static final int ENTRY_BYTES = 4_096;
+
+    @TempDir
+    Path data;
+
+    private DataDirectory open() {
+        return DataDirectory.open(
+                data, IDENTITY, MarkSync.LATER, LevelDbOptions.DEFAULT, new SegmentOptions(1 << 20, 0, 0));
+    }
+
+    private void fillAndCompact(LogStoreKind kind) {
+        DataDirectory.init(data, IDENTITY, LogModel.CONFIGURATION, kind);
+        try (DataDirectory directory = open()) {
+            for (int first = 1; first < ENTRIES; first += 100) {
+                List<LogEntry> entries = LongStream.range(first, first + 100)
+                        .mapToObj(index -> new LogEntry(index, 1, EntryKind.COMMAND, new byte[ENTRY_BYTES]))
+                        .toList();
+                directory.log().write(new StorageBatch(first, new HardState(1, null, 0, false), 0, null, entries));
+            }
+        }
+        // Opening again moves the entries from LevelDB's log file into a table.
+        try (DataDirectory directory = open()) {
+            EntryId last = new EntryId(1, ENTRIES - 1);
+            SnapshotMeta snapshot = directory.snapshots().save(last, 0, 0, LogModel.CONFIGURATION, out -> out.write(1));
+            directory.log().write(new StorageBatch(1, null, 0, new LogStart(snapshot, last), List.of()));
+        }
+    }
+
+    private Stream<File> files(LogStoreKind kind) {
+        return Stream.of(kind.in(data).toFile().listFiles());
+    }
+
+    private void flipBit(String suffix, LongUnaryOperator offsetOfSize) throws IOException {
+        Path file = files(LogStoreKind.LEVELDB)
+                .filter(it -> it.getName().endsWith(suffix))
+                .max(Comparator.comparingLong(File::length))
+                .orElseThrow()
+                .toPath();
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[(int) offsetOfSize.applyAsLong(bytes.length)] ^= 1;
+        Files.write(file, bytes);
+    }
+
+    @Test
+    void verificationReportsTheirDamage() throws IOException {
+        fillAndCompact(LogStoreKind.LEVELDB);
+        assertFalse(Inspector.verify(data).isDamaged());
+        flipBit(".sst", size -> size / 2);
+        assertTrue(Inspector.verify(data).isDamaged());
+    }
+
+    @Test
+    void snapshotIsSetAsideIfTheLogHasLostItsRecord() throws IOException {
+        fillAndCompact(LogStoreKind.LEVELDB);
+        File snapshots = data.resolve("snapshots").toFile();
+        String name = snapshots.list()[0];
+        flipBit(".log", size -> 20);
+        open().close();
+        open().close();
+        assertEquals(List.of(name + ".set-aside"), List.of(snapshots.list()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fullDiskGetsTheirSpaceBack(LogStoreKind kind) throws InterruptedException {
+        fillAndCompact(kind);
+        StorageLimits alwaysFull = StorageLimits.DEFAULT.withSpace(1L << 60, 1L << 60);
+        try (ReplicaStorage storage = new ReplicaStorage(open(), input -> {}, alwaysFull)) {
+            assertEquals(DiskCondition.FULL, storage.statistics().condition());
+            while (files(kind).mapToLong(File::length).sum() > ENTRIES * ENTRY_BYTES / 3) {
+                Thread.sleep(10);
+            }
+        }
+        try (DataDirectory directory = open()) {
+            assertEquals(new Verdict.Clean(), directory.verdict());
+            assertEquals(1, directory.log().read(1, ENTRIES).size());
+        }
+    }
+}
