@@ -5,6 +5,7 @@ import static dev.seaworthy.cli.embedded.CounterLogic.metric;
 import static dev.seaworthy.cli.embedded.CounterLogic.propose;
 import static dev.seaworthy.cli.embedded.CounterLogic.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.service.EmbeddedCluster;
@@ -112,12 +113,13 @@ class DegradedDatabaseTest {
     }
 
     @Test
-    void leaderWithADamagedCheckpointHaltsAndAnotherOneSendsItsOwn() throws Exception {
+    void leaderWithADamagedCheckpointLetsAnotherMemberSendItsOwn() throws Exception {
         try (EmbeddedCluster cluster = cluster()) {
             leaveThirdMemberBehind(cluster);
             long damaged = awaitLeader(cluster, damagedMember);
             assertEquals(30, read(cluster.restart(3)));
-            assertTrue(cluster.server(damaged).awaitHalt().evidence().contains("a page is damaged"));
+            assertNotEquals(damaged, cluster.server(3).leaderId());
+            assertTrue(metric(cluster.server(damaged), "durable_failures") > 0);
         }
     }
 

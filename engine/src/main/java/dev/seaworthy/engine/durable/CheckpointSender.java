@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.durable;
 
+import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.RoleName;
@@ -51,6 +52,7 @@ final class CheckpointSender implements CheckpointListener {
     private Manifest manifest;
 
     private boolean creating;
+    private boolean damaged;
     private long retryNanos;
     private long checkNanos = Long.MAX_VALUE;
 
@@ -71,6 +73,11 @@ final class CheckpointSender implements CheckpointListener {
     boolean needsLog() {
         return (creating || manifest != null)
                 && receivers.values().stream().anyMatch(receiver -> receiver.stalledChecks < stalledChecksMax);
+    }
+
+    /** Whether the last checkpoint that was verified is damaged. */
+    boolean isDamaged() {
+        return damaged;
     }
 
     /** @param knownId the checkpoint whose manifest the member has; 0 for none */
@@ -97,6 +104,7 @@ final class CheckpointSender implements CheckpointListener {
     @Override
     public void onComplete(Manifest complete, Path directory) {
         creating = false;
+        damaged = false;
         manifest = complete;
         receivers.keySet().forEach(member -> host.send(member, ExtensionMessage.MANIFEST_REPLY, complete));
     }
@@ -105,6 +113,11 @@ final class CheckpointSender implements CheckpointListener {
     public void onFailure(Throwable cause) {
         creating = false;
         retryNanos = host.now() + IDLE_CHECKS_MAX * host.core().quorumTimeoutNanos();
+        if (cause instanceof DamagedCheckpointException) {
+            damaged = true;
+            // The receiver needs another leader. Halting instead could cost the quorum.
+            host.replica().transferLeadership(HardState.NOBODY, outcome -> {});
+        }
     }
 
     void onBlockRequest(Member from, Block block, byte[] incomingHash, byte[] currentHash) {

@@ -167,10 +167,6 @@ final class DatabaseScheduler {
         Path directory = ports.files().checkpoint(id);
         Consumer<Throwable> onFailure = cause -> {
             ports.files().release(directory);
-            if (cause instanceof DamagedCheckpointException && !forBackup) {
-                // The receiver can catch up only from another leader.
-                checkpoints.halt("verifying a checkpoint", cause);
-            }
             deleteCheckpoint(id);
             listener.onFailure(cause);
         };

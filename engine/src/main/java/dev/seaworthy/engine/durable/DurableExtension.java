@@ -85,6 +85,11 @@ final class DurableExtension implements ExternalState {
     }
 
     @Override
+    public boolean isDamaged() {
+        return sender.isDamaged();
+    }
+
+    @Override
     public long busySinceNanos() {
         return scheduler == null ? Long.MAX_VALUE : scheduler.writingSinceNanos();
     }

@@ -23,6 +23,11 @@ public interface ExternalState extends ReplicaExtension {
     /** Whether so many entries wait to be applied that a leader must refuse proposals. */
     boolean isBacklogged();
 
+    /** Whether this state is known to be damaged, so that it cannot be sent to other members. */
+    default boolean isDamaged() {
+        return false;
+    }
+
     /** Since when a call that changes this state has not returned; {@link Long#MAX_VALUE} if there is none. */
     default long busySinceNanos() {
         return Long.MAX_VALUE;

@@ -54,8 +54,8 @@ final class InputHandler implements Input.Handler {
             return;
         }
         Message message = frame.message();
-        if (message instanceof Message.TimeoutNow && replica.hasHungDatabase()) {
-            // As the leader, this replica could answer no write.
+        if (message instanceof Message.TimeoutNow && replica.hasFaultyDatabase()) {
+            // It would only have to hand the leadership over again.
             return;
         }
         ports.observer().onReceived(message);

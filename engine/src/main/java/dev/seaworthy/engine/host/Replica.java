@@ -336,8 +336,8 @@ public final class Replica {
         return nowNanos;
     }
 
-    boolean hasHungDatabase() {
-        return nowNanos >= applyLoop.hungFromNanos();
+    boolean hasFaultyDatabase() {
+        return nowNanos >= applyLoop.hungFromNanos() || applier.external().isDamaged();
     }
 
     long clusterNanos() {

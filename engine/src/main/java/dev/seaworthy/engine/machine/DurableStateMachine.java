@@ -74,7 +74,7 @@ public interface DurableStateMachine extends CommandHandler {
      * other checkpoints.
      *
      * <p>Called before a checkpoint is sent, becomes a backup, or replaces this member's state. After an exception, a
-     * sender halts, a backup fails, and a receiver keeps its state and asks again.
+     * sender hands over its leadership, a backup fails, and a receiver keeps its state and asks again.
      *
      * @param directory the checkpoint, which may be another member's; no file in it may be changed or added
      */
