@@ -189,6 +189,6 @@ final class GroupWorld implements ServedWorld {
     /** The hosts' budget for the answers in sessions. In some runs of the store, it is small enough to be reached. */
     long answerBytesMax() {
         DrawSequence budget = draws(RandomStream.DATABASE, NO_GROUP, 1);
-        return subject instanceof StoreSubject && budget.percent(10) ? budget.logUniform(100, 2_000) : Long.MAX_VALUE;
+        return subject instanceof StoreSubject && budget.percent(10) ? budget.logUniform(10, 500) : Long.MAX_VALUE;
     }
 }
