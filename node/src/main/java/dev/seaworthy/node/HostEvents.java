@@ -114,7 +114,8 @@ final class HostEvents implements HostObserver {
         switch (disk) {
             case FULL ->
                 LOG.warn(
-                        "host {}: the disk is full, so its groups take no entries: enlarge it, or delete or move groups",
+                        "host {}: the disk is full, so its groups take no entries: enlarge it, or delete or"
+                                + " move groups",
                         self.nodeId());
             case STALLED -> LOG.warn("host {}: the disk is stalled: a write has not finished in time", self.nodeId());
             default -> LOG.info("host {}: the disk takes writes again", self.nodeId());

@@ -64,9 +64,9 @@ public final class RuntimeMarker {
             throw new StoreException(file + " cannot be read", e);
         }
         if (!List.of(NODE, SERVER, "RaftHost", "GroupServer").contains(owner)) {
-            throw new StoreException(
-                    file
-                            + " is damaged, or was written by a newer release: delete it, and start the program that has written this directory");
+            throw new StoreException(file
+                    + " is damaged, or was written by a newer release: delete it, and start the program"
+                    + " that has written this directory");
         }
         return owner;
     }

@@ -41,6 +41,7 @@ public final class SetAside {
     /** A message for the operator about one of these paths. */
     public static String describe(Path path) {
         return path
-                + " was set aside because the log does not account for it. It may be the only copy of acknowledged writes: delete it once its data is served again, or is not needed";
+                + " was set aside because the log does not account for it. It may be the only copy of"
+                + " acknowledged writes: delete it once its data is served again, or is not needed";
     }
 }

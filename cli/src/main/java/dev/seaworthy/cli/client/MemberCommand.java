@@ -167,8 +167,8 @@ public final class MemberCommand implements Runnable {
             @Parameters(paramLabel = "ID", description = "The number of the member.") long id,
             @Option(
                             names = "--force",
-                            description =
-                                    "With --group 0: remove a host whose disk is lost, even if groups lose their majority.")
+                            description = "With --group 0: remove a host whose disk is lost, even if groups lose"
+                                    + " their majority.")
                     boolean force,
             @Mixin GroupOption group,
             @Mixin ClientOptions options) {

@@ -149,7 +149,8 @@ public final class HostMembership {
                         done,
                         "without node " + nodeId + ", groups may lose their majority for good (" + dependent.size()
                                 + "): " + dependent.subList(0, Math.min(dependent.size(), NAMED_GROUPS_MAX))
-                                + ". Start their hosts, and move or delete them first. If its disk is lost, force the removal (--force)");
+                                + ". Start their hosts, and move or delete them first. If its disk is lost,"
+                                + " force the removal (--force)");
             } else {
                 applicants.values().removeIf(applicant -> applicant.diskId() == member.diskId());
                 change(status, status.configuration().without(member), done);

@@ -1,0 +1,33 @@
+package dev.seaworthy.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.seaworthy.node.transport.HostPort;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AddressFileTest {
+    @Test
+    void contentIsSyncedAndThenItsName(@TempDir Path data) throws IOException {
+        Map<Long, HostPort> addresses = Map.of(2L, HostPort.parse("127.0.0.1:2380"));
+        Path events = data.resolve("events.jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            new AddressFile(data).write(addresses);
+            recording.dump(events);
+        }
+        List<String> synced = RecordingFile.readAllEvents(events).stream()
+                .map(event -> event.getString("path"))
+                .filter(path -> path != null && path.startsWith(data.toString()))
+                .toList();
+        assertEquals(List.of(data.resolve("addresses.draft").toString(), data.toString()), synced);
+        assertEquals(addresses, new AddressFile(data).read());
+    }
+}
