@@ -1,7 +1,9 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.node.runtime.Inbox;
+import dev.seaworthy.node.transport.Complaints;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.RuntimeMarker;
@@ -31,6 +33,7 @@ final class HostDisk implements HostWorkers {
     private static final int SNAPSHOT_THREADS = 2;
 
     private final Map<Lane, ExecutorService> lanes = new EnumMap<>(Lane.class);
+    private final Complaints warnings = new Complaints(System::nanoTime, LOG::warn);
     private final Inbox<GroupHost> inbox;
     private final HostDirectory directory;
     private final SharedLog log;
@@ -77,6 +80,15 @@ final class HostDisk implements HostWorkers {
                 inbox.add(host -> done.run());
             }
         });
+    }
+
+    @Override
+    public void onSnapshotTooLarge(ReplicaId replica, long bytes) {
+        warnings.say(
+                "snapshot",
+                "host " + replica.member().nodeId() + ": group " + replica.groupId() + " needs " + (bytes >> 20)
+                        + " MiB for a snapshot: enlarge the disk, or move the group off it",
+                LOG::warn);
     }
 
     /**

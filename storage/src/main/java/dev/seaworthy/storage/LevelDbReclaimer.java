@@ -1,7 +1,7 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.storage.concurrent.DaemonThreads;
-import java.nio.ByteBuffer;
+import java.math.BigInteger;
 import java.util.Arrays;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Range;
@@ -21,20 +21,15 @@ final class LevelDbReclaimer {
     /** A compaction cannot be interrupted, so one covers about this many write buffers, and closing waits for it. */
     private static final int SLICE_BUFFERS = 16;
 
+    /** No key is longer. Padded to this length, keys are numbers, so a range of them can be halved. */
+    private static final int KEY_BYTES = 32;
+
+    private static final BigInteger LAST_KEY =
+            BigInteger.ONE.shiftLeft(KEY_BYTES * Byte.SIZE).subtract(BigInteger.ONE);
+
     private final DB db;
     private final LevelDbGuard guard;
     private final long bufferBytes;
-
-    /** All entries before this index are deleted from the log whose keys have this prefix. */
-    private record Garbage(byte[] prefix, long endIndex) {
-        byte[] keyOf(long index) {
-            byte[] entryKey = KeyLayout.entryKey(index);
-            return ByteBuffer.allocate(prefix.length + entryKey.length)
-                    .put(prefix)
-                    .put(entryKey)
-                    .array();
-        }
-    }
 
     private volatile boolean closed;
 
@@ -56,12 +51,10 @@ final class LevelDbReclaimer {
      * @param key the key of an entry, after the prefix of its log if several logs share the store
      */
     void reclaimBefore(byte[] key) {
-        int prefixBytes = key.length - KeyLayout.ENTRY_KEY_BYTES;
-        Garbage garbage = new Garbage(
-                Arrays.copyOf(key, prefixBytes), KeyLayout.indexOf(Arrays.copyOfRange(key, prefixBytes, key.length)));
-        if (isIdle() && tableBytes(garbage, 0, garbage.endIndex()) > GARBAGE_BUFFERS_MAX * bufferBytes) {
-            thread = DaemonThreads.daemon("storage-reclaim", () -> reclaim(garbage));
-            thread.start();
+        BigInteger first = numberOf(Arrays.copyOf(key, key.length - Long.BYTES));
+        BigInteger end = numberOf(key);
+        if (isIdle() && tableBytes(first, end) > GARBAGE_BUFFERS_MAX * bufferBytes) {
+            start(first, end);
         }
     }
 
@@ -71,10 +64,9 @@ final class LevelDbReclaimer {
 
     /** Begins to compact the whole store, unless that would free nothing or another compaction runs. */
     void reclaimAll() {
-        if (hasDeletions && isIdle() && guard.beginManualCompaction()) {
+        if (hasDeletions && isIdle()) {
             hasDeletions = false;
-            thread = DaemonThreads.daemon("storage-reclaim", () -> compact(null, null));
-            thread.start();
+            start(BigInteger.ZERO, LAST_KEY);
         }
     }
 
@@ -82,38 +74,48 @@ final class LevelDbReclaimer {
         return thread == null || !thread.isAlive();
     }
 
-    private void compact(byte[] first, byte[] last) {
-        try {
-            db.compactRange(first, last);
-        } finally {
-            guard.endManualCompaction();
-        }
+    private void start(BigInteger first, BigInteger end) {
+        thread = DaemonThreads.daemon("storage-reclaim", () -> reclaim(first, end));
+        thread.start();
     }
 
-    private void reclaim(Garbage garbage) {
-        for (long from = 0; !closed && from < garbage.endIndex() && guard.beginManualCompaction(); ) {
-            long to = sliceEnd(garbage, from);
-            compact(garbage.keyOf(from), garbage.keyOf(to - 1));
+    private void reclaim(BigInteger first, BigInteger end) {
+        for (BigInteger from = first; !closed && from.compareTo(end) < 0 && guard.beginManualCompaction(); ) {
+            BigInteger to = sliceEnd(from, end);
+            try {
+                db.compactRange(keyOf(from), keyOf(to.subtract(BigInteger.ONE)));
+            } finally {
+                guard.endManualCompaction();
+            }
             from = to;
         }
     }
 
-    private long sliceEnd(Garbage garbage, long from) {
-        long low = from + 1;
-        long high = garbage.endIndex();
-        while (low < high) {
-            long middle = high - (high - low) / 2;
-            if (tableBytes(garbage, from, middle) <= SLICE_BUFFERS * bufferBytes) {
+    private BigInteger sliceEnd(BigInteger from, BigInteger end) {
+        BigInteger low = from.add(BigInteger.ONE);
+        BigInteger high = end;
+        while (low.compareTo(high) < 0) {
+            BigInteger middle = high.subtract(high.subtract(low).shiftRight(1));
+            if (tableBytes(from, middle) <= SLICE_BUFFERS * bufferBytes) {
                 low = middle;
             } else {
-                high = middle - 1;
+                high = middle.subtract(BigInteger.ONE);
             }
         }
         return low;
     }
 
-    private long tableBytes(Garbage garbage, long fromIndex, long toIndex) {
-        return db.getApproximateSizes(new Range(garbage.keyOf(fromIndex), garbage.keyOf(toIndex)))[0];
+    private long tableBytes(BigInteger from, BigInteger to) {
+        return db.getApproximateSizes(new Range(keyOf(from), keyOf(to)))[0];
+    }
+
+    private static BigInteger numberOf(byte[] key) {
+        return new BigInteger(1, Arrays.copyOf(key, KEY_BYTES));
+    }
+
+    /** The added bit keeps the leading zeros. */
+    private static byte[] keyOf(BigInteger number) {
+        return Arrays.copyOfRange(number.setBit(KEY_BYTES * Byte.SIZE).toByteArray(), 1, 1 + KEY_BYTES);
     }
 
     /** Waits until LevelDB is no longer in use, so that it can be closed. */

@@ -133,8 +133,10 @@ class DegradedDatabaseTest {
             await(() -> metric(receiver, "durable_failures") > 0);
             assertEquals(0, metric(receiver, "durable_checkpoints_installed"));
             defect = null;
-            // The leader would go on offering the same checkpoint.
-            cluster.restart(awaitLeader(cluster, new AtomicLong()));
+            if (first == Defect.TOO_LARGE) {
+                // The leader would go on offering the same checkpoint.
+                cluster.restart(awaitLeader(cluster, new AtomicLong()));
+            }
             assertEquals(30, read(receiver));
         }
     }

@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 /**
  * Bounds the answers that the sessions of all groups on a host keep. They are replicated state, so while their sum
  * exceeds the budget, leaders close sessions through the log, with a command that every release knows. Only groups
- * above an equal share lose any. Used on the host's thread.
+ * above an equal share lose any. A follower's answers are bounded by the budget of its leader's host. Used on the
+ * host's thread.
  */
 public final class AnswerBudget {
     private final long bytesMax;

@@ -38,8 +38,11 @@ final class CheckpointReceiver {
     private long tickNanos = Long.MAX_VALUE;
     private int ticksWithoutReply;
 
-    /** After a checkpoint that was damaged or too large, none is fetched before this time. */
+    /** After a checkpoint that was too large, none is fetched before this time. */
     private long retryNanos = Long.MIN_VALUE;
+
+    /** After a damaged one, none is requested before this time, so that the leader discards it. */
+    private long silentUntilNanos = Long.MIN_VALUE;
 
     CheckpointReceiver(ExtensionHost host, DurablePorts ports, DatabaseScheduler scheduler, JobLane transfers) {
         this.host = host;
@@ -63,7 +66,7 @@ final class CheckpointReceiver {
             // A leader without the state machine has applied no command for it.
             finishWithoutCheckpoint();
         } else {
-            tickNanos = host.now();
+            tickNanos = Math.max(host.now(), silentUntilNanos);
         }
     }
 
@@ -94,7 +97,7 @@ final class CheckpointReceiver {
         if (fetch != null && fetch.isOutOfSpace()) {
             fetch.cancel();
             fetch = null;
-            backOff();
+            retryNanos = host.now() + BACKOFF_TICKS_MAX * host.limits().electionTimeoutMinNanos();
             deleteIncoming();
         }
         if (phase == Phase.FETCHING && fetch != null && fetch.isComplete()) {
@@ -143,13 +146,10 @@ final class CheckpointReceiver {
 
     private void onInstallEnded(boolean installed) {
         if (!installed) {
-            backOff();
+            silentUntilNanos = host.now()
+                    + (CheckpointSender.IDLE_CHECKS_MAX + 3) * host.core().quorumTimeoutNanos();
         }
         end(installed);
-    }
-
-    private void backOff() {
-        retryNanos = host.now() + BACKOFF_TICKS_MAX * host.limits().electionTimeoutMinNanos();
     }
 
     private void finishWithoutCheckpoint() {

@@ -19,7 +19,7 @@ import java.util.Map;
  */
 final class CheckpointSender implements CheckpointListener {
     /** A member is given up after so many election timeouts in which it has neither asked nor come closer. */
-    private static final int IDLE_CHECKS_MAX = 8;
+    static final int IDLE_CHECKS_MAX = 8;
 
     /** Further requests are dropped, and repeated by their members. */
     private static final int WAITING_BLOCKS_MAX = 32;
@@ -52,7 +52,7 @@ final class CheckpointSender implements CheckpointListener {
     private Manifest manifest;
 
     private boolean creating;
-    private boolean damaged;
+    private long damagedUntilNanos = Long.MIN_VALUE;
     private long retryNanos;
     private long checkNanos = Long.MAX_VALUE;
 
@@ -75,9 +75,9 @@ final class CheckpointSender implements CheckpointListener {
                 && receivers.values().stream().anyMatch(receiver -> receiver.stalledChecks < stalledChecksMax);
     }
 
-    /** Whether the last checkpoint that was verified is damaged. */
+    /** Whether a checkpoint has failed its verification recently. The cause may pass, so this expires. */
     boolean isDamaged() {
-        return damaged;
+        return host.now() < damagedUntilNanos;
     }
 
     /** @param knownId the checkpoint whose manifest the member has; 0 for none */
@@ -104,7 +104,7 @@ final class CheckpointSender implements CheckpointListener {
     @Override
     public void onComplete(Manifest complete, Path directory) {
         creating = false;
-        damaged = false;
+        damagedUntilNanos = Long.MIN_VALUE;
         manifest = complete;
         receivers.keySet().forEach(member -> host.send(member, ExtensionMessage.MANIFEST_REPLY, complete));
     }
@@ -114,7 +114,7 @@ final class CheckpointSender implements CheckpointListener {
         creating = false;
         retryNanos = host.now() + IDLE_CHECKS_MAX * host.core().quorumTimeoutNanos();
         if (cause instanceof DamagedCheckpointException) {
-            damaged = true;
+            damagedUntilNanos = host.now() + stalledChecksMax * host.core().quorumTimeoutNanos();
             // The receiver needs another leader. Halting instead could cost the quorum.
             host.replica().transferLeadership(HardState.NOBODY, outcome -> {});
         }

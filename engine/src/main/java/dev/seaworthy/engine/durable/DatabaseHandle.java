@@ -82,6 +82,7 @@ final class DatabaseHandle {
             open(ports.files().incoming());
             requireStateOf(manifest);
         } catch (Exception unusable) {
+            close();
             return Optional.of(unusable);
         }
         close();
@@ -93,9 +94,10 @@ final class DatabaseHandle {
 
     /** Deletes an unusable checkpoint, and returns to this member's own state, which ends with this command. */
     void discardIncoming(long lastCommand) throws Exception {
-        close();
         ports.files().delete(ports.files().incoming());
-        open(ports.files().current());
+        if (database == null) {
+            open(ports.files().current());
+        }
         if (database.lastCommand() != lastCommand) {
             throw new IllegalStateException(
                     "it was closed after entry " + lastCommand + ", but opens at entry " + database.lastCommand());

@@ -130,7 +130,7 @@ final class DatabaseScheduler {
 
     private void reject(Exception objection, Runnable then) {
         long lastCommand = lastCommand();
-        ports.observer().onFailure("installing a checkpoint", objection, false);
+        ports.observer().onFailure("installing a checkpoint of its leader", objection, false);
         writes.run("discarding a checkpoint", () -> database.discardIncoming(lastCommand), then);
     }
 

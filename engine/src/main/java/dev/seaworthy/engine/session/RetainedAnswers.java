@@ -37,9 +37,12 @@ public final class RetainedAnswers {
         List<Long> clientIds = new ArrayList<>();
         for (long left = bytes; left > bytesMax; ) {
             Session session = bySilence.pollFirstEntry().getValue();
-            clientIds.add(session.clientId());
+            long before = left;
             for (var answer : session.answers()) {
                 left -= answer.value().result().length;
+            }
+            if (left < before) {
+                clientIds.add(session.clientId());
             }
         }
         return clientIds;

@@ -77,7 +77,7 @@ final class PublishingCounter implements InMemoryStateMachine {
 
     private void publish(CommandContext context, String topic, byte[] payload) {
         context.publish(topic, payload);
-        report(context, () -> oracles.events().published(topic, payload));
+        report(context, () -> oracles.events().published(context.index(), topic, payload));
     }
 
     private void report(CommandContext context, Runnable call) {

@@ -1,5 +1,7 @@
 package dev.seaworthy.storage.group;
 
+import dev.seaworthy.engine.group.ReplicaId;
+
 /** The threads that work on a host's disk. Jobs may run concurrently and in any order. */
 @FunctionalInterface
 public interface HostWorkers {
@@ -20,4 +22,7 @@ public interface HostWorkers {
      * host after it.
      */
     void submit(Lane lane, Runnable work, Runnable done);
+
+    /** A job has dropped a snapshot of so many bytes for lack of space. Called on its thread. */
+    default void onSnapshotTooLarge(ReplicaId replica, long bytes) {}
 }

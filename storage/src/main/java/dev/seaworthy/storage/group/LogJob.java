@@ -84,6 +84,11 @@ final class LogJob {
                 log.syncMark();
             }
             if (measuresSpace) {
+                // Asking also lets the store delete the files that its background work has made obsolete.
+                StoreException hidden = log.failure();
+                if (hidden != null) {
+                    throw hidden;
+                }
                 usableBytes = space.usableBytes();
             }
         } catch (RuntimeException | Error e) {

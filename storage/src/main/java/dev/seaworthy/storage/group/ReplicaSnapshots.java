@@ -36,12 +36,9 @@ final class ReplicaSnapshots implements SnapshotStore {
     private final SnapshotJobs jobs;
     private final PrefixedBlobs blobs;
     private final SnapshotArchive archive;
-    private final SnapshotReceiver receiver;
+    private final ReservingReceiver receiver;
     private final Consumer<Consumer<Replica>> inbox;
     private final LongConsumer pendingBytes;
-
-    /** The catalog must be able to catch up on a full disk, to learn of the deletions that free it. */
-    private final boolean isCatalog;
 
     /** The first one is in progress. Each returns what to do on the host's thread, or null to be repeated later. */
     private final ArrayDeque<Supplier<Runnable>> transfers = new ArrayDeque<>(1);
@@ -57,9 +54,6 @@ final class ReplicaSnapshots implements SnapshotStore {
     /** The same for the snapshot that is being received, and has not been verified. */
     private Kept arriving;
 
-    /** Of the snapshot that began to arrive last; null if there is none, or it needs no reservation. */
-    private IncomingSpace incoming;
-
     /** @param pendingBytes gets each change in the size of the received chunks that wait for the disk */
     ReplicaSnapshots(
             SnapshotJobs jobs, PrefixedBlobs blobs, Consumer<Consumer<Replica>> inbox, LongConsumer pendingBytes) {
@@ -67,9 +61,11 @@ final class ReplicaSnapshots implements SnapshotStore {
         this.jobs = jobs;
         this.blobs = blobs;
         this.inbox = inbox;
-        isCatalog = blobs.owner().groupId() == GroupCatalog.GROUP_ID;
         archive = new SnapshotArchive(blobs);
-        receiver = new SnapshotReceiver(archive, jobs.space, jobs.limits);
+        receiver = new ReservingReceiver(
+                new SnapshotReceiver(archive, jobs.space, jobs.limits),
+                jobs.space,
+                isCatalog() ? jobs.space.snapshotFloorBytes() : jobs.space.transferFloorBytes());
     }
 
     @Override
@@ -181,28 +177,33 @@ final class ReplicaSnapshots implements SnapshotStore {
         arriving = isSmall ? new Kept(snapshot, content) : null;
         // The replica acknowledges a chunk at once. Only a busy disk keeps the leader from sending all of them.
         pendingBytes.accept(content.length);
-        if (offset == 0) {
-            releaseSpace();
-            incoming = isCatalog ? null : new IncomingSpace(jobs.space, snapshot);
+        if (offset == 0 && !isCatalog()) {
+            jobs.receiving.add(this);
         }
-        IncomingSpace space = incoming;
         transfer(() -> {
-            if (space != null && !space.admits(offset + content.length)) {
-                return null;
+            if (!receiver.receive(snapshot, offset, content)) {
+                jobs.workers.onSnapshotTooLarge(blobs.owner(), snapshot.bytes());
             }
-            receiver.receive(snapshot, offset, content);
             return () -> pendingBytes.accept(-content.length);
         });
     }
 
-    private void releaseSpace() {
-        if (incoming != null) {
-            incoming.release();
-        }
+    /** The catalog must be able to catch up on a full disk, to learn of the deletions that free it. */
+    private boolean isCatalog() {
+        return blobs.owner().groupId() == GroupCatalog.GROUP_ID;
+    }
+
+    /** Frees the space of the snapshot that is arriving. */
+    void discardIncoming() {
+        transfer(() -> {
+            receiver.discard();
+            return () -> {};
+        });
     }
 
     @Override
     public void finish(SnapshotMeta snapshot) {
+        jobs.receiving.remove(this);
         Kept small = arriving;
         transfer(() -> {
             boolean sound = receiver.finish(snapshot);
@@ -234,9 +235,6 @@ final class ReplicaSnapshots implements SnapshotStore {
 
     @Override
     public void drop(SnapshotMeta snapshot) {
-        if (incoming != null && incoming.isFor(snapshot)) {
-            releaseSpace();
-        }
         transfer(() -> {
             receiver.drop(snapshot);
             return () -> {};
@@ -245,8 +243,8 @@ final class ReplicaSnapshots implements SnapshotStore {
 
     /** The replica's log is gone: deletes its snapshots, once no job can add another. */
     void remove() {
+        jobs.receiving.remove(this);
         removed = true;
-        releaseSpace();
         saveCancelled = true;
         if (!saving) {
             deleteAll();
@@ -255,7 +253,7 @@ final class ReplicaSnapshots implements SnapshotStore {
 
     private void deleteAll() {
         transfer(() -> {
-            archive.abandon();
+            receiver.discard();
             blobs.names().forEach(blobs::delete);
             return () -> {};
         });

@@ -49,10 +49,16 @@ public final class SnapshotReceiver {
                 requireTransient(e);
             }
         }
+        discard(snapshot);
+        return false;
+    }
+
+    /** Drops all chunks of the snapshot that is arriving, until it starts over. */
+    public void discard(SnapshotMeta snapshot) {
+        arriving = snapshot;
         incomplete = true;
         // The chunks kept so far, of this snapshot or an earlier one, take up space that the log needs.
         archive.abandon();
-        return false;
     }
 
     /** Completes a snapshot after its last chunk. Returns whether it is sound and durable. */

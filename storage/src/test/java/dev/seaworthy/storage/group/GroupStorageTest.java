@@ -8,10 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.HostStorage.ReplicaStores;
 import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.OrderedStore;
@@ -22,14 +26,18 @@ import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.group.HostWorkers.Lane;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a host's storage on real files, with workers that run only when the test says so. */
@@ -81,18 +89,50 @@ class GroupStorageTest {
     }
 
     @Test
-    void snapshotThatWouldFillTheDiskWaitsForSpace() {
+    void snapshotIsReceivedOnlyWhileItLeavesSpaceForTheOtherReplicas() {
         SnapshotMeta snapshot = snapshotOf(new byte[9_000]);
-        usableBytes = LIMITS.fullBytes() + 8_999;
-        ReplicaStores receiver = attach(1);
-        receiver.snapshots().receive(snapshot, 0, new byte[6_000]);
+        usableBytes = LIMITS.fullBytes() + 10_000;
+        attach(1).snapshots().receive(snapshot, 0, new byte[100]);
+        attach(2).snapshots().receive(snapshot, 0, new byte[100]);
         run(Lane.TRANSFER);
-        assertEquals(DiskCondition.BUSY, receiver.condition());
-        usableBytes++;
+        assertEquals(1, drafts());
+        usableBytes -= 2_000;
+        for (DiskCondition expected : List.of(DiskCondition.OK, DiskCondition.FULL)) {
+            assertEquals(expected, storage.condition(0));
+            storage.flush(LIMITS.markNanos());
+            run(Lane.LOG);
+            run(Lane.TRANSFER);
+        }
+        assertEquals(0, drafts());
+    }
+
+    private int drafts() {
+        return home.resolve("snapshots").toFile().list((folder, name) -> name.endsWith(".draft")).length;
+    }
+
+    @Test
+    @Timeout(60)
+    void fullHostGetsTheSpaceOfARemovedLogBack() throws InterruptedException {
+        ReplicaId id = new ReplicaId(1, new Member(1, 1));
+        LogEntry entry = new LogEntry(1, 1, EntryKind.COMMAND, new byte[8 << 20]);
+        storage.create(id, Configuration.NONE, 1, created -> {});
+        attach(1).log().submit(new StorageBatch(1, new HardState(1, null, 0, false), 0, null, List.of(entry)));
         storage.flush(0);
-        storage.flush(LIMITS.pollNanos());
-        run(Lane.TRANSFER);
-        assertEquals(DiskCondition.OK, receiver.condition());
+        run(Lane.LOG);
+        assertTrue(logBytes() > 8 << 20);
+        usableBytes = 1 << 20;
+        storage.remove(id, 2, () -> {});
+        for (long now = 0; logBytes() > 1 << 20; now += LIMITS.pollNanos()) {
+            storage.flush(now);
+            run(Lane.LOG);
+            Thread.sleep(10);
+        }
+    }
+
+    private long logBytes() {
+        return Stream.of(home.resolve("log").toFile().listFiles())
+                .mapToLong(File::length)
+                .sum();
     }
 
     @Test
@@ -172,7 +212,12 @@ class GroupStorageTest {
 
         @Override
         public StoreException failure() {
-            return backgroundFailure;
+            return backgroundFailure == null ? files.store().failure() : backgroundFailure;
+        }
+
+        @Override
+        public void reclaimSpace() {
+            files.store().reclaimSpace();
         }
 
         @Override

@@ -10,12 +10,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
@@ -62,7 +64,7 @@ final class IncompleteRequests extends Http2FrameListenerDecorator {
         private boolean advanced;
         private boolean rejected;
 
-        /** Null unless a part of a message is buffered. */
+        /** Null unless the rest of a message is awaited. */
         private Future<?> stallCheck;
 
         Request(int streamId, Http2Headers headers, Routes routes) {
@@ -121,8 +123,14 @@ final class IncompleteRequests extends Http2FrameListenerDecorator {
         for (Request request : arrived) {
             if (request.headers != null) {
                 // gRPC's implementation of the headers cannot be iterated.
-                charge(context, request, CALL_BYTES + request.headers.toString().length());
+                boolean fits = charge(
+                        context,
+                        request,
+                        CALL_BYTES + request.headers.toString().length());
                 request.headers = null;
+                if (fits && request.isGrpc && request.messages == null) {
+                    onProgress(context, request);
+                }
             }
         }
         arrived.clear();
@@ -147,10 +155,7 @@ final class IncompleteRequests extends Http2FrameListenerDecorator {
         if (!charge(context, request, data.readableBytes() + BUFFER_BYTES)) {
             return data.readableBytes() + padding;
         }
-        request.advanced = true;
-        if (request.stallCheck == null) {
-            checkStall(context, request);
-        }
+        onProgress(context, request);
         // The frame would keep the whole buffer in memory that it was read into, however small it is.
         ByteBuf copy = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(data));
         try {
@@ -180,8 +185,23 @@ final class IncompleteRequests extends Http2FrameListenerDecorator {
         return fits;
     }
 
+    private void onProgress(ChannelHandlerContext context, Request request) {
+        request.advanced = true;
+        if (request.stallCheck == null) {
+            checkStall(context, request);
+        }
+    }
+
+    /** Whether this member's backpressure keeps the client from sending. */
+    private boolean isPaused(Request request) {
+        Http2Connection streams = connection.connection();
+        Http2LocalFlowController flow = streams.local().flowController();
+        return Math.min(flow.windowSize(streams.stream(request.streamId)), flow.windowSize(streams.connectionStream()))
+                <= 0;
+    }
+
     private void checkStall(ChannelHandlerContext context, Request request) {
-        if (request.advanced) {
+        if (request.advanced || isPaused(request)) {
             request.advanced = false;
             request.stallCheck = context.executor()
                     .schedule(() -> checkStall(context, request), Exchange.REQUEST_SECONDS, TimeUnit.SECONDS);

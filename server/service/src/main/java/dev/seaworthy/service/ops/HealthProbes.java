@@ -158,7 +158,7 @@ final class HealthProbes<S> {
             }
             if (serializable || running.read().isEmpty()) {
                 return CompletableFuture.completedFuture(
-                        OpsResponse.health(report.check("groups").trouble()));
+                        OpsResponse.health(running.read().isEmpty() ? report.troubleWithoutRead() : ""));
             }
             return read(running).thenApply(outcome -> {
                 HealthCheckResult read = Health.read(outcome);

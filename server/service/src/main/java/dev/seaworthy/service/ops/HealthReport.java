@@ -13,4 +13,13 @@ record HealthReport(List<HealthCheckResult> checks, boolean outOfSpace) {
     HealthCheckResult check(String name) {
         return checks.stream().filter(it -> it.name().equals(name)).findAny().orElse(HealthCheckResult.passed(name));
     }
+
+    /** What a read would have shown; empty if nothing is wrong. A full disk is an alarm of its own. */
+    String troubleWithoutRead() {
+        return checks.stream()
+                .filter(it -> !it.isPassed() && !(outOfSpace && it.name().equals("disk")))
+                .map(it -> it.name() + ": " + it.trouble())
+                .findFirst()
+                .orElse("");
+    }
 }

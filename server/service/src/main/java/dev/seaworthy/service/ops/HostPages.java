@@ -10,6 +10,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -48,6 +49,11 @@ public final class HostPages implements PageProvider, AutoCloseable {
 
     @Override
     public CompletionStage<OpsResponse> answer(QueryStringDecoder wanted, String accept) {
+        String check = wanted.path().replaceFirst("^/readyz/", "");
+        if (check.equals(Health.LINEARIZABLE_READ) || Health.OPTIONAL.contains(check)) {
+            return CompletableFuture.completedFuture(
+                    OpsResponse.text(OpsResponse.NOT_FOUND, "hosts lack this check\n"));
+        }
         return wanted.path().equals("/metrics")
                 ? probes.status().thenApplyAsync(now -> writer.page(accept, metrics.snapshot(now)), scrapes)
                 : new ProbeRoutes(probes).answer(wanted, "there are /livez, /readyz, /health and /metrics\n");

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.server.oracle;
 
+import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.application.EventLog.Event;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
 import java.util.ArrayList;
@@ -14,6 +15,9 @@ public final class EventOracle {
     private final ClusterFacts cluster;
     private final List<Event> published = new ArrayList<>();
 
+    /** The log entry of each published event. */
+    private final List<Long> indexes = new ArrayList<>();
+
     EventOracle(ClusterFacts cluster) {
         this.cluster = cluster;
     }
@@ -24,13 +28,28 @@ public final class EventOracle {
     }
 
     /** The application has published an event. */
-    public void published(String topic, byte[] payload) {
+    public void published(long index, String topic, byte[] payload) {
+        indexes.add(index);
         published.add(new Event(next(), topic, payload));
     }
 
     /** The sequence number of the next event. */
     public long next() {
         return published.size() + 1L;
+    }
+
+    void ended(CallRecord<?> call) {
+        if (call.done() != null
+                && call.done().value() instanceof EventLog.Page page
+                && page.events().stream()
+                        .anyMatch(it -> it.sequence() < next()
+                                && indexes.get((int) it.sequence() - 1) > cluster.appliedIndex(call.node))) {
+            call.report(
+                    cluster,
+                    AuthorizationOracle.AUTHORIZATION,
+                    "AHEAD_OF_ROLES",
+                    "got events that are newer than the roles that have permitted it");
+        }
     }
 
     /** A subscription from now, which was requested while {@link #next} was {@code least}, begins at {@code from}. */

@@ -200,6 +200,7 @@ public final class ServerOracles {
         locks.ended(call);
         handovers.ended(call);
         application.ended(call);
+        events.ended(call);
         versions.ended(call);
         members.ended(call);
         records.ended(call);
