@@ -20,6 +20,7 @@ import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -165,6 +166,7 @@ class KilledCommandsTest {
                 AddressMap.parse(CLIENTS),
                 (directory, cluster, self, initial) ->
                         RaftNode.format(directory, cluster, self, initial, LogStoreKind.SEGMENTS));
+        RuntimeMarker.claim(data, RuntimeMarker.SERVER);
         try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data))) {
             List<LogEntry> entries = List.of(new LogEntry(1, 3, EntryKind.COMMAND, PUT));
             directory.log().write(new StorageBatch(1, new HardState(3, null, 0, false), 0, null, entries));

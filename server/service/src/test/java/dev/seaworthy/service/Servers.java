@@ -18,6 +18,7 @@ import dev.seaworthy.service.http.HttpGateway;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.RuntimeMarker;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -29,6 +30,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -173,7 +175,9 @@ final class Servers implements AutoCloseable {
     RaftNode startAnnouncing(long node, int capabilities) throws IOException {
         TreeMap<Long, HostPort> others = new TreeMap<>(peers);
         others.remove(node);
-        return RaftNode.builder()
+        // Older releases ignore the marker.
+        Path marker = Files.writeString(data(node).resolve("runtime"), RuntimeMarker.NODE);
+        RaftNode started = RaftNode.builder()
                 .identity(CLUSTER, DataDirectory.identityOf(data(node)).member())
                 .directory(data(node))
                 .stateMachine(new CompositeStateMachine(directory -> {}, null))
@@ -181,6 +185,8 @@ final class Servers implements AutoCloseable {
                 .listen(peers.get(node))
                 .addresses(others)
                 .start();
+        Files.writeString(marker, RuntimeMarker.SERVER);
+        return started;
     }
 
     KvServer server(long node) {

@@ -40,7 +40,7 @@ final class ReservingReceiver {
             arriving = snapshot;
         }
         if (receiver.receive(snapshot, offset, content)) {
-            writtenBytes += content.length;
+            writtenBytes = offset + content.length;
         } else {
             release();
         }
