@@ -96,7 +96,7 @@ class UserProjectsTest {
         assertEquals(
                 new TreeMap<>(Map.of(
                         "durable",
-                        "JobQueueClusterTest 1 of 1, JobQueueTest 1 of 1",
+                        "JobQueueClusterTest 1 of 1, JobQueueTest 2 of 2",
                         "as-shown",
                         scores,
                         "sample",
