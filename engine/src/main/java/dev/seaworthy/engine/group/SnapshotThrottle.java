@@ -14,13 +14,15 @@ final class SnapshotThrottle {
     /** After a disk was replaced, a group has two members on one node. */
     private record Transfer(long groupId, Member to) {}
 
+    private record Reservation(long nanos, int bytes) {}
+
     private final long bytesPerSecond;
 
     /** A refused transfer asks again with its next heartbeat, so that much unused time is carried over. */
     private final long burstNanos;
 
     private final long expiryNanos;
-    private final TreeMap<Transfer, Long> reservations =
+    private final TreeMap<Transfer, Reservation> reservations =
             new TreeMap<>(Comparator.comparingLong(Transfer::groupId).thenComparing(Transfer::to));
     private long freeNanos = Long.MIN_VALUE;
 
@@ -36,19 +38,21 @@ final class SnapshotThrottle {
             return true;
         }
         Transfer transfer = new Transfer(groupId, to);
-        Long reservedNanos = reservations.remove(transfer);
-        if (reservedNanos == null) {
-            reservedNanos = Math.max(freeNanos, nowNanos - burstNanos);
-            freeNanos = reservedNanos + bytes * NANOS_PER_SECOND / bytesPerSecond;
+        Reservation reserved = reservations.remove(transfer);
+        // The blocks of a checkpoint differ in size, and a transfer asks for several at once.
+        int unreservedBytes = reserved == null ? bytes : bytes - reserved.bytes();
+        if (unreservedBytes > 0) {
+            reserved = new Reservation(Math.max(freeNanos, nowNanos - burstNanos), bytes);
+            freeNanos = reserved.nanos() + unreservedBytes * NANOS_PER_SECOND / bytesPerSecond;
         }
-        if (reservedNanos > nowNanos) {
-            reservations.put(transfer, reservedNanos);
+        if (reserved.nanos() > nowNanos) {
+            reservations.put(transfer, reserved);
         }
-        return reservedNanos <= nowNanos;
+        return reserved.nanos() <= nowNanos;
     }
 
     /** Drops the reservations of transfers that have ended. */
     void expire(long nowNanos) {
-        reservations.values().removeIf(reservedNanos -> reservedNanos < nowNanos - expiryNanos);
+        reservations.values().removeIf(reserved -> reserved.nanos() < nowNanos - expiryNanos);
     }
 }

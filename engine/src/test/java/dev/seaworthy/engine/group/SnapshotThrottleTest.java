@@ -24,6 +24,17 @@ class SnapshotThrottleTest {
     }
 
     @Test
+    void largerChunkThanTheReservedOnePaysForTheDifference() {
+        assertTrue(throttle.admits(1, MEMBER, 100, 0));
+        assertFalse(throttle.admits(1, MEMBER, 1, 0));
+
+        assertFalse(throttle.admits(2, MEMBER, 100, 0));
+        assertFalse(throttle.admits(1, MEMBER, 1000, SECOND));
+        assertTrue(throttle.admits(1, MEMBER, 1000, 3 * SECOND));
+        assertFalse(throttle.admits(1, MEMBER, 1, 10 * SECOND));
+    }
+
+    @Test
     void emptyChunkLeavesTheReservationOfABlock() {
         assertTrue(throttle.admits(1, MEMBER, 100, 0));
         assertFalse(throttle.admits(1, MEMBER, 100, 0));
