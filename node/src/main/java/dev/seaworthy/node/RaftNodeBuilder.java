@@ -387,6 +387,6 @@ public final class RaftNodeBuilder {
 
     int capabilities() {
         int ofEngine = leaseClock == null ? Capabilities.ALL & ~Capabilities.LEASE : Capabilities.ALL;
-        return ofEngine | ofStateMachine;
+        return ofEngine | Capabilities.FULL_DISK_NOTICES | ofStateMachine;
     }
 }

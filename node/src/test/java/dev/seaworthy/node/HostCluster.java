@@ -12,6 +12,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class HostCluster implements AutoCloseable {
     static final long CLUSTER_ID = 42;
 
     private final Path home;
+    private StorageLimits storage = StorageLimits.DEFAULT;
     private final HostOptions options;
     private final LongFunction<StateMachine> machines;
     private final Map<Long, RaftHost> running = new TreeMap<>();
@@ -50,6 +52,11 @@ final class HostCluster implements AutoCloseable {
         }
     }
 
+    /** For the hosts that start from now on. */
+    void useStorage(StorageLimits limits) {
+        storage = limits;
+    }
+
     static Member member(long nodeId) {
         return new Member(nodeId, 100 + nodeId);
     }
@@ -66,6 +73,7 @@ final class HostCluster implements AutoCloseable {
     /** Starts a host on a new port, of which the others are not told. */
     RaftHost startUnannounced(long nodeId) throws IOException {
         RaftHost host = RaftHost.builder()
+                .storage(storage)
                 .directory(directory(nodeId))
                 .identity(CLUSTER_ID, member(nodeId))
                 .options(options)

@@ -19,6 +19,7 @@ import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.InputStream;
 import java.io.NotSerializableException;
 import java.nio.file.Files;
@@ -140,6 +141,27 @@ class RaftHostTest {
             assertTrue(redirect.leaderId() > 1);
             cluster.detach(2).stopNow();
             assertEquals(40, cluster.read(1));
+        }
+    }
+
+    @Test
+    void groupMovesOffHostsThatAreAllFull() throws Exception {
+        try (HostCluster cluster = new HostCluster(home, 3, SHORT_LOGS)) {
+            cluster.createGroups(1, List.of(1L, 2L));
+            cluster.countTo(1, 20);
+            long fullBytes = 2 * home.toFile().getUsableSpace();
+            cluster.useStorage(StorageLimits.DEFAULT.withSpace(fullBytes, fullBytes));
+            for (long id = 1; id <= 2; id++) {
+                cluster.detach(id).close();
+                cluster.start(id);
+            }
+            assertEquals(20, cluster.read(1));
+
+            Await.until(
+                    () -> DONE.equals(cluster.host(3).moveGroup(1, List.of(3L)).get()));
+
+            Await.until(() -> state(cluster, 1, 1) == GroupStatus.State.NOT_HOSTED);
+            cluster.countTo(1, 40);
         }
     }
 

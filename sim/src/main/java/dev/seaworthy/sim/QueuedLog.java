@@ -68,6 +68,11 @@ final class QueuedLog implements NodeLog {
     }
 
     @Override
+    public boolean hasHeadroom() {
+        return scheduler.hasHeadroom();
+    }
+
+    @Override
     public void checkFreeSpace() {
         if (!polling && (storage.usableBytes() < Long.MAX_VALUE || !scheduler.isIdle())) {
             polling = true;

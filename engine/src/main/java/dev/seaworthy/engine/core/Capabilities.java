@@ -46,6 +46,9 @@ public final class Capabilities {
     /** The host's application is a durable state machine, and exchanges checkpoints. The core makes no use of it. */
     public static final int CHECKPOINTS = 1 << 11;
 
+    /** The replica reports a full disk to its leader, and uses its remaining space when the leader asks for that. */
+    public static final int FULL_DISK_NOTICES = 1 << 12;
+
     /** The host authenticates the renewals that it relays to a leader's client port. The engine makes no use of it. */
     public static final int AUTHENTICATES_RENEWALS = 1 << 14;
 

@@ -3,6 +3,7 @@ package dev.seaworthy.engine.core;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The members of a cluster and their roles. Immutable: a change creates a new configuration, which is an entry of the
@@ -53,6 +54,13 @@ public record Configuration(List<Member> voters, List<Member> outgoing, List<Mem
     /** Whether the member is a voter; in a joint configuration, in either half. */
     public boolean isVoter(Member member) {
         return voters.contains(member) || outgoing.contains(member);
+    }
+
+    /**
+     * Whether the members that pass the test are a majority of the voters, and of the outgoing ones if there are any.
+     */
+    public boolean isQuorum(Predicate<Member> members) {
+        return Quorum.reached(this, member -> members.test(member) ? 1 : 0) > 0;
     }
 
     /** Whether the member is a voter or a learner. */

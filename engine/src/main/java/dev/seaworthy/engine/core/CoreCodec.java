@@ -6,6 +6,9 @@ import java.util.Map;
 final class CoreCodec {
     private static final long VERSION = 4;
 
+    /** A flag beside the number of the disk's condition. */
+    private static final long USES_HEADROOM = 1 << 5;
+
     private CoreCodec() {}
 
     static byte[] encode(CoreState state) {
@@ -23,7 +26,7 @@ final class CoreCodec {
         state.backoff.encode(out);
         out.writeLong(state.commitIndex).writeLong(state.electionDeadlineNanos).writeLong(state.promisedUntilNanos);
         out.writeLong(state.nowNanos).writeLong(state.randomState).writeBoolean(state.halted);
-        out.writeLong(state.disk.number());
+        out.writeLong(state.disk.number() | (state.usesHeadroom ? USES_HEADROOM : 0));
         encodeSnapshots(state, out);
         out.writeLong(state.capabilities.size());
         for (Map.Entry<Member, Integer> known : state.capabilities.entrySet()) {
@@ -55,7 +58,9 @@ final class CoreCodec {
         state.nowNanos = in.readLong();
         state.randomState = in.readLong();
         state.halted = in.readBoolean();
-        state.disk = DiskCondition.of(in.readLong());
+        long disk = in.readLong();
+        state.disk = DiskCondition.of(disk & ~USES_HEADROOM);
+        state.usesHeadroom = (disk & USES_HEADROOM) != 0;
         decodeSnapshots(state, in);
         int known = in.count();
         for (int i = 0; i < known; i++) {

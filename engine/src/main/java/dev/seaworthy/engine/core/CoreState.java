@@ -58,6 +58,8 @@ final class CoreState {
     boolean halted;
     /** The disk condition that the store reported last. */
     DiskCondition disk = DiskCondition.OK;
+
+    boolean usesHeadroom;
     /** The {@link Capabilities} of the replicas that this process has heard from. */
     final TreeMap<Member, Integer> capabilities = new TreeMap<>();
 
@@ -111,6 +113,11 @@ final class CoreState {
     /** Whether this replica and the other one are both known to use everything in {@code wanted}. */
     boolean bothHave(Member other, int wanted) {
         return Capabilities.have(options.capabilities() & capabilities.getOrDefault(other, Capabilities.NONE), wanted);
+    }
+
+    /** Why the disk takes no entries; null if it does. */
+    Reason entryRefusal() {
+        return usesHeadroom && disk == DiskCondition.FULL ? null : disk.refusal();
     }
 
     /** Whether the disk has acknowledged nothing for too long although writes are pending. */

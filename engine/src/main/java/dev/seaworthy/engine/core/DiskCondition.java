@@ -15,7 +15,7 @@ public enum DiskCondition {
     BUSY(3, Reason.DISK_BUSY),
     /**
      * The disk is running out of space: the replica takes no entries until there is more. The remaining space is for
-     * pending writes and for votes, which continue.
+     * pending writes and for votes, which continue, and for the entries that lead to free space if no quorum has any.
      */
     FULL(4, Reason.DISK_FULL),
     /** A write has failed: the replica halts. */

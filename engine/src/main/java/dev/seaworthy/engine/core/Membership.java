@@ -62,8 +62,8 @@ final class Membership {
         if (!state.isConfigurationCommitted() || state.configuration().isJoint()) {
             return Reason.CHANGE_PENDING;
         }
-        if (state.disk.refusal() != null) {
-            return state.disk.refusal();
+        if (state.entryRefusal() != null) {
+            return state.entryRefusal();
         }
         if (leader.transfer() != null) {
             return Reason.TRANSFERRING;

@@ -34,6 +34,7 @@ final class Quiescence {
         if (state.commitIndex < lastIndex
                 || state.durability.durableIndex() < lastIndex
                 || state.disk != DiskCondition.OK
+                || state.usesHeadroom
                 || leader.transfer() != null
                 || !leader.reads().isEmpty()) {
             return false;
@@ -44,6 +45,6 @@ final class Quiescence {
                 return false;
             }
         }
-        return Quorum.reached(state.configuration(), it -> it.equals(state.self()) || reachable.test(it) ? 1 : 0) == 1;
+        return state.configuration().isQuorum(it -> it.equals(state.self()) || reachable.test(it));
     }
 }

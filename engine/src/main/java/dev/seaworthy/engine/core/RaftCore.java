@@ -251,6 +251,14 @@ public final class RaftCore {
         finish();
     }
 
+    /** Whether a full disk takes entries after all. The leader's host then proposes only what leads to free space. */
+    public void onHeadroom(long nowNanos, boolean used) {
+        if (!refusesEvents(nowNanos)) {
+            state.usesHeadroom = used;
+            finish();
+        }
+    }
+
     /**
      * Counts the heartbeats of other hosts as those of their members. A follower treats them as contact with its
      * leader, whose host must report when it no longer leads. A leader treats them as replies, and skips its next

@@ -55,8 +55,8 @@ final class Replication {
         if (!(state.role instanceof Leader leader)) {
             return new Admission(0, Reason.NOT_LEADER);
         }
-        if (state.disk.refusal() != null) {
-            return new Admission(0, state.disk.refusal());
+        if (state.entryRefusal() != null) {
+            return new Admission(0, state.entryRefusal());
         }
         if (leader.transfer() != null) {
             return new Admission(0, Reason.TRANSFERRING);
@@ -184,10 +184,10 @@ final class Replication {
                 SplitBrainDetector.otherEntry(state, message, from);
                 return;
             }
-            if (state.disk.refusal() != null) {
+            if (state.entryRefusal() != null) {
                 // Treated like a lost message: the leader sends the entries again, and replies to its heartbeats show
                 // that this node is alive.
-                state.ignore(message, state.disk.refusal());
+                state.ignore(message, state.entryRefusal());
                 return;
             }
             if (from <= state.log.lastIndex()) {

@@ -42,7 +42,7 @@ final class Transfers {
      * and votes need none.
      */
     void leaveFullDisk(Leader leader) {
-        if (state.disk != DiskCondition.FULL || leader.transfer() != null) {
+        if (state.entryRefusal() != Reason.DISK_FULL || leader.transfer() != null) {
             return;
         }
         List<Progress> others = new ArrayList<>();

@@ -314,7 +314,7 @@ final class Group implements Transport {
             limits = limits.withEntryBytesMax(Limits.DEFAULT.entryBytesMax())
                     .withCommitDelayNanos(limits.heartbeatNanos() / CATALOG_COMMIT_DELAY_DIVISOR);
         }
-        int capabilities = Capabilities.ALL | application.capabilities();
+        int capabilities = Capabilities.ALL | Capabilities.FULL_DISK_NOTICES | application.capabilities();
         CoreOptions core =
                 new CoreOptions(id.member(), limits, host.nextSeed(), 0, null, capabilities, INTERNAL_LIMITS);
         // This also sizes the batches in which the log is replayed, which all groups do at once after a restart.

@@ -15,7 +15,11 @@ public enum ExtensionMessage {
     /** A member asks for a block of one of them. */
     BLOCK_REQUEST,
     /** The block's hash and, unless the member has it, its content. */
-    BLOCK_REPLY;
+    BLOCK_REPLY,
+    /** A follower reports whether its disk is full. */
+    DISK_NOTICE,
+    /** The answer of a leader that appends only entries that lead to free space. */
+    WRITES_RESTRICTED;
 
     private static final List<ExtensionMessage> BY_CODE = List.of(values());
 

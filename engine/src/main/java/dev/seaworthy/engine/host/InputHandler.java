@@ -63,6 +63,7 @@ final class InputHandler implements Input.Handler {
         core.onMessage(replica.nowNanos(), message, frame.capabilities());
         replica.carryOut();
         effects.onInputHandled();
+        replica.fullDisks().update();
     }
 
     @Override
@@ -72,7 +73,9 @@ final class InputHandler implements Input.Handler {
             input.listener().onOutcome(new ProposalOutcome.Refused(Reason.OVERLOADED, core.leaderId()));
             return;
         }
-        Admission admission = core.onPropose(replica.nowNanos(), input.command().length);
+        Admission admission = replica.fullDisks().refuses(input.command())
+                ? new Admission(0, Reason.DISK_FULL)
+                : core.onPropose(replica.nowNanos(), input.command().length);
         if (admission.isAccepted()) {
             waiting.proposals().add(new EntryId(core.term(), admission.number()), input.listener());
             effects.onProposal(input.command());
@@ -135,6 +138,7 @@ final class InputHandler implements Input.Handler {
     @Override
     public void onDisk(Input.Disk input) {
         ports.observer().onDiskCondition(input.condition());
+        replica.fullDisks().onDiskCondition(input.condition());
         core.onDiskCondition(replica.nowNanos(), input.condition());
     }
 

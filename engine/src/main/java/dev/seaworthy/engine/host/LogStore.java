@@ -23,4 +23,12 @@ public interface LogStore {
      * omits entries that have been removed since, and may be empty.
      */
     void read(long firstIndex, long lastIndex);
+
+    /**
+     * Whether a disk that is {@link dev.seaworthy.engine.core.DiskCondition#FULL} can still take the few entries that
+     * lead to free space, such as membership changes.
+     */
+    default boolean hasHeadroom() {
+        return false;
+    }
 }

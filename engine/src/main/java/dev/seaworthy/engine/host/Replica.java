@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The loop around the core, the same in production and simulation. It drains the inbox into the core and then flushes
@@ -45,6 +46,7 @@ public final class Replica {
     private final InputHandler inputs;
     private final List<ReplicaExtension> extensions;
     private final ExtensionHost host;
+    private final FullDiskPolicy fullDisks;
     private final EffectRunner.Parts parts;
     private final EffectRunner effects;
     private final RequestedChanges changes;
@@ -63,7 +65,9 @@ public final class Replica {
 
     /** The same with extensions, which are not part of the supported API. */
     public Replica(ReplicaOptions options, Ports ports, Restored restored, List<ReplicaExtension> extensions) {
-        this.extensions = List.copyOf(extensions);
+        fullDisks = new FullDiskPolicy(ports.store(), List.copyOf(extensions));
+        this.extensions =
+                Stream.concat(extensions.stream(), Stream.of(fullDisks)).toList();
         this.options = options;
         this.ports = ports;
         outbox = new Outbox(ports.transport(), ports.observer(), options.core().capabilities());
@@ -252,6 +256,7 @@ public final class Replica {
      */
     public void run(long now, WorkBudget budget) {
         nowNanos = now;
+        fullDisks.update();
         while (!inbox.isEmpty()) {
             inbox.remove().deliverTo(inputs);
             carryOut();
@@ -326,6 +331,10 @@ public final class Replica {
 
     EffectRunner.Parts parts() {
         return parts;
+    }
+
+    FullDiskPolicy fullDisks() {
+        return fullDisks;
     }
 
     Effect.Halt haltCause() {

@@ -19,6 +19,11 @@ public interface ReplicaExtension {
      */
     default void onMessage(Member from, ExtensionMessage type, DataInputStream body) throws IOException {}
 
+    /** Whether a command is a step towards free disk space, and so is accepted when a quorum of the disks is full. */
+    default boolean freesSpace(byte[] command) {
+        return false;
+    }
+
     /** Called at the end of every run of the replica, until it halts. */
     default void afterRun() {}
 

@@ -28,6 +28,13 @@ final class MemoryDisk implements LogStore {
     private LogStart start;
     private int synced;
 
+    boolean headroom = true;
+
+    @Override
+    public boolean hasHeadroom() {
+        return headroom;
+    }
+
     @Override
     public void submit(StorageBatch batch) {
         batches.add(batch);

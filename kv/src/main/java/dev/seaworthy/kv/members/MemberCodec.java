@@ -45,7 +45,7 @@ public final class MemberCodec {
     private MemberCodec() {}
 
     /** Whether the bytes are for the member records rather than for the store. */
-    static boolean isMeant(byte[] bytes) {
+    public static boolean isMeant(byte[] bytes) {
         return bytes.length > 0 && bytes[0] == FIRST_BYTE;
     }
 

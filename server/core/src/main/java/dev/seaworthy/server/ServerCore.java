@@ -24,6 +24,7 @@ import dev.seaworthy.server.port.ServerOptions;
 import dev.seaworthy.server.port.ServerPorts;
 import dev.seaworthy.server.state.ServedStore;
 import dev.seaworthy.server.state.ServerContext;
+import dev.seaworthy.server.state.SpaceFreeingCommands;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -88,6 +89,7 @@ public final class ServerCore implements ReplicaService {
         store = new ServedStore(machine, timers, ports.observer());
         scopes = new ScopeRegistry(timers, store.applyClock(), options.limits().calls());
         extensions.add(new LeadershipTracker(ports.observer()));
+        extensions.add(new SpaceFreeingCommands());
         if (store.hasApplication()) {
             extensions.addAll(ApplicationRuntime.extensions(store.application(), CompositeStateMachine.APPLICATION));
         }

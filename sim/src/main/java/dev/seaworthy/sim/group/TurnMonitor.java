@@ -75,6 +75,11 @@ final class TurnMonitor implements TurnObserver {
                         replica.core().configuration().members());
                 log.read(firstIndex, lastIndex);
             }
+
+            @Override
+            public boolean hasHeadroom() {
+                return log.hasHeadroom();
+            }
         };
     }
 

@@ -124,7 +124,9 @@ public final class SimServer {
     /** The capabilities that the process announces if it runs the newest release. */
     public int capabilities() {
         boolean relays = world.spec().relayNodes().contains(node);
-        return Capabilities.ALL | core.capabilities() & ~(relays ? Capabilities.FORWARDING : Capabilities.NONE);
+        return Capabilities.ALL
+                | Capabilities.FULL_DISK_NOTICES
+                | core.capabilities() & ~(relays ? Capabilities.FORWARDING : Capabilities.NONE);
     }
 
     /** The current state of the store. */

@@ -106,6 +106,10 @@ final class LogScheduler {
         return usableBytes;
     }
 
+    boolean hasHeadroom(ReplicaLogQueue queue) {
+        return !exhausted && usableBytes > limits.headroomFloorBytes() && memory.admits(queue.pendingBytes);
+    }
+
     private boolean isStalled(long nowNanos) {
         return running && nowNanos - startedNanos > limits.stalledNanos();
     }

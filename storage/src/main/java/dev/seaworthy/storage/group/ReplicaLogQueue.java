@@ -46,6 +46,11 @@ final class ReplicaLogQueue implements LogStore {
         add(new Read(firstIndex, lastIndex));
     }
 
+    @Override
+    public boolean hasHeadroom() {
+        return scheduler.hasHeadroom(this);
+    }
+
     private void add(Task task) {
         if (closed) {
             return;

@@ -143,7 +143,7 @@ public final class StateDirectory implements StateFiles {
         reserve(
                 directory,
                 bytes + bytes / 8,
-                forBackup ? budget.snapshotFloorBytes() : budget.transferFloorBytes(),
+                forBackup ? budget.snapshotFloorBytes() : budget.outgoingFloorBytes(),
                 ". If checkpoints consist of hard links, override DurableStateMachine.checkpointsLinkFiles");
     }
 

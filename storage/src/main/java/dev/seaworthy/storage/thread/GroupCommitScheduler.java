@@ -116,6 +116,11 @@ public final class GroupCommitScheduler {
         return condition;
     }
 
+    /** See {@link dev.seaworthy.engine.host.LogStore#hasHeadroom}. */
+    public boolean hasHeadroom() {
+        return !refused && usableBytes - queuedBytes() > limits.headroomFloorBytes();
+    }
+
     /**
      * The condition for health checks. A hung disk soon has a full queue, and the replica must then see {@code BUSY},
      * so that it takes no more entries.

@@ -106,6 +106,16 @@ final class LogThread implements LogStore {
         }
     }
 
+    @Override
+    public boolean hasHeadroom() {
+        lock.lock();
+        try {
+            return scheduler.hasHeadroom();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Adds to the number of bytes of received snapshot pieces that wait to be stored; negative when they are done. */
     void piecesWait(long bytes) {
         lock.lock();

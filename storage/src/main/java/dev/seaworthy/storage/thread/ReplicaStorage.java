@@ -122,6 +122,11 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
     }
 
     @Override
+    public boolean hasHeadroom() {
+        return logThread.hasHeadroom();
+    }
+
+    @Override
     public void save(
             EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view) {
         snapshotThreads.save(last, timeNanos, configurationIndex, configuration, view);

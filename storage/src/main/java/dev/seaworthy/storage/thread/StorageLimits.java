@@ -107,4 +107,9 @@ public record StorageLimits(
     boolean isTransient(StoreException failure, SpaceGauge space) {
         return space.usableBytes() < fullBytes || ShortageException.isCauseOf(failure);
     }
+
+    /** The free space that even the entries that lead to more space have to leave, for votes and pending writes. */
+    public long headroomFloorBytes() {
+        return fullBytes / 4;
+    }
 }

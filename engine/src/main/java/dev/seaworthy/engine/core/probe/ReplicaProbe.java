@@ -55,5 +55,7 @@ public enum ReplicaProbe {
     /** Another snapshot is installed before the state machine has loaded the previous one. */
     SNAPSHOT_INSTALLED_DURING_LOAD,
     /** A leader begins a transfer because its state machine is still loading a snapshot. */
-    TRANSFER_FOR_SNAPSHOT_LOAD
+    TRANSFER_FOR_SNAPSHOT_LOAD,
+    /** A leader accepts only what leads to free space, because it has no quorum without full disks. */
+    WRITES_RESTRICTED
 }
