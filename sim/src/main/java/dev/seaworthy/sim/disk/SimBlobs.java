@@ -35,6 +35,7 @@ public final class SimBlobs {
     private boolean full;
     private boolean lacksDescriptors;
     private int readsBeforeShortage = -1;
+    private long failedReads;
 
     private record Step(long operation, String name, Blob blob) {}
 
@@ -107,6 +108,11 @@ public final class SimBlobs {
     /** Makes one read fail for lack of a file descriptor, after so many that succeed; negative for never. */
     public void lackDescriptorAfter(int reads) {
         readsBeforeShortage = reads;
+    }
+
+    /** How many reads have failed that way. */
+    public long failedReads() {
+        return failedReads;
     }
 
     /** Whether the process has no file descriptors. */
@@ -253,6 +259,7 @@ public final class SimBlobs {
         public byte[] read(String name, long offset, int bytes) {
             Blob blob = blob(name);
             if (readsBeforeShortage >= 0 && readsBeforeShortage-- == 0) {
+                failedReads++;
                 throw new StoreException("blob " + name + " cannot be opened: Too many open files");
             }
             if (failsRead) {

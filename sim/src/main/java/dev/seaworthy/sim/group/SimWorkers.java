@@ -36,8 +36,12 @@ final class SimWorkers implements HostWorkers {
             if (lane == Lane.LOAD || lane == Lane.TRANSFER) {
                 mayLackDescriptor();
             }
+            long failedReads = machine.disk.blobs.failedReads();
             work.run();
             machine.disk.blobs.lackDescriptorAfter(-1);
+            if (lane == Lane.TRANSFER && machine.disk.blobs.failedReads() > failedReads) {
+                process.snapshotRate.onReadFailed();
+            }
             machine.disk.completeSyncs();
             if (lane == Lane.LOG) {
                 process.onLogJobEnded();

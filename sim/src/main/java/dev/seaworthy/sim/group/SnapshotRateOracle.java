@@ -29,6 +29,11 @@ final class SnapshotRateOracle {
     private long sentNanos;
     private long chunks;
 
+    /** For how long injected failures have recently held admitted chunks back, and until when those may be sent. */
+    private long heldNanos;
+
+    private long heldUntilNanos;
+
     SnapshotRateOracle(GroupWorld world, int node) {
         this.world = world;
         this.node = node;
@@ -69,13 +74,24 @@ final class SnapshotRateOracle {
         }
     }
 
+    /** A fault has failed the read of a chunk. It is repeated after a pause, and the chunks behind it wait. */
+    void onReadFailed() {
+        long pauseNanos = world.spec.storage().pollNanos() + world.spec.jobNanos();
+        heldNanos = recentlyHeldNanos() + pauseNanos;
+        heldUntilNanos = world.now() + heldNanos + burstNanos;
+    }
+
+    private long recentlyHeldNanos() {
+        return world.now() < heldUntilNanos ? heldNanos : 0;
+    }
+
     void onSent(int bytes) {
         chunks += bytes > 0 ? 1 : 0;
         excessBytes -= bytesPerNano * (double) (world.now() - sentNanos);
         // The limit applies when a chunk is read. A pause or a slow disk holds the reads up, and they then end
         // together.
         if (world.disturbances.calmNanos() >= world.timeoutNanos) {
-            excessBytes = Math.max(0, excessBytes);
+            excessBytes = Math.max(-bytesPerNano * (double) recentlyHeldNanos(), excessBytes);
         }
         sentNanos = world.now();
         if (excessBytes > bytesPerNano * (double) burstNanos) {
