@@ -1,7 +1,7 @@
 package dev.seaworthy.engine.durable;
 
 /** A member's own checkpoint has failed its verification. */
-final class DamagedCheckpointException extends Exception {
+public final class DamagedCheckpointException extends Exception {
     private static final long serialVersionUID = 1L;
 
     DamagedCheckpointException(Exception cause) {

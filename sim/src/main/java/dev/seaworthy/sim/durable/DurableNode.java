@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.durable.CheckpointListener;
+import dev.seaworthy.engine.durable.DamagedCheckpointException;
 import dev.seaworthy.engine.durable.Database;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.DurableObserver;
@@ -15,7 +16,9 @@ import dev.seaworthy.sim.scenario.TriggerEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -44,6 +47,9 @@ public final class DurableNode {
 
     /** The checkpoints that the database has verified, and that have not been used yet. */
     private final TreeSet<Path> verified = new TreeSet<>();
+
+    /** Whether the disk was full when the last job of each lane ran. */
+    private final Map<StateWorkers.Lane, Boolean> ranOnFullDisk = new TreeMap<>();
 
     private Opening opening = Opening.ON_EMPTY_DISK;
 
@@ -158,6 +164,7 @@ public final class DurableNode {
         }
         host.later(lane, () -> {
             pendingWrite = writes ? null : pendingWrite;
+            ranOnFullDisk.put(lane, host.isShortOfSpace());
             work.run();
             host.later(lane, () -> {
                 if (writes && disk.installing() != null) {
@@ -281,6 +288,22 @@ public final class DurableNode {
         instance = null;
     }
 
+    private void onNoSpace(String action) {
+        if (ranOnFullDisk.get(action.startsWith("receiving") ? StateWorkers.Lane.TRANSFER : StateWorkers.Lane.WRITE)) {
+            host.onCheckpointPostponed();
+        } else {
+            workspace
+                    .sink()
+                    .report(
+                            "Checkpoint",
+                            "NO_SPACE_WITHOUT_FAULT",
+                            Sentence.node(host.id()),
+                            " lacks space while ",
+                            action,
+                            ", although its disk is not full");
+        }
+    }
+
     private final class Observer implements DurableObserver {
         @Override
         public void onCommitted(long index, int commands) {
@@ -317,8 +340,9 @@ public final class DurableNode {
                 instance.explainFailure(database().lastCommand(), cause);
             }
             if (cause instanceof NoSpaceException && !fatal) {
-                host.onCheckpointPostponed();
-            } else if (!(cause instanceof InjectedFailure)) {
+                onNoSpace(action);
+            } else if (!(cause instanceof InjectedFailure
+                    || cause instanceof DamagedCheckpointException && cause.getCause() instanceof InjectedFailure)) {
                 workspace.reportFailure(cause, "on ", Sentence.node(host.id()), " while ", action);
             }
         }

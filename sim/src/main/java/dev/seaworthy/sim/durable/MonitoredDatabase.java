@@ -207,6 +207,9 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     @Override
     public void verifyCheckpoint(Path checkpoint) throws Exception {
+        if (node.host().failsCheckpoint()) {
+            throw new InjectedFailure();
+        }
         super.verifyCheckpoint(checkpoint);
         node.onVerified(checkpoint);
     }

@@ -21,11 +21,14 @@ public interface NodeHost {
     /** Whether the entry is committed, and the node's log or snapshot would have it after a power failure. */
     boolean isDurableInLog(long index);
 
-    /** Whether a fault fails the checkpoint that begins now. */
+    /** Whether a fault fails the checkpoint that begins now, or is being verified. */
     boolean failsCheckpoint();
 
     /** The budget of disk space for the process that starts. */
     SpaceBudget spaceBudget();
+
+    /** Whether a fault has made the disk full. */
+    boolean isShortOfSpace();
 
     /** Whether a fault has left no space at all. */
     boolean isOutOfSpace();

@@ -90,6 +90,11 @@ final class DurableReplica implements NodeHost {
     }
 
     @Override
+    public boolean isShortOfSpace() {
+        return machine.disk.usableBytes() < Long.MAX_VALUE;
+    }
+
+    @Override
     public boolean isOutOfSpace() {
         return machine.disk.usableBytes() == 0;
     }
