@@ -12,7 +12,9 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostPorts;
+import dev.seaworthy.engine.group.HostRemoval;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.node.PendingRequests.FailureOutcomes;
@@ -218,7 +220,7 @@ public final class RaftHost implements AutoCloseable {
     /**
      * Adds or removes hosts, which are the members of the catalog, as {@link RaftNode#changeMembership(UnaryOperator)}
      * does. Only the catalog's leader can do this. A learner can hold groups like any host. Removing a host neither
-     * moves its groups nor checks that they keep a majority.
+     * moves its groups nor checks that they keep a majority: prefer {@link #removeHost}.
      */
     public CompletableFuture<ProposalOutcome> changeHosts(UnaryOperator<Configuration> change) {
         Objects.requireNonNull(change, "change");
@@ -237,6 +239,19 @@ public final class RaftHost implements AutoCloseable {
                     Reason reason = runtime.isClosing() ? Reason.STOPPED : Reason.OVERLOADED;
                     return CompletableFuture.completedFuture(new ProposalOutcome.Refused(reason, 0));
                 });
+    }
+
+    /**
+     * Removes a host as {@link #changeHosts} does, but is refused with {@link Reason#VOTERS_MISSING} if a group may
+     * have no reachable majority without it. Fails as {@link #status} does.
+     */
+    public CompletableFuture<ProposalOutcome> removeHost(Member leaving) {
+        Objects.requireNonNull(leaving, "leaving");
+        return inspect(it -> HostRemoval.groupsThatNeed(it, leaving))
+                .thenCompose(groups -> groups.isEmpty()
+                        ? changeHosts(hosts -> hosts.without(leaving))
+                        : CompletableFuture.completedFuture(new ProposalOutcome.Refused(
+                                Reason.VOTERS_MISSING, 0, "first move or delete the groups " + groups)));
     }
 
     private CompletableFuture<ProposalOutcome> submitChange(MembershipChange wanted) {
@@ -266,6 +281,11 @@ public final class RaftHost implements AutoCloseable {
      */
     public CompletableFuture<HostStatus> status() {
         return inspect(GroupHost::status);
+    }
+
+    /** The same with more detail. Internal: not part of the supported API. */
+    public CompletableFuture<HostHealth> health() {
+        return inspect(GroupHost::health);
     }
 
     <V> CompletableFuture<V> inspect(Function<GroupHost, V> question) {

@@ -149,7 +149,7 @@ class RaftHostTest {
         try (HostCluster cluster = new HostCluster(home, 3, SHORT_LOGS)) {
             cluster.createGroups(1, List.of(1L, 2L));
             cluster.countTo(1, 20);
-            long fullBytes = 2 * home.toFile().getUsableSpace();
+            long fullBytes = home.toFile().getUsableSpace() / 4 * 5;
             cluster.useStorage(StorageLimits.DEFAULT.withSpace(fullBytes, fullBytes));
             for (long id = 1; id <= 2; id++) {
                 cluster.detach(id).close();
@@ -162,6 +162,26 @@ class RaftHostTest {
 
             Await.until(() -> state(cluster, 1, 1) == GroupStatus.State.NOT_HOSTED);
             cluster.countTo(1, 40);
+        }
+    }
+
+    @Test
+    void hostIsRemovedOnlyIfEveryGroupKeepsAMajority() throws Exception {
+        try (HostCluster cluster = new HostCluster(home, 3, SHORT_LOGS)) {
+            cluster.createGroups(1, List.of(1L, 2L));
+
+            ProposalOutcome needed =
+                    cluster.host(1).removeHost(HostCluster.member(2)).get();
+
+            assertEquals(
+                    "first move or delete the groups [1]",
+                    assertInstanceOf(ProposalOutcome.Refused.class, needed).detail());
+            cluster.detach(3).close();
+            Await.until(() -> cluster.hosts().stream()
+                    .map(host -> host.removeHost(HostCluster.member(3))
+                            .thenCompose(outcome -> host.status())
+                            .join())
+                    .anyMatch(status -> status.hosts().members().size() == 2));
         }
     }
 

@@ -281,7 +281,13 @@ public final class GroupHost {
                 (int) catalog.placementsAfter(GroupCatalog.GROUP_ID).stream()
                         .filter(it -> !it.lostHosts(host.peers.hosts()).isEmpty())
                         .count(),
-                refusedFrames,
+                refusedFrames);
+    }
+
+    /** The same with more detail. Not part of the supported API. */
+    public HostHealth health() {
+        return new HostHealth(
+                status(),
                 count(group -> group.foundAtStart && !group.isRunning() && !group.isHalted()),
                 count(group -> group.isRunning() && group.core().hardState().recovering()),
                 host.disk(),
@@ -294,7 +300,7 @@ public final class GroupHost {
                 .count();
     }
 
-    /** See {@link HostStatus#disk}. */
+    /** See {@link HostHealth#disk}. */
     public DiskCondition disk() {
         return host.disk();
     }

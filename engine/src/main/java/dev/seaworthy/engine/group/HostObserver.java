@@ -37,7 +37,7 @@ public interface HostObserver {
     /** Another host has been heard from, or has been silent for the minimum election timeout. */
     default void onPeerChanged(long nodeId, boolean up) {}
 
-    /** The {@linkplain HostStatus#disk condition of the disk} has changed. */
+    /** The {@linkplain HostHealth#disk condition of the disk} has changed. */
     default void onDiskChanged(DiskCondition disk) {}
 
     /** The host has hit a rare situation. */

@@ -1,7 +1,6 @@
 package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Member;
 import java.util.List;
 
@@ -19,10 +18,6 @@ import java.util.List;
  * @param halted how many of them have halted
  * @param degraded how many groups of the whole cluster have a replica on a host that was removed
  * @param refusedFrames how many frames of other hosts were malformed
- * @param opening how many of the replicas that the host found at its start have not been opened yet
- * @param recovering how many replicas may have lost acknowledged data, and do not vote until they have it again
- * @param disk {@code OK}, {@code STALLED} or {@code FULL}
- * @param usableBytes the free disk space beyond the store's reserve; {@link Long#MAX_VALUE} if unknown
  */
 public record HostStatus(
         Member self,
@@ -35,39 +30,4 @@ public record HostStatus(
         int quiet,
         int halted,
         int degraded,
-        long refusedFrames,
-        int opening,
-        int recovering,
-        DiskCondition disk,
-        long usableBytes) {
-    /** The status of a host whose replicas are open and whose disk works. */
-    public HostStatus(
-            Member self,
-            Configuration hosts,
-            List<Long> reachable,
-            long catalogLeaderId,
-            int groups,
-            int leaders,
-            int leaderless,
-            int quiet,
-            int halted,
-            int degraded,
-            long refusedFrames) {
-        this(
-                self,
-                hosts,
-                reachable,
-                catalogLeaderId,
-                groups,
-                leaders,
-                leaderless,
-                quiet,
-                halted,
-                degraded,
-                refusedFrames,
-                0,
-                0,
-                DiskCondition.OK,
-                Long.MAX_VALUE);
-    }
-}
+        long refusedFrames) {}

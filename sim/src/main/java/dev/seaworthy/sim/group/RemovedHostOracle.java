@@ -4,6 +4,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.GroupHost;
+import dev.seaworthy.engine.group.HostRemoval;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.storage.AmnesiaException;
 import java.util.List;
@@ -88,10 +89,7 @@ final class RemovedHostOracle {
                 if (needs(group, host)
                         && group.placement()
                                 .equals(judge.host().status(group.id).placement())
-                        && !judge.port
-                                .core()
-                                .hosts()
-                                .groupsThatNeed(host.member())
+                        && !HostRemoval.groupsThatNeed(judge.host(), host.member())
                                 .contains(group.id)) {
                     group.report(
                             "LifeCycle",

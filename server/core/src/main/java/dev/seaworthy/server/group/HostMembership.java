@@ -1,7 +1,6 @@
 package dev.seaworthy.server.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
-import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
@@ -9,7 +8,7 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupHost;
-import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.group.HostRemoval;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Changes the hosts of the cluster, which are the members of the catalog. See {@link GroupServerCore} for the thread
@@ -133,7 +131,7 @@ public final class HostMembership {
      */
     public void remove(long nodeId, boolean force, Consumer<GroupReply<Configuration>> done) {
         withHost(nodeId, done, (status, member) -> {
-            List<Long> dependent = force ? List.of() : groupsThatNeed(member);
+            List<Long> dependent = force ? List.of() : HostRemoval.groupsThatNeed(host, member);
             boolean runs =
                     member.equals(status.self()) || host.status().reachable().contains(nodeId);
             long groups = host.placementsAfter(CATALOG, Integer.MAX_VALUE).stream()
@@ -156,26 +154,6 @@ public final class HostMembership {
                 change(status, status.configuration().without(member), done);
             }
         });
-    }
-
-    /** The groups that may have no reachable majority without this host, by this host's copy of the catalog. */
-    public List<Long> groupsThatNeed(Member leaving) {
-        HostStatus now = host.status();
-        Predicate<Member> stays = it -> !it.equals(leaving)
-                && now.hosts().contains(it)
-                && (it.equals(now.self()) || now.reachable().contains(it.nodeId()));
-        return host.placementsAfter(CATALOG, Integer.MAX_VALUE).stream()
-                .filter(placement -> placement.replicaOn(leaving) != null && !hasMajority(placement, stays))
-                .map(GroupPlacement::groupId)
-                .toList();
-    }
-
-    /** The catalog does not know which replicas vote during a move. */
-    private static boolean hasMajority(GroupPlacement placement, Predicate<Member> hosts) {
-        long count = placement.replicas().stream()
-                .filter(it -> hosts.test(it.host()))
-                .count();
-        return !placement.moving() && count > placement.replicas().size() / 2;
     }
 
     private void withHost(long nodeId, Consumer<GroupReply<Configuration>> done, BiConsumer<Status, Member> call) {

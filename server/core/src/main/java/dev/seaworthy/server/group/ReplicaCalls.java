@@ -8,7 +8,7 @@ import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupStatus;
-import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.host.TransferOutcome;
 import java.util.Comparator;
 import java.util.List;
@@ -29,8 +29,8 @@ public final class ReplicaCalls {
     }
 
     /** Yields the status of the host. */
-    public void hostStatus(Consumer<GroupReply<HostStatus>> done) {
-        done.accept(new GroupReply.Done<>(host.status()));
+    public void hostStatus(Consumer<GroupReply<HostHealth>> done) {
+        done.accept(new GroupReply.Done<>(host.health()));
     }
 
     /** Yields what this host knows about a group that exists. */

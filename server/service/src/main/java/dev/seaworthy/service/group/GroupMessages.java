@@ -5,6 +5,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupStatus;
+import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.etcd.groups.GroupMembersResponse;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
@@ -84,7 +85,8 @@ final class GroupMessages {
         return response.build();
     }
 
-    static HostStatusResponse status(HostStatus host) {
+    static HostStatusResponse status(HostHealth health) {
+        HostStatus host = health.status();
         return HostStatusResponse.newBuilder()
                 .setNode(host.self().nodeId())
                 .setCatalogLeader(host.catalogLeaderId())
@@ -92,9 +94,9 @@ final class GroupMessages {
                 .addAllReachable(host.reachable())
                 .setGroups(host.groups())
                 .setDiskTrouble(
-                        Health.isDiskUsable(host.disk())
+                        Health.isDiskUsable(health.disk())
                                 ? ""
-                                : host.disk().name().toLowerCase(Locale.ROOT))
+                                : health.disk().name().toLowerCase(Locale.ROOT))
                 .setLeaders(host.leaders())
                 .setLeaderless(host.leaderless())
                 .setQuiet(host.quiet())

@@ -7,7 +7,7 @@ import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.group.GroupStatus;
-import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.etcd.groups.AddHostRequest;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
@@ -266,7 +266,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
 
     @Override
     public void hostStatus(HostStatusRequest request, StreamObserver<HostStatusResponse> client) {
-        Call<HostStatus> call =
+        Call<HostHealth> call =
                 new Call<>(CATALOG, false, (core, done) -> core.replicas().hostStatus(done));
         calls.serve(request, client, call, GroupMessages::status);
     }

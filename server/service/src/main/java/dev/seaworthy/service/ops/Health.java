@@ -5,6 +5,7 @@ import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.node.NodeStatus;
@@ -47,17 +48,18 @@ public final class Health {
     }
 
     /** The conditions for sending clients to this member, except for the linearizable read that proves them. */
-    static HealthReport ofMember(NodeStatus now, boolean isStoreFull) {
+    static HealthReport ofMember(NodeStatus now, boolean isStoreFull, boolean isDatabaseDamaged) {
         Status replica = now.replica();
         DiskCondition disk = now.storage().condition();
         List<HealthCheckResult> checks =
                 new ArrayList<>(List.of(replica(now), member(replica), leader(replica), disk(disk)));
-        checks.addAll(ofEtcd(now));
+        checks.addAll(ofEtcd(now, isDatabaseDamaged));
         return new HealthReport(checks, disk == DiskCondition.FULL || isStoreFull);
     }
 
     /** The same for a host. A few failed groups, or the catalog, must not take the other groups out of service. */
-    static HealthReport ofHost(HostStatus now) {
+    static HealthReport ofHost(HostHealth health) {
+        HostStatus now = health.status();
         boolean knowsLeader =
                 now.groups() == 0 ? now.catalogLeaderId() != 0 : now.groups() > now.halted() + now.leaderless();
         return new HealthReport(
@@ -65,30 +67,32 @@ public final class Health {
                         HealthCheckResult.passed("replica"),
                         member(now.self(), now.hosts()),
                         new HealthCheckResult("leader", knowsLeader ? "" : "no replica knows a leader"),
-                        disk(now.disk()),
-                        groups(now)),
-                now.disk() == DiskCondition.FULL);
+                        disk(health.disk()),
+                        groups(health)),
+                health.disk() == DiskCondition.FULL);
     }
 
-    private static HealthCheckResult groups(HostStatus now) {
+    private static HealthCheckResult groups(HostHealth health) {
+        HostStatus now = health.status();
         String ofAll = " of " + now.groups() + " replicas ";
-        if (now.opening() > 0) {
-            return new HealthCheckResult("groups", now.opening() + ofAll + "are being opened");
+        if (health.opening() > 0) {
+            return new HealthCheckResult("groups", health.opening() + ofAll + "are being opened");
         }
-        int failed = now.halted() + now.recovering();
+        int failed = now.halted() + health.recovering();
         return new HealthCheckResult(
                 "groups", failed > now.groups() / 2 ? failed + ofAll + "have halted or lost data" : "");
     }
 
     /** The checks that etcd has at {@code /readyz/NAME}, other than the linearizable read. */
-    private static List<HealthCheckResult> ofEtcd(NodeStatus now) {
-        // Local reads work as long as the replica runs, and it halts when it finds its data damaged.
+    private static List<HealthCheckResult> ofEtcd(NodeStatus now, boolean isDatabaseDamaged) {
+        // Local reads work as long as the replica runs, and it halts when it finds its log damaged.
         String trouble = replica(now).trouble();
         boolean learner =
                 now.replica().configuration().learners().contains(now.replica().self());
         return List.of(
                 new HealthCheckResult(SERIALIZABLE_READ, trouble),
-                new HealthCheckResult("data_corruption", trouble),
+                new HealthCheckResult(
+                        "data_corruption", isDatabaseDamaged ? "a checkpoint of its database is damaged" : trouble),
                 new HealthCheckResult("non_learner", learner ? "it is a learner" : ""));
     }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.service.ops;
 
+import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.server.group.GroupReply;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -48,8 +49,9 @@ public final class HostMetrics {
         leaderChanges.inc();
     }
 
-    /** @param now null if the host does not answer; the metrics of its groups are then omitted */
-    List<MetricSnapshot> snapshot(HostStatus now) {
+    /** @param health null if the host does not answer; the metrics of its groups are then omitted */
+    List<MetricSnapshot> snapshot(HostHealth health) {
+        HostStatus now = health == null ? null : health.status();
         MetricBuilder metrics = new MetricBuilder()
                 .gauge(
                         "seaworthy_host_answers",
@@ -61,11 +63,11 @@ public final class HostMetrics {
                         certificateExpiry.getAsLong());
         metrics.gauge("seaworthy_node_answers", "The same as seaworthy_host_answers.", now != null);
         if (now != null) {
-            NodeMetrics.disk(metrics, now.disk(), now.usableBytes());
+            NodeMetrics.disk(metrics, health.disk(), health.usableBytes());
             metrics.gauge(
                     "seaworthy_raft_recovering",
                     "Whether a replica is still getting back entries that the disk has lost.",
-                    now.recovering() > 0);
+                    health.recovering() > 0);
             metrics.gauge("seaworthy_host_groups", "Replicas on this host, without the catalog's.", now.groups())
                     .gauge("seaworthy_host_groups_led", "Replicas that lead their group.", now.leaders())
                     .gauge("seaworthy_host_groups_leaderless", "Replicas that know no leader.", now.leaderless())

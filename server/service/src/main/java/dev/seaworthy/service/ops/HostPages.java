@@ -1,6 +1,6 @@
 package dev.seaworthy.service.ops;
 
-import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
@@ -19,7 +19,7 @@ import java.util.concurrent.Executors;
 public final class HostPages implements PageProvider, AutoCloseable {
     private static final long STATUS_MILLIS = 2_000;
 
-    private final HealthProbes<HostStatus> probes = new HealthProbes<>();
+    private final HealthProbes<HostHealth> probes = new HealthProbes<>();
     private final HostMetrics metrics;
     private final MetricsWriter writer = new MetricsWriter();
     private final ExecutorService scrapes;
@@ -31,7 +31,7 @@ public final class HostPages implements PageProvider, AutoCloseable {
     /** Creates the pages, which a client port can serve. */
     public HostPages(RaftHost host, HostMetrics metrics) {
         probes.onStarted(new HealthProbes.Subject<>(
-                () -> host.status().exceptionally(refused -> null), STATUS_MILLIS, Health::ofHost, Optional.empty()));
+                () -> host.health().exceptionally(refused -> null), STATUS_MILLIS, Health::ofHost, Optional.empty()));
         this.metrics = metrics;
         collector = () -> new MetricSnapshots(metrics.snapshot(probes.status().join()));
         scrapes = Executors.newSingleThreadExecutor(

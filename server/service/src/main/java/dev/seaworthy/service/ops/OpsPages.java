@@ -28,6 +28,7 @@ public final class OpsPages implements PageProvider, AutoCloseable {
             "there are /livez, /readyz (both with ?verbose), /health, /metrics and /version\n";
 
     private final MonitoredMember subject;
+    private final Meters meters;
     private final HealthProbes<NodeStatus> probes = new HealthProbes<>();
     private final MetricsExporter exposition;
     private final MultiCollector collector;
@@ -70,6 +71,7 @@ public final class OpsPages implements PageProvider, AutoCloseable {
     /** @param listen null for no server */
     private OpsPages(HostPort listen, SslContext tls, Meters meters, MonitoredMember subject) throws IOException {
         this.subject = subject;
+        this.meters = meters;
         exposition = new MetricsExporter(meters, subject);
         collector = () -> new MetricSnapshots(exposition.own(probes.status().join()));
         version = OpsResponse.version(subject.etcdVersion(), subject.version());
@@ -106,7 +108,8 @@ public final class OpsPages implements PageProvider, AutoCloseable {
         probes.onStarted(new HealthProbes.Subject<>(
                 node::status,
                 STATUS_MILLIS,
-                now -> Health.ofMember(now, subject.store().get().footprint() > StoreQuota.BYTES_MAX),
+                now -> Health.ofMember(
+                        now, subject.store().get().footprint() > StoreQuota.BYTES_MAX, meters.databaseDamaged.get()),
                 Optional.of(() -> node.read(subject.question()))));
     }
 

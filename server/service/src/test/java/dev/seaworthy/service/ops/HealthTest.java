@@ -11,6 +11,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.trace.Counters;
@@ -51,6 +52,15 @@ class HealthTest {
     }
 
     @Test
+    void damagedDatabaseIsReportedWithoutTakingTheMemberOutOfService() {
+        HealthReport report = Health.ofMember(status(ALONE, 1, false, DiskCondition.OK, null), false, true);
+
+        assertTrue(report.checks()
+                .contains(new HealthCheckResult("data_corruption", "a checkpoint of its database is damaged")));
+        assertEquals("", troubles(report));
+    }
+
+    @Test
     void hostIsReadyWhileMostOfItsReplicasWorkEvenWithoutTheCatalog() {
         assertEquals("", ofHost(1, 2, 0, DiskCondition.OK));
         assertEquals("groups: 3 of 4 replicas have halted or lost data", ofHost(0, 3, 0, DiskCondition.OK));
@@ -60,8 +70,8 @@ class HealthTest {
     }
 
     private static String ofHost(int leaderless, int halted, int opening, DiskCondition disk) {
-        return troubles(Health.ofHost(
-                new HostStatus(SELF, ALONE, List.of(), 0, 4, 0, leaderless, 0, halted, 0, 0, opening, 0, disk, 0)));
+        return troubles(Health.ofHost(new HostHealth(
+                new HostStatus(SELF, ALONE, List.of(), 0, 4, 0, leaderless, 0, halted, 0, 0), opening, 0, disk, 0)));
     }
 
     @Test
@@ -86,7 +96,7 @@ class HealthTest {
     }
 
     private static String troubles(NodeStatus now) {
-        return troubles(Health.ofMember(now, false));
+        return troubles(Health.ofMember(now, false, false));
     }
 
     private static String troubles(HealthReport report) {

@@ -4,7 +4,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.group.GroupStatus;
-import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.retry.RetryPolicy;
 import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
@@ -47,7 +47,7 @@ public final class OperatorCalls {
                 read(
                         CATALOG,
                         via,
-                        new HostCall<HostStatus>(
+                        new HostCall<HostHealth>(
                                 CATALOG,
                                 false,
                                 "the host's status",
