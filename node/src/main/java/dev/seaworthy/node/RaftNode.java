@@ -306,11 +306,14 @@ public final class RaftNode implements AutoCloseable {
      */
     public CompletableFuture<ReadOutcome> readAt(byte[] query, long minIndex) {
         Objects.requireNonNull(query, "query");
+        if (minIndex <= 0) {
+            return read(reads, query, (it, listener) -> it.readAt(query, minIndex, listener));
+        }
         ReadCancellation cancellation = new ReadCancellation();
         // Reads of an index that never comes must not take the places of all others.
         return cancellation.watch(
                 read(
-                        minIndex > 0 ? readsAt : reads,
+                        readsAt,
                         query,
                         (it, listener) -> cancellation.start(
                                 waiter -> {

@@ -26,7 +26,7 @@ public record ApplicationLimits(
 
     public ApplicationLimits {
         if (eventsMax < 0 || Math.min(eventBytesMax, Math.min(timersPerEntryMax, idleNanosMax)) < 1) {
-            throw new IllegalArgumentException("every limit of an application must be positive");
+            throw new IllegalArgumentException("eventsMax must not be negative, and the other limits must be positive");
         }
     }
 }

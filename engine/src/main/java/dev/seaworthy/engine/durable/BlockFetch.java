@@ -170,12 +170,6 @@ final class BlockFetch {
 
     /** Submits a job that ends the fetch if it lacks space. Any other failure halts the replica. */
     private <T> void write(JobLane.Job<T> job, Consumer<T> onResult) {
-        transfers.attempt("receiving a checkpoint", job, onResult, cause -> {
-            if (cause instanceof NoSpaceException) {
-                outOfSpace = true;
-            } else {
-                transfers.halt("receiving a checkpoint", cause);
-            }
-        });
+        transfers.callUnlessFull("receiving a checkpoint", job, onResult, () -> outOfSpace = true);
     }
 }

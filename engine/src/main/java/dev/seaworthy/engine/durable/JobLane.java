@@ -35,14 +35,25 @@ final class JobLane {
         submit(job, onResult, cause -> halt(action, cause));
     }
 
-    /** Halts the replica. No later job of this lane starts. */
-    void halt(String action, Throwable cause) {
+    /** The same, but a lack of disk space is only reported. */
+    <T> void callUnlessFull(String action, Job<T> job, Consumer<T> onResult, Runnable onNoSpace) {
+        submit(job, onResult, cause -> {
+            if (cause instanceof NoSpaceException) {
+                ports.observer().onFailure(action, cause, false);
+                onNoSpace.run();
+            } else {
+                halt(action, cause);
+            }
+        });
+    }
+
+    private void halt(String action, Throwable cause) {
         failed = true;
         ports.observer().onFailure(action, cause, true);
         host.replica().stateMachineFailed("the durable state machine failed while " + action + ": " + cause);
     }
 
-    /** The same without a result. */
+    /** Like {@link #call}, without a result. */
     void run(String action, Task task, Runnable then) {
         call(
                 action,

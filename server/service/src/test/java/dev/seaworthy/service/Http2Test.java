@@ -247,4 +247,12 @@ class Http2Test {
             calls.forEach(call -> call.stream.close().syncUninterruptibly());
         }
     }
+
+    @Test
+    @Timeout(180)
+    void grpcRequestThatStopsArrivingIsRejected() throws Exception {
+        Stream call = new Stream("POST", "/etcdserverpb.KV/Put", "content-type", "application/grpc", "te", "trailers");
+
+        assertMatches("(200 )?14 ", call.rest());
+    }
 }

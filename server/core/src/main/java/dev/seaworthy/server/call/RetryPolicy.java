@@ -43,7 +43,7 @@ public final class RetryPolicy {
      * outcome nor backpressure. They do expect to hear that there is no leader, and then try another member.
      */
     public static boolean retriesRenewal(Outcome<?> outcome) {
-        return !retriesAny(outcome) && (retriesIdempotent(outcome) || STALE_CREDENTIALS.contains(outcome.cause()));
+        return !retriesAny(outcome) && retriesAsRoot(outcome);
     }
 
     /**

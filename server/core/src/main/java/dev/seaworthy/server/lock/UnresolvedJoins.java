@@ -18,6 +18,9 @@ public final class UnresolvedJoins implements ServedStore.Listener {
     /** Beyond so many, the oldest write is forgotten. One that was never executed would otherwise stay for good. */
     private static final int JOINS_MAX = 16_384;
 
+    /** The same for the size of the commands, because a listener keeps the name of its lock. */
+    private static final long BYTES_MAX = 16L << 20;
+
     /** Stands for a command, which can be large. */
     record Fingerprint(int length, StateDigest digest) {
         static Fingerprint of(byte[] command) {
@@ -30,12 +33,15 @@ public final class UnresolvedJoins implements ServedStore.Listener {
     /** The number of awaited commands of each length, so that few others are hashed. */
     private final Map<Integer, Integer> lengths = new TreeMap<>();
 
+    private long bytes;
+
     /** Calls a listener while this member applies the command, which must be unique. */
     Fingerprint await(byte[] command, Consumer<KvReply> listener) {
         Fingerprint join = Fingerprint.of(command);
         listeners.put(join, listener);
         lengths.merge(join.length(), 1, Integer::sum);
-        if (listeners.size() > JOINS_MAX) {
+        bytes += join.length();
+        while (listeners.size() > JOINS_MAX || bytes > BYTES_MAX) {
             forget(listeners.keySet().iterator().next());
         }
         return join;
@@ -43,6 +49,7 @@ public final class UnresolvedJoins implements ServedStore.Listener {
 
     void forget(Fingerprint join) {
         if (listeners.remove(join) != null) {
+            bytes -= join.length();
             lengths.computeIfPresent(join.length(), (length, count) -> count == 1 ? null : count - 1);
         }
     }
