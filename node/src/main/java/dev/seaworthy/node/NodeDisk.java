@@ -1,10 +1,12 @@
 package dev.seaworthy.node;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
+import dev.seaworthy.node.transport.Complaints;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.LogStoreKind;
@@ -17,6 +19,7 @@ import dev.seaworthy.storage.thread.ReplicaInbox;
 import dev.seaworthy.storage.thread.ReplicaStorage;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageStatistics;
+import dev.seaworthy.storage.thread.SyncObserver;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -63,7 +66,32 @@ final class NodeDisk implements AutoCloseable {
         restored = directory.log().restored();
         SpaceBudget budget = new SpaceBudget(directory::leftBytes, wanted.storage);
         wanted.budgetListener.accept(budget);
-        storage = new ReplicaStorage(directory, inbox, wanted.storage, wanted.syncs, budget);
+        storage = new ReplicaStorage(
+                directory,
+                inbox,
+                wanted.storage,
+                new SpaceWarnings(wanted.member.nodeId(), wanted.syncs, new Complaints(System::nanoTime, LOG::warn)),
+                budget);
+    }
+
+    private record SpaceWarnings(long nodeId, SyncObserver next, Complaints warnings) implements SyncObserver {
+        @Override
+        public void onSynced(long nanos, int batches, long bytes) {
+            next.onSynced(nanos, batches, bytes);
+        }
+
+        @Override
+        public void onCondition(DiskCondition condition) {
+            next.onCondition(condition);
+        }
+
+        @Override
+        public void onSnapshotTooLarge(long bytes) {
+            warnings.say(
+                    "snapshot",
+                    "node " + nodeId + " needs " + (bytes >> 20) + " MiB for its leader's snapshot: enlarge the disk");
+            next.onSnapshotTooLarge(bytes);
+        }
     }
 
     private static String describe(Verdict verdict) {

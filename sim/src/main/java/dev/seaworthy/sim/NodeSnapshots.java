@@ -15,6 +15,7 @@ import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.thread.SnapshotReceiver;
 import dev.seaworthy.storage.thread.SnapshotSaver;
+import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.SpaceGauge;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.ByteArrayOutputStream;
@@ -52,8 +53,10 @@ final class NodeSnapshots implements SnapshotStore {
         work = node.storage().work();
         errors = node.storage().errors();
         space = world.scenario().disk().limitsSnapshots() ? node.storage()::usableBytes : SpaceGauge.UNLIMITED;
+        SpaceBudget budget = new SpaceBudget(space, StorageLimits.DEFAULT);
         saver = new SnapshotSaver(archive, space, StorageLimits.DEFAULT, () -> saveCancelled);
-        receiver = new SnapshotReceiver(archive, space, StorageLimits.DEFAULT);
+        receiver =
+                new SnapshotReceiver(archive, budget, StorageLimits.DEFAULT, budget.transferFloorBytes(), bytes -> {});
     }
 
     @Override
@@ -193,6 +196,11 @@ final class NodeSnapshots implements SnapshotStore {
                 requireExcuse(snapshot);
             }
         });
+    }
+
+    @Override
+    public boolean lacksSpaceFor(SnapshotMeta snapshot) {
+        return receiver.lacksSpaceFor(snapshot, space.usableBytes());
     }
 
     @Override

@@ -1,7 +1,10 @@
 package dev.seaworthy.sim;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.MessageEvent.Fate;
@@ -41,16 +44,28 @@ final class NodeTransport implements Transport {
                     node, PacketFactory.ofService(world.node(node).member(), to, whole), null));
             // The bytes of a native database differ between runs, so they must not decide a frame's fate.
             long identity = world.application() == null
-                    ? whole.getInt(whole.position() + Integer.BYTES)
+                    ? checksumOf(whole)
                     : PacketFactory.extensionType(whole).hashCode();
             sendFrame((int) to.nodeId(), whole, identity, true);
-            monitor.serviceFrameSent();
+            if (!ExtensionMessage.DISK_NOTICE.isTypeOf(whole)) {
+                monitor.serviceFrameSent();
+            }
         } else {
             boolean arrives = sendFrame((int) to.nodeId(), whole, monitor.lastSentIdentity(), monitor.wasRare());
             if (!arrives && monitor.wasAboutRead() && world.served() != null) {
                 // Unlike entries, a read is repeated only after an election timeout, so this loss is a fault.
                 world.served().disturb();
             }
+        }
+    }
+
+    /** Without newer capabilities, which would change the fate of every frame in a saved scenario. */
+    private int checksumOf(ByteBuffer frame) {
+        try {
+            int capabilities = process.capabilities() & ~Capabilities.FULL_DISK_NOTICES;
+            return ServiceFrame.decode(frame).encode(capabilities)[0].getInt(Integer.BYTES);
+        } catch (FrameException e) {
+            throw new IllegalStateException("a replica has sent a malformed frame", e);
         }
     }
 

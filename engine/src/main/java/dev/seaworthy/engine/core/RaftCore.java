@@ -255,6 +255,7 @@ public final class RaftCore {
     public void onHeadroom(long nowNanos, boolean used) {
         if (!refusesEvents(nowNanos)) {
             state.usesHeadroom = used;
+            transfers.stayOnFullDisk();
             finish();
         }
     }

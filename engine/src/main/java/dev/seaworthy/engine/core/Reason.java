@@ -81,8 +81,8 @@ public enum Reason {
     PAYLOAD_TOO_LARGE("the payload is larger than the maximum entry size"),
 
     // Why a request was refused, a message ignored, or a leadership handed over.
-    /** This node's disk is full. It accepts no entries until there is free space. */
-    DISK_FULL("this node's disk is full"),
+    /** This node's disk is full, or one that it needs for a quorum. It accepts no entries until there is free space. */
+    DISK_FULL("this node's disk is full, or one that its quorum needs"),
     /** Backpressure: too much data is waiting to be written to this node's disk. Wait and retry. */
     DISK_BUSY("too much data is waiting to be written to this node's disk"),
 

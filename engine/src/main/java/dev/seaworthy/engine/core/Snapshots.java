@@ -144,6 +144,10 @@ final class Snapshots {
             state.probes.hit(ReplicaProbe.PARTIAL_SNAPSHOT_SUPERSEDED);
             state.incoming = null;
             drop(incoming.snapshot());
+        } else if (incoming != null && !incoming.finishing() && state.disk == DiskCondition.FULL) {
+            // No more chunks are accepted, so those that have arrived would keep the disk full.
+            state.incoming = null;
+            drop(incoming.snapshot());
         }
         for (int i = 0; i < state.heldSnapshots.size(); i++) {
             RetainedSnapshot held = state.heldSnapshots.get(i);

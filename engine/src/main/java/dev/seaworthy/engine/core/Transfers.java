@@ -60,6 +60,16 @@ final class Transfers {
         }
     }
 
+    /** Gives up handing over once the quorum needs this full disk anyway, because a transfer refuses all proposals. */
+    void stayOnFullDisk() {
+        if (state.usesHeadroom
+                && state.disk == DiskCondition.FULL
+                && state.role instanceof Leader leader
+                && leader.transfer() != null) {
+            abort(leader, Reason.DISK_FULL);
+        }
+    }
+
     /** Instructs the target of a transfer to campaign if its progress has brought it up to date. */
     void onProgress(Leader leader, Progress peer) {
         if (leader.transfer() != null && leader.transfer().target().equals(peer.member())) {
@@ -69,11 +79,15 @@ final class Transfers {
 
     void onTimer(Leader leader) {
         if (leader.transfer() != null && state.nowNanos >= leader.transfer().deadlineNanos()) {
-            Member target = leader.transfer().target();
+
             state.probes.hit(ReplicaProbe.TRANSFER_TIMED_OUT);
-            leader.transfer(null);
-            state.effects.add(new Effect.EndTransfer(target, Reason.TRANSFER_TIMED_OUT));
+            abort(leader, Reason.TRANSFER_TIMED_OUT);
         }
+    }
+
+    private void abort(Leader leader, Reason reason) {
+        state.effects.add(new Effect.EndTransfer(leader.transfer().target(), reason));
+        leader.transfer(null);
     }
 
     /**

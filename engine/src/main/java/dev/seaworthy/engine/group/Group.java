@@ -12,6 +12,7 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.PeerStatus;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.Replica;
@@ -187,8 +188,8 @@ final class Group implements Transport {
         if (claimant != null && frame.leaderTerm() != 0) {
             liveness.onClaim(claimant, frame.leaderTerm());
         }
-        // A late reply must not wake a leader, or a slow link would keep it awake for good.
-        if (!FrameCodec.isAppendReply(frame.parts()[0])) {
+        // A late reply must not wake a leader, or a slow link or a full disk would keep it awake for good.
+        if (!FrameCodec.isAppendReply(frame.parts()[0]) && !ExtensionMessage.DISK_NOTICE.isTypeOf(frame.parts()[0])) {
             liveness.wake();
         }
         input().receive(frame.parts()[0]);

@@ -283,8 +283,12 @@ final class Applier {
     }
 
     /** Makes a snapshot of the present state due, if one can be taken. Returns the index that a snapshot will cover. */
-    long wantSnapshot() {
+    long wantSnapshot(boolean isDiskFull) {
         wantedIndex = takesSnapshots && appliedTerm > 0 ? appliedIndex : snapshotIndex;
+        if (isDiskFull && saving != null && wantedIndex > saving.index()) {
+            // That save may wait for space that only a snapshot of the smaller, present state can free.
+            ports.snapshots().cancelSave();
+        }
         return wantedIndex;
     }
 

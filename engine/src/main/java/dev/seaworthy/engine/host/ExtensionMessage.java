@@ -1,5 +1,7 @@
 package dev.seaworthy.engine.host;
 
+import dev.seaworthy.engine.wire.ServiceFrame;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /** The types of messages between {@link ReplicaExtension}s. Their order is part of the wire format. */
@@ -26,6 +28,11 @@ public enum ExtensionMessage {
     /** The first byte of the message. */
     int code() {
         return BY_CODE.indexOf(this);
+    }
+
+    /** Whether a whole frame says that it holds such a message. It may still be damaged. */
+    public boolean isTypeOf(ByteBuffer frame) {
+        return ServiceFrame.isForExtension(frame) && ServiceFrame.firstByteOf(frame) == code();
     }
 
     /** @throws IllegalArgumentException if no message begins with this byte */

@@ -58,6 +58,13 @@ final class InputHandler implements Input.Handler {
             // It would only have to hand the leadership over again.
             return;
         }
+        if (message instanceof Message.InstallSnapshot chunk
+                && chunk.offset() > 0
+                && chunk.term() == core.term()
+                && ports.snapshots().lacksSpaceFor(chunk.snapshot())) {
+            // With acknowledgments, the leader would send the whole snapshot over and over.
+            return;
+        }
         ports.observer().onReceived(message);
         effects.onMessage(message);
         core.onMessage(replica.nowNanos(), message, frame.capabilities());

@@ -165,7 +165,8 @@ public final class Replica {
      * @param listener gets the snapshot's last index once a restart would begin with it; nothing if the replica halts
      */
     public void takeSnapshot(Consumer<OptionalLong> listener) {
-        inbox.add(new Input.Task(() -> waiting.snapshots().add(applier.wantSnapshot(), listener)));
+        inbox.add(new Input.Task(() ->
+                waiting.snapshots().add(applier.wantSnapshot(core.status().disk() == DiskCondition.FULL), listener)));
     }
 
     /** Reports that every write up to {@code ioSeq} (inclusive) is durable. */

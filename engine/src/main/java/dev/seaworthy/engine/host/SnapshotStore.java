@@ -71,4 +71,11 @@ public interface SnapshotStore {
      * equal states produce equal snapshots, and the deletion must not remove one that is saved afterwards.
      */
     void drop(SnapshotMeta snapshot);
+
+    /**
+     * Whether a snapshot from the leader is known not to fit. Its chunks are then ignored, which pauses the transfer.
+     */
+    default boolean lacksSpaceFor(SnapshotMeta snapshot) {
+        return false;
+    }
 }

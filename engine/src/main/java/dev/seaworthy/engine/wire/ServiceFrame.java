@@ -27,6 +27,11 @@ public record ServiceFrame(Member from, Member to, long term, ByteBuffer body, b
         return hasType(frame, FrameCodec.EXTENSION);
     }
 
+    /** The first byte of a whole frame's body; -1 if it has none. */
+    public static int firstByteOf(ByteBuffer frame) {
+        return frame.remaining() > FrameCodec.HEAD_BYTES ? frame.get(frame.position() + FrameCodec.HEAD_BYTES) : -1;
+    }
+
     private static boolean hasType(ByteBuffer frame, byte type) {
         return frame.remaining() > FrameCodec.TYPE_AT && frame.get(frame.position() + FrameCodec.TYPE_AT) == type;
     }

@@ -100,6 +100,17 @@ class DiskConditionTest {
     }
 
     @Test
+    void fullFollowerDeletesThePartsOfASnapshot() {
+        CoreHarness follower = CoreHarness.restored(1, 3, new HardState(2, null, 0, false), 1);
+        follower.receive(piece(5));
+
+        follower.disk(DiskCondition.FULL);
+        follower.flush();
+
+        assertEquals(1, follower.effects(Effect.DropSnapshot.class).size());
+    }
+
+    @Test
     void aFullLeaderHandsOverOnceTheOtherHoldsEverything() {
         TestWorld world = TestWorld.ledByNode1(3).run("propose 1 10");
         world.run("disk 1 FULL");

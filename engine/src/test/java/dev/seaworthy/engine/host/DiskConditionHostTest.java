@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Message;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.SnapshotChunk;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -110,5 +112,42 @@ class DiskConditionHostTest {
             assertEquals(condition, node.replica.core().status().disk());
         }
         assertEquals(List.of(DiskCondition.SLOW, DiskCondition.FULL, DiskCondition.OK), node.diskConditions);
+    }
+
+    @Test
+    void snapshotOnDemandReplacesOneThatWaitsOnAFullDisk() {
+        ReplicaHarness node = ReplicaHarness.restarted(new MemoryDisk(), 3, 2);
+        node.receive(append(2, 1, EntryId.ZERO, 3, "abc"));
+        node.replica.diskCondition(DiskCondition.FULL);
+        node.run();
+
+        node.replica.takeSnapshot(index -> {});
+        node.run();
+
+        assertEquals(1, node.disk.snapshots.cancellations);
+        node.replica.snapshotCancelled();
+        node.run();
+        assertTrue(node.seen.contains("captured 3"), node.seen::toString);
+    }
+
+    @Test
+    void transferOfASnapshotThatDoesNotFitPauses() {
+        ReplicaHarness node = ReplicaHarness.started(3);
+        SnapshotMeta snapshot =
+                new SnapshotMeta(new EntryId(1, 9), 0, 0, node.replica.core().configuration(), 9, 1, 1);
+        node.disk.snapshots.lacksSpace = true;
+        for (long offset = 0; offset < 3; offset++) {
+            node.receive(new Message.InstallSnapshot(
+                    ReplicaHarness.member(2),
+                    ReplicaHarness.member(1),
+                    1,
+                    snapshot,
+                    offset,
+                    new SnapshotChunk(new byte[1])));
+        }
+        node.run();
+        node.sync();
+
+        assertEquals(1, node.sent.size());
     }
 }

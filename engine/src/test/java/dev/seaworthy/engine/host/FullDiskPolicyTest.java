@@ -85,7 +85,8 @@ class FullDiskPolicyTest {
         setDisks("123", DiskCondition.FULL);
         nodes.remove(1L);
         run(4000);
-        MembershipChange removal = new MembershipChange(0, MEMBERS.without(member(1)));
+        MembershipChange removal =
+                new MembershipChange(leader().core().configurationIndex(), MEMBERS.without(member(1)));
 
         assertEquals("committed", outcomeOf(listener -> leader().changeMembership(removal, listener)));
     }

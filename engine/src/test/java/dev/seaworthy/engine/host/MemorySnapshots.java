@@ -25,6 +25,8 @@ final class MemorySnapshots implements SnapshotStore {
     private final ArrayDeque<byte[]> chunks = new ArrayDeque<>();
     private final ArrayDeque<SnapshotMeta> finishing = new ArrayDeque<>();
     private Runnable load;
+    boolean lacksSpace;
+    int cancellations;
     private ByteArrayOutputStream incoming = new ByteArrayOutputStream();
 
     @Override
@@ -52,6 +54,16 @@ final class MemorySnapshots implements SnapshotStore {
             throw new IllegalStateException("a piece at " + offset + " after " + incoming.size() + " bytes");
         }
         incoming.writeBytes(content);
+    }
+
+    @Override
+    public boolean lacksSpaceFor(SnapshotMeta snapshot) {
+        return lacksSpace;
+    }
+
+    @Override
+    public void cancelSave() {
+        cancellations++;
     }
 
     @Override

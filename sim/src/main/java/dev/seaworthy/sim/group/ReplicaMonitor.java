@@ -6,6 +6,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.ConfigurationChange;
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
@@ -26,6 +27,7 @@ import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.narration.EventEmitter;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
@@ -63,6 +65,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     private boolean halted;
     private boolean leading;
     private boolean transferring;
+    private boolean diskFull;
     private long appliedIndex;
     private long electedNanos;
 
@@ -222,10 +225,22 @@ final class ReplicaMonitor implements ReplicaObserver {
         oracles.onAppended(node, entry);
         if (leading) {
             oracles.onLed(node, entry, process.localNanos());
+            if (diskFull && entry.kind() == EntryKind.COMMAND) {
+                group.report(
+                        "Progress",
+                        "COMMAND_ON_FULL_DISK",
+                        Sentence.node(node),
+                        " appends a command in the space that moving its groups needs");
+            }
             if (!group.isCatalog()) {
                 group.history.onAppended(entry);
             }
         }
+    }
+
+    @Override
+    public void onDiskCondition(DiskCondition condition) {
+        diskFull = condition == DiskCondition.FULL;
     }
 
     @Override

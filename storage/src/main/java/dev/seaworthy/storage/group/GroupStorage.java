@@ -208,9 +208,6 @@ public final class GroupStorage implements HostStorage {
     @Override
     public void flush(long nowNanos) {
         scheduler.flush(nowNanos);
-        if (scheduler.condition(nowNanos) == DiskCondition.FULL) {
-            jobs.onDiskFull();
-        }
         jobs.flush(nowNanos);
     }
 

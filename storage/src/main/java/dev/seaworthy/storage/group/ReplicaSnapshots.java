@@ -36,7 +36,7 @@ final class ReplicaSnapshots implements SnapshotStore {
     private final SnapshotJobs jobs;
     private final PrefixedBlobs blobs;
     private final SnapshotArchive archive;
-    private final ReservingReceiver receiver;
+    private final SnapshotReceiver receiver;
     private final Consumer<Consumer<Replica>> inbox;
     private final LongConsumer pendingBytes;
 
@@ -62,10 +62,12 @@ final class ReplicaSnapshots implements SnapshotStore {
         this.blobs = blobs;
         this.inbox = inbox;
         archive = new SnapshotArchive(blobs);
-        receiver = new ReservingReceiver(
-                new SnapshotReceiver(archive, jobs.space, jobs.limits),
+        receiver = new SnapshotReceiver(
+                archive,
                 jobs.space,
-                isCatalog() ? jobs.space.snapshotFloorBytes() : jobs.space.transferFloorBytes());
+                jobs.limits,
+                isCatalog() ? jobs.space.snapshotFloorBytes() : jobs.space.transferFloorBytes(),
+                bytes -> jobs.workers.onSnapshotTooLarge(blobs.owner(), bytes));
     }
 
     @Override
@@ -177,13 +179,9 @@ final class ReplicaSnapshots implements SnapshotStore {
         arriving = isSmall ? new Kept(snapshot, content) : null;
         // The replica acknowledges a chunk at once. Only a busy disk keeps the leader from sending all of them.
         pendingBytes.accept(content.length);
-        if (offset == 0 && !isCatalog()) {
-            jobs.receiving.add(this);
-        }
+
         transfer(() -> {
-            if (!receiver.receive(snapshot, offset, content)) {
-                jobs.workers.onSnapshotTooLarge(blobs.owner(), snapshot.bytes());
-            }
+            receiver.receive(snapshot, offset, content);
             return () -> pendingBytes.accept(-content.length);
         });
     }
@@ -193,17 +191,8 @@ final class ReplicaSnapshots implements SnapshotStore {
         return blobs.owner().groupId() == GroupCatalog.GROUP_ID;
     }
 
-    /** Frees the space of the snapshot that is arriving. */
-    void discardIncoming() {
-        transfer(() -> {
-            receiver.discard();
-            return () -> {};
-        });
-    }
-
     @Override
     public void finish(SnapshotMeta snapshot) {
-        jobs.receiving.remove(this);
         Kept small = arriving;
         transfer(() -> {
             boolean sound = receiver.finish(snapshot);
@@ -243,7 +232,6 @@ final class ReplicaSnapshots implements SnapshotStore {
 
     /** The replica's log is gone: deletes its snapshots, once no job can add another. */
     void remove() {
-        jobs.receiving.remove(this);
         removed = true;
         saveCancelled = true;
         if (!saving) {

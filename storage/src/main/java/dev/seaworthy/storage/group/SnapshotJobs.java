@@ -3,9 +3,7 @@ package dev.seaworthy.storage.group;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** Runs and repeats the snapshot jobs of all replicas. Used on the host's thread. */
@@ -18,9 +16,6 @@ final class SnapshotJobs {
     final SpaceBudget space;
     final StorageLimits limits;
     final HostWorkers workers;
-
-    /** The replicas that may hold a part of a snapshot, except the catalog. */
-    final Set<ReplicaSnapshots> receiving = new LinkedHashSet<>();
 
     private List<Runnable> postponed = new ArrayList<>();
     private long retryNanos = Long.MAX_VALUE;
@@ -48,12 +43,6 @@ final class SnapshotJobs {
     /** Runs a task after the poll interval at the latest. */
     void later(Runnable task) {
         postponed.add(task);
-    }
-
-    /** No more chunks are accepted, so the snapshots that are arriving would keep the disk full. */
-    void onDiskFull() {
-        receiving.forEach(ReplicaSnapshots::discardIncoming);
-        receiving.clear();
     }
 
     void flush(long nowNanos) {

@@ -79,6 +79,20 @@ final class LogThread implements LogStore {
         watcher.start();
     }
 
+    SyncObserver observer() {
+        return syncs;
+    }
+
+    /** The result of the last measurement. */
+    long usableBytes() {
+        lock.lock();
+        try {
+            return scheduler.usableBytes();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     @Override
     public void submit(StorageBatch batch) {
         lock.lock();

@@ -106,8 +106,10 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
         this.closeFiles = files.close();
         files.log().forgetRestored();
         StorageReporter reporter = new StorageReporter(answers);
-        logThread = new LogThread(files.log(), files.space(), limits, reporter, syncs);
-        snapshotThreads = new SnapshotThreads(files.archive(), files.space(), limits, reporter, logThread);
+        SpaceBudget space =
+                files.space() instanceof SpaceBudget shared ? shared : new SpaceBudget(files.space(), limits);
+        logThread = new LogThread(files.log(), space, limits, reporter, syncs);
+        snapshotThreads = new SnapshotThreads(files.archive(), space, limits, reporter, logThread);
         logThread.start();
     }
 
@@ -145,6 +147,11 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
     @Override
     public void receive(SnapshotMeta snapshot, long offset, byte[] content) {
         snapshotThreads.receive(snapshot, offset, content);
+    }
+
+    @Override
+    public boolean lacksSpaceFor(SnapshotMeta snapshot) {
+        return snapshotThreads.lacksSpaceFor(snapshot);
     }
 
     @Override

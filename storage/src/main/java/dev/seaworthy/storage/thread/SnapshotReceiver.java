@@ -3,29 +3,51 @@ package dev.seaworthy.storage.thread;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
+import java.util.function.LongConsumer;
 
 /**
  * Stores the snapshots that a leader sends, and deletes those that are no longer needed. Uses no clock or thread, so
  * that production and the simulator run the same code. For one thread at a time.
  *
- * <p>If space runs low, or there is no file descriptor, the chunks of the snapshot are dropped. It is reported as
- * unsound once the last chunk has arrived, so that the leader sends it again. Every method throws a
- * {@link StoreException} for any other failure of the disk; the replica must then halt.
+ * <p>A snapshot reserves its size first. If it does not fit, if space runs low, or there is no file descriptor, the
+ * chunks of the snapshot are dropped. It is reported as unsound once the last chunk has arrived, so that the leader
+ * sends it again. Every method throws a {@link StoreException} for any other failure of the disk; the replica must then
+ * halt.
  */
 public final class SnapshotReceiver {
     private final SnapshotArchive archive;
-    private final SpaceGauge space;
+    private final SpaceBudget space;
     private final StorageLimits limits;
+    private final long floorBytes;
+    private final LongConsumer onTooLarge;
     /** The snapshot being received; null if there is none. */
     private SnapshotMeta arriving;
     /** Whether chunks of it were dropped, which makes it useless. */
     private boolean incomplete;
 
-    /** Creates a receiver for the archive on the disk that {@code space} measures. */
-    public SnapshotReceiver(SnapshotArchive archive, SpaceGauge space, StorageLimits limits) {
+    /** Null unless chunks are being stored. */
+    private SpaceBudget.Reservation reservation;
+
+    private volatile long writtenBytes;
+
+    /** The last snapshot that has begun, if it did not fit; otherwise null. */
+    private volatile SnapshotMeta tooLarge;
+
+    /**
+     * @param floorBytes the space that a snapshot has to leave free
+     * @param onTooLarge gets the size in bytes of a snapshot that would not
+     */
+    public SnapshotReceiver(
+            SnapshotArchive archive,
+            SpaceBudget space,
+            StorageLimits limits,
+            long floorBytes,
+            LongConsumer onTooLarge) {
         this.archive = archive;
         this.space = space;
         this.limits = limits;
+        this.floorBytes = floorBytes;
+        this.onTooLarge = onTooLarge;
     }
 
     /**
@@ -35,8 +57,7 @@ public final class SnapshotReceiver {
      */
     public boolean receive(SnapshotMeta snapshot, long offset, byte[] content) {
         if (offset == 0) {
-            arriving = snapshot;
-            incomplete = false;
+            begin(snapshot);
         }
         if (!snapshot.equals(arriving) || incomplete) {
             return false;
@@ -44,26 +65,54 @@ public final class SnapshotReceiver {
         if (space.usableBytes() - content.length >= limits.snapshotFloorBytes()) {
             try {
                 archive.receive(snapshot, offset, content);
+                writtenBytes = offset + content.length;
                 return true;
             } catch (StoreException e) {
                 requireTransient(e);
             }
         }
-        discard(snapshot);
+        discard();
         return false;
     }
 
-    /** Drops all chunks of the snapshot that is arriving, until it starts over. */
-    public void discard(SnapshotMeta snapshot) {
+    private void begin(SnapshotMeta snapshot) {
+        discard();
         arriving = snapshot;
-        incomplete = true;
-        // The chunks kept so far, of this snapshot or an earlier one, take up space that the log needs.
-        archive.abandon();
+        writtenBytes = 0;
+        reservation = space.tryReserve(snapshot.bytes(), () -> writtenBytes, floorBytes)
+                .orElse(null);
+        incomplete = reservation == null;
+        tooLarge = incomplete ? snapshot : null;
+        if (incomplete) {
+            onTooLarge.accept(snapshot.bytes());
+        }
+    }
+
+    /** Whether this snapshot did not fit, and would not with so much free space either. For any thread. */
+    public boolean lacksSpaceFor(SnapshotMeta snapshot, long usableBytes) {
+        return snapshot.equals(tooLarge) && usableBytes - snapshot.bytes() < floorBytes;
+    }
+
+    /** Frees the space of the snapshot that is arriving, if there is one, and drops its further chunks. */
+    public void discard() {
+        if (reservation != null) {
+            incomplete = true;
+            release();
+            archive.abandon();
+        }
+    }
+
+    private void release() {
+        if (reservation != null) {
+            reservation.release();
+            reservation = null;
+        }
     }
 
     /** Completes a snapshot after its last chunk. Returns whether it is sound and durable. */
     public boolean finish(SnapshotMeta snapshot) {
         boolean whole = snapshot.equals(arriving) && !incomplete;
+        release();
         arriving = null;
         try {
             return whole && archive.finish(snapshot);
@@ -76,6 +125,7 @@ public final class SnapshotReceiver {
     /** Deletes a snapshot or, if it is being received, only its chunks. */
     public void drop(SnapshotMeta snapshot) {
         if (snapshot.equals(arriving)) {
+            release();
             arriving = null;
             if (incomplete) {
                 return;

@@ -52,7 +52,7 @@ final class SnapshotThreads implements SnapshotStore {
     private final AtomicLong dropped = new AtomicLong();
 
     SnapshotThreads(
-            SnapshotArchive archive, SpaceGauge space, StorageLimits limits, StorageReporter reporter, LogThread log) {
+            SnapshotArchive archive, SpaceBudget space, StorageLimits limits, StorageReporter reporter, LogThread log) {
         this.archive = archive;
         this.space = space;
         this.limits = limits;
@@ -60,7 +60,8 @@ final class SnapshotThreads implements SnapshotStore {
         this.log = log;
         // Once closed, the log would never refer to the snapshot, and the next start would delete it.
         saver = new SnapshotSaver(archive, space, limits, () -> saveCancelled || closing.getCount() == 0);
-        receiver = new SnapshotReceiver(archive, space, limits);
+        receiver = new SnapshotReceiver(
+                archive, space, limits, space.transferFloorBytes(), log.observer()::onSnapshotTooLarge);
     }
 
     @Override
@@ -130,6 +131,11 @@ final class SnapshotThreads implements SnapshotStore {
                 log.piecesWait(-content.length);
             }
         });
+    }
+
+    @Override
+    public boolean lacksSpaceFor(SnapshotMeta snapshot) {
+        return receiver.lacksSpaceFor(snapshot, log.usableBytes());
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class SpaceBudget implements SpaceGauge {
 
     /** What a checkpoint for another replica has to leave free. A replica needs one to move off a {@code FULL} disk. */
     public long outgoingFloorBytes() {
-        return usableBytes() < limits.fullBytes() ? snapshotFloorBytes() : transferFloorBytes();
+        return usableBytes() < limits.spaceAgainBytes() ? snapshotFloorBytes() : transferFloorBytes();
     }
 
     /** What a snapshot or a backup has to leave free. Both are needed on a {@code FULL} disk, too. */

@@ -108,8 +108,8 @@ public record StorageLimits(
         return space.usableBytes() < fullBytes || ShortageException.isCauseOf(failure);
     }
 
-    /** The free space that even the entries that lead to more space have to leave, for votes and pending writes. */
+    /** The free space that even the entries that lead to more space have to leave, so that a small snapshot fits. */
     public long headroomFloorBytes() {
-        return fullBytes / 4;
+        return snapshotFloorBytes() + fullBytes / 8;
     }
 }

@@ -22,4 +22,9 @@ public interface SyncObserver {
      * the replica gets, that is {@code STALLED} also for a hung disk whose queue is full.
      */
     default void onCondition(DiskCondition condition) {}
+
+    /**
+     * Called, on any thread, when a snapshot from the leader is dropped because so many bytes do not fit on the disk.
+     */
+    default void onSnapshotTooLarge(long bytes) {}
 }

@@ -92,7 +92,8 @@ class GroupStorageTest {
     void snapshotIsReceivedOnlyWhileItLeavesSpaceForTheOtherReplicas() {
         SnapshotMeta snapshot = snapshotOf(new byte[9_000]);
         usableBytes = LIMITS.fullBytes() + 10_000;
-        attach(1).snapshots().receive(snapshot, 0, new byte[100]);
+        ReplicaStores first = attach(1);
+        first.snapshots().receive(snapshot, 0, new byte[100]);
         attach(2).snapshots().receive(snapshot, 0, new byte[100]);
         run(Lane.TRANSFER);
         assertEquals(1, drafts());
@@ -103,6 +104,8 @@ class GroupStorageTest {
             run(Lane.LOG);
             run(Lane.TRANSFER);
         }
+        first.snapshots().drop(snapshot);
+        run(Lane.TRANSFER);
         assertEquals(0, drafts());
     }
 
