@@ -119,7 +119,7 @@ final class DurableExtension implements ExternalState {
                 sender.onBlockRequest(from, Block.read(in), Encodable.readBytes(in), Encodable.readBytes(in));
             case BLOCK_REPLY ->
                 receiver.onBlock(from, Block.read(in), Encodable.readBytes(in), Encodable.readBytes(in));
-            case VERSION_REQUEST, VERSION_REPLY -> {}
+            case VERSION_REQUEST, VERSION_REPLY, DISK_NOTICE, WRITES_RESTRICTED -> {}
         }
     }
 
