@@ -10,7 +10,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -74,8 +73,7 @@ public final class FormationTransport implements AutoCloseable {
         }
         tls = files == null ? null : PeerTls.load(files, Runnable::run);
         lookups = LookupThreads.create(nodeId, LOOKUPS_MAX);
-        loop = new MultiThreadIoEventLoopGroup(
-                1, DaemonThreads.factory("seaworthy-formation-" + nodeId), Sockets.handlers());
+        loop = Sockets.eventLoops(1, DaemonThreads.factory("seaworthy-formation-" + nodeId));
         ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
                 .channelFactory(Sockets::server)

@@ -11,13 +11,9 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.IoEventLoop;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -26,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -58,13 +53,7 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
     /** How many host names may be looked up at a time; each lookup can take as long as the operating system lets it. */
     private static final int LOOKUPS_MAX = 32;
 
-    /**
-     * How long a busy task queue may keep the loop from reading connections. Netty's default of one second is long
-     * enough to trigger an election.
-     */
-    private static final long TASKS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-
-    private final OneThread group;
+    private final EventLoopGroup group;
     private final ExecutorService lookups;
     private final ScheduledExecutorService reloads;
     private final ExecutorService handshakes;
@@ -133,7 +122,7 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
         reloads = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("seaworthy-reload-" + nodeId));
         // Not a daemon thread: the process lives as long as one of its nodes.
         ThreadFactory threads = work -> new Thread(work, "seaworthy-node-" + nodeId);
-        group = new OneThread(threads);
+        group = Sockets.replicaLoop(threads);
         EventLoop loop = group.next();
         AtomicReference<HostPort> callBack = new AtomicReference<>(advertised);
         transportContext = new TransportContext(
@@ -334,18 +323,5 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
                 // There is no memory, or the log is out of order. This task must go on: it comes again in a moment.
             }
         });
-    }
-
-    /** An event loop group with one thread, which alternates between connections and tasks. */
-    private static final class OneThread extends MultiThreadIoEventLoopGroup {
-        OneThread(ThreadFactory threads) {
-            super(1, threads, Sockets.handlers());
-        }
-
-        @Override
-        protected IoEventLoop newChild(Executor executor, IoHandlerFactory handlers, Object... nothing) {
-            return new SingleThreadIoEventLoop(
-                    this, executor, handlers, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), TASKS_NANOS);
-        }
     }
 }

@@ -1,29 +1,60 @@
 package dev.seaworthy.node.transport;
 
+import dev.seaworthy.storage.platform.OperatingSystem;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import java.util.concurrent.ThreadFactory;
+import org.slf4j.LoggerFactory;
 
 /**
  * Selects Netty's TCP implementation for this process: native epoll if its library can be loaded, otherwise the JDK's
- * selectors. An event loop and its channels must use the same one.
+ * selectors. An event loop and its channels must use the same one. Works with Netty 4.1 and 4.2.
  *
  * @deprecated Internal to the node; there is no replacement for applications.
  */
 @Deprecated(since = "0.3.0")
 public final class Sockets {
-    private static final boolean EPOLL = Epoll.isAvailable();
+    private static final boolean EPOLL = loadEpoll();
 
     private Sockets() {}
 
-    /** The I/O handlers of an event loop. */
+    private static boolean loadEpoll() {
+        if (!Epoll.isAvailable() && OperatingSystem.CURRENT == OperatingSystem.LINUX) {
+            LoggerFactory.getLogger(Sockets.class)
+                    .info(
+                            "using the JDK's selectors, because epoll is unavailable: {}",
+                            String.valueOf(Epoll.unavailabilityCause()));
+        }
+        return Epoll.isAvailable();
+    }
+
+    /** Creates so many event loops. */
+    public static EventLoopGroup eventLoops(int count, ThreadFactory threads) {
+        return EPOLL ? new EpollEventLoopGroup(count, threads) : new NioEventLoopGroup(count, threads);
+    }
+
+    /** Creates one event loop whose tasks cannot keep it from reading. Netty 4.1 divides the time by itself. */
+    static EventLoopGroup replicaLoop(ThreadFactory threads) {
+        try {
+            Class.forName("io.netty.channel.IoHandlerFactory");
+        } catch (ClassNotFoundException netty41) {
+            return eventLoops(1, threads);
+        }
+        return TimeSlicedLoop.create(threads);
+    }
+
+    /** The I/O handlers of an event loop. Needs Netty 4.2. */
     public static IoHandlerFactory handlers() {
         return EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     }

@@ -9,7 +9,6 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 class CallbacksTest {
     @Test
     void anEventLoopServesItsConnectionsBetweenCallbacks() throws Exception {
-        EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, Sockets.handlers());
+        EventLoopGroup loop = Sockets.eventLoops(1, Thread::new);
         CompletableFuture<Void> accepted = new CompletableFuture<>();
         try {
             Channel server = new ServerBootstrap()
@@ -81,7 +80,7 @@ class CallbacksTest {
 
     @Test
     void orderIsKeptWhenAnEventLoopRunsCallbacksInTurns() throws Exception {
-        EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, Sockets.handlers());
+        EventLoopGroup loop = Sockets.eventLoops(1, Thread::new);
         try {
             CallbackExecutor callbacks = new CallbackExecutor(loop.next());
             List<Integer> order = new ArrayList<>();

@@ -9,7 +9,6 @@ import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.wire.FrameCodec;
 import dev.seaworthy.node.Await;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -178,7 +177,7 @@ class PeerLinkTest {
         NettyTransport two = transport(TWO, HostPort.anyLoopback(), TransportOptions.DEFAULT);
         PeerAddressBook whereabouts = new PeerAddressBook();
         whereabouts.replace(Map.of(2L, new HostPort("two.example", 2380)), Map.of());
-        EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, Sockets.handlers());
+        EventLoopGroup group = Sockets.eventLoops(1, Thread::new);
         Queue<Runnable> lookups = new ConcurrentLinkedQueue<>();
         TransportContext wiring = new TransportContext(
                 new Identity(42, ONE, Capabilities.ALL),

@@ -22,7 +22,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -45,8 +44,7 @@ public final class KvClient implements AutoCloseable {
     private static final long CLOSE_SECONDS = 1;
 
     /** Not gRPC's shared threads, which outlast the client: a JVM's exit waits 0.3 s for a thread in a system call. */
-    private final EventLoopGroup network =
-            new MultiThreadIoEventLoopGroup(1, DaemonThreads.factory("seaworthy-kv-client"), Sockets.handlers());
+    private final EventLoopGroup network = Sockets.eventLoops(1, DaemonThreads.factory("seaworthy-kv-client"));
 
     private final Map<HostPort, ManagedChannel> channels = new LinkedHashMap<>();
     private final List<HostPort> endpoints;

@@ -5,7 +5,6 @@ import dev.seaworthy.server.port.Workers;
 import dev.seaworthy.service.watch.WatchDispatcher;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -35,8 +34,7 @@ final class ServerThreads {
     private final ExecutorService passwords;
 
     ServerThreads(long nodeId) {
-        clients = new MultiThreadIoEventLoopGroup(
-                CLIENT_THREADS, DaemonThreads.factory("seaworthy-clients-" + nodeId), Sockets.handlers());
+        clients = Sockets.eventLoops(CLIENT_THREADS, DaemonThreads.factory("seaworthy-clients-" + nodeId));
         queries = Executors.newFixedThreadPool(QUERY_THREADS, DaemonThreads.factory("seaworthy-queries-" + nodeId));
         watchers = WatchDispatcher.newExecutor(DaemonThreads.factory("seaworthy-watchers-" + nodeId));
         passwords = Executors.newCachedThreadPool(DaemonThreads.factory("seaworthy-passwords-" + nodeId));

@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -15,6 +16,8 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
@@ -74,8 +77,23 @@ final class WebSocketTransport implements Exchange.Transport {
         FullHttpRequest handshake = new DefaultFullHttpRequest(
                 upgrade.protocolVersion(), upgrade.method(), upgrade.uri(), Unpooled.EMPTY_BUFFER);
         handshake.headers().set(upgrade.headers());
-        ChannelFuture unused =
-                new WebSocketServerHandshaker13(upgrade.uri(), null, DECODER).handshake(context, handshake);
+        new Handshaker(upgrade.uri()).upgrade(context, handshake);
+    }
+
+    /**
+     * The handshake of Netty 4.1 writes from the end of the pipeline, where gRPC would buffer the response for good.
+     */
+    private static final class Handshaker extends WebSocketServerHandshaker13 {
+        Handshaker(String uri) {
+            super(uri, null, DECODER);
+        }
+
+        void upgrade(ChannelHandlerContext context, FullHttpRequest request) {
+            ChannelFuture unused = context.writeAndFlush(newHandshakeResponse(request, null));
+            ChannelPipeline pipeline = context.pipeline();
+            pipeline.addBefore(pipeline.context(HttpRequestDecoder.class).name(), null, newWebsocketDecoder());
+            pipeline.replace(HttpResponseEncoder.class, null, newWebSocketEncoder());
+        }
     }
 
     Exchange exchange() {

@@ -10,7 +10,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
@@ -45,7 +44,7 @@ final class OpsServer implements AutoCloseable {
     OpsServer(HostPort listen, SslContext tls, PageProvider pages, RefusedConnections refused) throws IOException {
         // First, because it may fail, and nothing is open yet.
         InetSocketAddress where = Diagnosis.toListen(listen, "metrics and probes");
-        group = new MultiThreadIoEventLoopGroup(1, DaemonThreads.factory("seaworthy-ops"), Sockets.handlers());
+        group = Sockets.eventLoops(1, DaemonThreads.factory("seaworthy-ops"));
         OpsConnections connections = new OpsConnections();
         ChannelFuture bound = new ServerBootstrap()
                 .group(group)
