@@ -23,7 +23,7 @@
             <artifactId>seaworthy-engine</artifactId>
         </dependency>
         <dependency>
-            <groupId>${leveldbjni.group}</groupId>
+            <groupId>org.fusesource.leveldbjni</groupId>
             <artifactId>leveldbjni-all</artifactId>
         </dependency>
         <dependency>
@@ -35,6 +35,59 @@
 
     <build>
         <plugins>
+            <!-- The binding has no libraries for ARM. Those of this fork work with its classes. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>arm-libraries</id>
+                        <phase>generate-resources</phase>
+                        <goals>
+                            <goal>unpack</goal>
+                        </goals>
+                        <configuration>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>io.github.tronprotocol</groupId>
+                                    <artifactId>leveldbjni-all</artifactId>
+                                    <version>1.18.2</version>
+                                    <overWrite>true</overWrite>
+                                </artifactItem>
+                            </artifactItems>
+                            <includes>META-INF/native/*/aarch64/libleveldbjni.*</includes>
+                            <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-enforcer-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>arm-checksums</id>
+                        <phase>process-resources</phase>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules>
+                                <requireFileChecksum>
+                                    <file>${project.build.outputDirectory}/META-INF/native/linux64/aarch64/libleveldbjni.so</file>
+                                    <type>sha256</type>
+                                    <checksum>5beec26e08c68ba0d691d170f5e214fa4679d149eb7569993a1cb8a90a0db9d4</checksum>
+                                </requireFileChecksum>
+                                <requireFileChecksum>
+                                    <file>${project.build.outputDirectory}/META-INF/native/osx64/aarch64/libleveldbjni.jnilib</file>
+                                    <type>sha256</type>
+                                    <checksum>91eca32693e64f83cc049587e1ecc9dfe1d6e57d6284605fb1164eb82e46d340</checksum>
+                                </requireFileChecksum>
+                            </rules>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>

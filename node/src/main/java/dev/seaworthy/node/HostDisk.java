@@ -14,6 +14,7 @@ import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.storage.group.GroupStorage;
 import dev.seaworthy.storage.group.HostWorkers;
 import dev.seaworthy.storage.group.SharedLog;
+import dev.seaworthy.storage.platform.OperatingSystem;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.EnumMap;
@@ -59,6 +60,9 @@ final class HostDisk implements HostWorkers {
             directory.close();
             throw e;
         }
+        OperatingSystem.CURRENT
+                .durabilityWarning(/* usesLevelDb= */ true)
+                .ifPresent(warning -> LOG.warn("host {}: {}", wanted.member.nodeId(), warning));
         SetAside.list(wanted.directory)
                 .forEach(path -> LOG.warn("host {}: {}", wanted.member.nodeId(), SetAside.describe(path)));
         for (Lane lane : Lane.values()) {

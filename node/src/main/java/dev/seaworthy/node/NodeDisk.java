@@ -15,6 +15,7 @@ import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
+import dev.seaworthy.storage.platform.OperatingSystem;
 import dev.seaworthy.storage.thread.ReplicaInbox;
 import dev.seaworthy.storage.thread.ReplicaStorage;
 import dev.seaworthy.storage.thread.SpaceBudget;
@@ -63,6 +64,11 @@ final class NodeDisk implements AutoCloseable {
         LOG.info("node {}: opened {}, {}", wanted.member.nodeId(), wanted.directory, describe(directory.verdict()));
         SetAside.list(wanted.directory)
                 .forEach(path -> LOG.warn("node {}: {}", wanted.member.nodeId(), SetAside.describe(path)));
+        boolean usesLevelDb =
+                wanted.logStore.isEmpty() && DataDirectory.logStoreOf(wanted.directory) == LogStoreKind.LEVELDB;
+        OperatingSystem.CURRENT
+                .durabilityWarning(usesLevelDb)
+                .ifPresent(warning -> LOG.warn("node {}: {}", wanted.member.nodeId(), warning));
         restored = directory.log().restored();
         SpaceBudget budget = new SpaceBudget(directory::leftBytes, wanted.storage);
         wanted.budgetListener.accept(budget);

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -89,10 +90,18 @@ public final class Directories {
         }
     }
 
-    /** Makes the names in a directory durable, but not the files' contents. */
+    /**
+     * Makes the names in a directory durable, but not the files' contents. Does nothing on Windows, where that is not
+     * possible. For a file, it syncs the content.
+     */
     public static void sync(Path directory) throws IOException {
-        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-            names.force(true);
+        boolean opensDirectories = OperatingSystem.CURRENT.syncsDirectories();
+        if (opensDirectories || !Files.isDirectory(directory)) {
+            // Windows syncs a file only through a handle that may write.
+            try (FileChannel names = FileChannel.open(
+                    directory, opensDirectories ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
+                names.force(true);
+            }
         }
     }
 

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +35,8 @@ public final class FileBlobStore implements BlobStore {
     private final AtomicLong drafts = new AtomicLong();
     /** Why all operations are refused; null while the store is usable. */
     private volatile String refusal;
+
+    private final Set<FileDraft> openDrafts = ConcurrentHashMap.newKeySet();
 
     private FileBlobStore(Path directory) {
         this.directory = directory;
@@ -188,6 +192,8 @@ public final class FileBlobStore implements BlobStore {
     @Override
     public void close() {
         refusal = "the snapshots in " + directory + " are closed";
+        // A host does not end the transfers of its replicas one by one.
+        openDrafts.forEach(FileDraft::close);
     }
 
     private Path fileOf(String name) {
@@ -210,11 +216,12 @@ public final class FileBlobStore implements BlobStore {
         private final Path file;
         private final FileChannel channel;
         private long unsyncedBytes;
-        private boolean ended;
+        private volatile boolean ended;
 
         private FileDraft(Path file, FileChannel channel) {
             this.file = file;
             this.channel = channel;
+            openDrafts.add(this);
         }
 
         @Override
@@ -253,6 +260,7 @@ public final class FileBlobStore implements BlobStore {
                 channel.close();
                 Files.move(file, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
                 ended = true;
+                openDrafts.remove(this);
             } catch (IOException e) {
                 throw failed("renamed to " + name, e);
             }
@@ -263,6 +271,7 @@ public final class FileBlobStore implements BlobStore {
             if (ended) {
                 return;
             }
+            openDrafts.remove(this);
             ended = true;
             try {
                 channel.close();

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.platform.LevelDbTablePreloader;
 import java.io.File;
 import java.io.IOException;
 import org.fusesource.leveldbjni.JniDBFactory;
@@ -28,14 +29,20 @@ final class LevelDbFirstUse {
     /** Opens a database. After that, reads and compactions need no lock. */
     static DB open(File directory, Options options) throws IOException {
         if (opened) {
-            return JniDBFactory.factory.open(directory, options);
+            return openPreloaded(directory, options);
         }
         synchronized (LOCK) {
-            DB db = JniDBFactory.factory.open(directory, options);
+            DB db = openPreloaded(directory, options);
             passReadArguments(db);
             opened = true;
             return db;
         }
+    }
+
+    private static DB openPreloaded(File directory, Options options) throws IOException {
+        DB db = JniDBFactory.factory.open(directory, options);
+        LevelDbTablePreloader.preload(db);
+        return db;
     }
 
     private static void passReadArguments(DB db) {

@@ -53,7 +53,7 @@ final class LevelDbInfoLog implements AutoCloseable {
     /** Reads what LevelDB has written since the last call. Returns whether that was anything. */
     boolean read() throws IOException {
         boolean any = false;
-        for (int count = file.read(buffer); count > 0; count = file.read(buffer)) {
+        for (int count = readText(); count > 0; count = readText()) {
             any = true;
             unfinished.append(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
             takeLines();
@@ -61,11 +61,24 @@ final class LevelDbInfoLog implements AutoCloseable {
         return any;
     }
 
+    /** On Windows, the file is a memory map whose unwritten rest reads as zeros, and has to be read again. */
+    private int readText() throws IOException {
+        int count = file.read(buffer);
+        for (int i = 0; i < count; i++) {
+            if (buffer[i] == 0) {
+                file.seek(file.getFilePointer() - count + i);
+                return i;
+            }
+        }
+        return count;
+    }
+
     private void takeLines() {
         int from = 0;
         for (int end = unfinished.indexOf("\n"); end >= 0; end = unfinished.indexOf("\n", from)) {
             byte[] bytes = unfinished.substring(from, end).getBytes(StandardCharsets.ISO_8859_1);
-            Matcher line = LINE.matcher(new String(bytes, StandardCharsets.UTF_8));
+            // The error messages of Windows end with a carriage return.
+            Matcher line = LINE.matcher(new String(bytes, StandardCharsets.UTF_8).stripTrailing());
             if (line.matches()) {
                 parseMessage(line.group(1));
             }

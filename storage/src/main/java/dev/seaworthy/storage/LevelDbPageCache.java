@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -52,7 +53,9 @@ final class LevelDbPageCache {
     void afterWrite(long batchBytes) {
         bytesSinceCheck += batchBytes;
         bytesSinceExtension += batchBytes;
-        if (batchBytes > SMALL_BATCH_BYTES || bytesSinceCheck < CHECK_INTERVAL_BYTES) {
+        if (OperatingSystem.CURRENT != OperatingSystem.LINUX
+                || batchBytes > SMALL_BATCH_BYTES
+                || bytesSinceCheck < CHECK_INTERVAL_BYTES) {
             return;
         }
         bytesSinceCheck = 0;

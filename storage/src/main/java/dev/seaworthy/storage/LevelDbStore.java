@@ -1,7 +1,11 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.platform.LevelDbPaths;
+import dev.seaworthy.storage.platform.OperatingSystem;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -42,9 +46,6 @@ import org.iq80.leveldb.WriteOptions;
  *
  * <p>LevelDB does not sync the names of all its files, so the file system must make a file's name durable when it syncs
  * the file, as ext4, XFS and Btrfs do.
- *
- * <p>The native library is unpacked into the directory {@code native} next to the store's, or into the one that the
- * system property {@code library.leveldbjni.path} names.
  *
  * <p>Used by one thread at a time. The store must not be closed from within a scan.
  *
@@ -268,11 +269,18 @@ public final class LevelDbStore implements OrderedStore {
     }
 
     private static DB database(Path directory, LevelDbOptions options, boolean create) {
+        File path;
+        try {
+            path = LevelDbPaths.of(directory);
+        } catch (IOException e) {
+            throw new StoreException(directory + " cannot be used: " + e.getMessage() + ". Name another directory, or "
+                    + NativeLibrary.USE_SEGMENTS);
+        }
         NativeLibrary.ensureUnpacked(directory.toAbsolutePath().resolveSibling("native"));
         try {
             // Options.verifyChecksums never reaches the native side; only that of ReadOptions does.
             return LevelDbFirstUse.open(
-                    directory.toFile(),
+                    path,
                     new Options()
                             .createIfMissing(create)
                             .errorIfExists(create)
@@ -281,11 +289,7 @@ public final class LevelDbStore implements OrderedStore {
                             .writeBufferSize(options.writeBufferBytes())
                             .blockSize(options.blockBytes()));
         } catch (LinkageError e) {
-            throw new StoreException(
-                    "LevelDB's native library could not be loaded from " + System.getProperty(NativeLibrary.PROPERTY)
-                            + ": it needs a file system that allows execution, which -D" + NativeLibrary.PROPERTY
-                            + "=DIR names, and on some JDKs --enable-native-access=ALL-UNNAMED",
-                    e);
+            throw NativeLibrary.loadFailure(e);
         } catch (IOException | RuntimeException e) {
             String reason = String.valueOf(e.getMessage());
             if (reason.contains("IO error: lock ")) {
@@ -331,9 +335,12 @@ public final class LevelDbStore implements OrderedStore {
                 }
             }
             if (sync && unsynced) {
-                syncOlderWrites();
+                syncLogFiles();
             }
             LevelDbFirstUse.write(db, changes, new WriteOptions().sync(sync));
+            if (sync && !OperatingSystem.CURRENT.levelDbFlushesDrive()) {
+                syncLogFiles();
+            }
             unsynced = !sync;
         } catch (IOException | RuntimeException e) {
             throw writeFailure(batch, e);
@@ -456,10 +463,10 @@ public final class LevelDbStore implements OrderedStore {
     }
 
     /**
-     * Syncs the log files that hold earlier, unsynced writes. LevelDB itself syncs only the newest log file, as part of
-     * the write that follows, and begins a new one whenever a write buffer is full.
+     * Syncs all log files. LevelDB itself syncs only the newest log file, as part of the write that follows, and begins
+     * a new one whenever a write buffer is full.
      */
-    private void syncOlderWrites() throws IOException {
+    private void syncLogFiles() throws IOException {
         try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "*.log")) {
             for (Path log : logs) {
                 syncIfThere(log);
@@ -468,12 +475,14 @@ public final class LevelDbStore implements OrderedStore {
     }
 
     /** Syncs a log file if it still exists. LevelDB deletes it only after its contents are in a synced table. */
-    @SuppressWarnings("EmptyCatch")
     private static void syncIfThere(Path log) throws IOException {
         try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
             channel.force(false);
-        } catch (NoSuchFileException gone) {
-            // There is nothing left to sync.
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            // Windows denies access to a file whose deletion is pending.
+            if (Files.exists(log)) {
+                throw e;
+            }
         }
     }
 

@@ -1,12 +1,16 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.fusesource.hawtjni.runtime.Library;
 import org.fusesource.leveldbjni.JniDBFactory;
 
@@ -20,6 +24,9 @@ import org.fusesource.leveldbjni.JniDBFactory;
  */
 final class NativeLibrary {
     static final String PROPERTY = "library.leveldbjni.path";
+
+    static final String USE_SEGMENTS =
+            "keep the log in segments, which need no native code (--log-store segments, or LogStoreKind.SEGMENTS)";
 
     /** Once loaded, the library is no longer needed on disk, and its directory may have been deleted. */
     private static boolean provided;
@@ -38,8 +45,9 @@ final class NativeLibrary {
         }
         String given = System.getProperty(PROPERTY);
         if (given == null) {
-            unpack(directory, true);
-            System.setProperty(PROPERTY, directory.toAbsolutePath().toString());
+            Path chosen = OperatingSystem.CURRENT.deletesLoadedLibraries() ? directory : userCache();
+            unpack(chosen, true);
+            System.setProperty(PROPERTY, chosen.toAbsolutePath().toString());
         } else {
             unpack(Path.of(given), false);
         }
@@ -59,6 +67,27 @@ final class NativeLibrary {
         }
         System.setProperty(PROPERTY, unpacked.toAbsolutePath().toString());
         provided = true;
+    }
+
+    /** For a library that would keep a data directory from being deleted. It is named by its version. */
+    private static Path userCache() {
+        String root = Objects.requireNonNullElse(System.getenv("LOCALAPPDATA"), System.getProperty("java.io.tmpdir"));
+        return Path.of(root, "seaworthy", "leveldbjni-1.8-" + System.getProperty("os.arch"));
+    }
+
+    /** Explains why the unpacked library could not be loaded. */
+    static StoreException loadFailure(LinkageError cause) {
+        String needs = switch (OperatingSystem.CURRENT) {
+            case WINDOWS -> "the Microsoft Visual C++ 2010 Redistributable";
+            case MACOS -> "a JVM that may load unsigned libraries";
+            case LINUX, OTHER ->
+                "glibc, libstdc++ and a file system that allows execution, which -D" + PROPERTY + "=DIR names";
+        };
+        return new StoreException(
+                "LevelDB's native library could not be loaded from " + System.getProperty(PROPERTY) + ": it needs "
+                        + needs + ", and on some JDKs --enable-native-access=ALL-UNNAMED. Provide that, or "
+                        + USE_SEGMENTS,
+                cause);
     }
 
     /** File systems mounted with {@code noexec} contain no executable files, whatever their permissions. */
@@ -112,8 +141,8 @@ final class NativeLibrary {
 
     private static byte[] bytesFor(Library library, Path directory) throws IOException {
         String architecture = System.getProperty("os.arch");
-        for (String resource : resources(library, architecture)) {
-            try (InputStream in = JniDBFactory.class.getClassLoader().getResourceAsStream(resource)) {
+        for (String resource : resources(OperatingSystem.CURRENT, architecture)) {
+            try (InputStream in = NativeLibrary.class.getClassLoader().getResourceAsStream(resource)) {
                 if (in != null) {
                     return in.readAllBytes();
                 }
@@ -121,20 +150,24 @@ final class NativeLibrary {
         }
         throw new StoreException("LevelDB's native library is not packaged for " + Library.getPlatform() + " on "
                 + architecture
-                + ": take a binding that has it (the build's profile leveldb-arm does for ARM), or put a "
+                + ": " + USE_SEGMENTS + ", or put a "
                 + library.getLibraryFileName() + " built for it into " + directory
                 + " and name that directory with -D" + PROPERTY);
     }
 
-    /**
-     * The places in the jar where the library may be, best first. The one directly in a platform's folder is built for
-     * Intel processors, and would be useless on others.
-     */
-    static List<String> resources(Library library, String architecture) {
-        String name = library.getLibraryFileName();
-        String own = "META-INF/native/" + Library.getPlatform() + "/" + architecture + "/" + name;
-        boolean intel = !architecture.equals("aarch64") && !architecture.startsWith("arm");
-        return intel ? List.of(own, library.getPlatformSpecifcResourcePath()) : List.of(own);
+    /** The places in the jars where the library may be, best first. Those for x86 have no folder for the processor. */
+    static List<String> resources(OperatingSystem system, String architecture) {
+        boolean x86 = architecture.matches("x86|i[3-6]86");
+        String bits = x86 || architecture.equals("arm") ? "32" : "64";
+        String own = switch (system) {
+            case LINUX -> "linux" + bits + "/" + architecture + "/libleveldbjni.so";
+            case MACOS -> "osx" + bits + "/" + architecture + "/libleveldbjni.jnilib";
+            case WINDOWS -> "windows" + bits + "/" + architecture + "/leveldbjni.dll";
+            case OTHER -> Library.getPlatform() + "/" + architecture + "/libleveldbjni.so";
+        };
+        String general = own.replace((system == OperatingSystem.MACOS ? bits : "") + "/" + architecture, "");
+        Stream<String> places = x86 || architecture.matches("amd64|x86_64") ? Stream.of(own, general) : Stream.of(own);
+        return places.map(place -> "META-INF/native/" + place).toList();
     }
 
     private static void install(byte[] bytes, Path target) throws IOException {
@@ -145,6 +178,11 @@ final class NativeLibrary {
             // A rename does not affect a library that another process has loaded under the same name, and no process
             // ever sees a partly written one.
             Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (AccessDeniedException e) {
+            // On Windows, another process may just have installed and loaded it.
+            if (Files.notExists(target) || Files.mismatch(unfinished, target) >= 0) {
+                throw e;
+            }
         } finally {
             Files.deleteIfExists(unfinished);
         }

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -38,7 +39,10 @@ public final class SegmentDirectory implements SegmentFiles {
     private final TreeMap<Long, FileChannel> readers = new TreeMap<>();
     private final ByteBuffer aligned =
             ByteBuffer.allocateDirect(TRANSFER_BYTES + PAGE_BYTES).alignedSlice(PAGE_BYTES);
+
+    /** Null where directories cannot be synced. */
     private FileChannel names;
+
     private FileChannel writer;
     private long writing;
 
@@ -71,7 +75,7 @@ public final class SegmentDirectory implements SegmentFiles {
         }
         SegmentDirectory opened = new SegmentDirectory(directory);
         try (Stream<Path> files = Files.list(directory)) {
-            opened.names = FileChannel.open(directory);
+            opened.names = OperatingSystem.CURRENT.syncsDirectories() ? FileChannel.open(directory) : null;
             for (Path file : files.toList()) {
                 Matcher name = NAME.matcher(file.getFileName().toString());
                 if (name.matches()) {
@@ -153,7 +157,8 @@ public final class SegmentDirectory implements SegmentFiles {
 
     private static FileChannel uncachedIfPossible(Path file) throws IOException {
         try {
-            if (PAGE_BYTES % Files.getFileStore(file).getBlockSize() == 0) {
+            if (OperatingSystem.CURRENT.supportsDirectIo()
+                    && PAGE_BYTES % Files.getFileStore(file).getBlockSize() == 0) {
                 // By name, because a runtime need not have the module of this option.
                 Object direct = Class.forName("com.sun.nio.file.ExtendedOpenOption")
                         .getField("DIRECT")
@@ -213,7 +218,9 @@ public final class SegmentDirectory implements SegmentFiles {
     @Override
     public void syncNames() {
         try {
-            names.force(true);
+            if (names != null) {
+                names.force(true);
+            }
         } catch (IOException e) {
             throw failed(directory, "synced", e);
         }

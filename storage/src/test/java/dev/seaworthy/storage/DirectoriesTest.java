@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Operations on names are atomic and repeatable. Whether they sync can only be observed from outside the process. */
@@ -19,6 +21,7 @@ class DirectoriesTest {
     Path home;
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void aReplacedFileKeepsItsPermissions() throws IOException {
         Path file = Files.writeString(home.resolve("configuration"), "old");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r-x"));

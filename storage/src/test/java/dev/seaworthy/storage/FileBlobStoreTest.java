@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +48,7 @@ class FileBlobStoreTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes a file that is open")
     void openingClearsAwayTheDraftsOfAKilledProcessAndNothingElse() throws IOException {
         FileBlobStore killed = FileBlobStore.create(directory);
         killed.draft().append(new byte[100], 0, 100);
@@ -55,6 +58,16 @@ class FileBlobStoreTest {
         FileBlobStore opened = FileBlobStore.open(directory);
         assertEquals(List.of("blob", "notes.txt"), files());
         assertEquals(List.of("blob"), opened.names(), "a file whose name is no blob's is left alone and not seen");
+    }
+
+    @Test
+    void closingLeavesNoDraftOpen() throws IOException {
+        FileBlobStore blobs = FileBlobStore.create(directory);
+        blobs.draft().append(new byte[1], 0, 1);
+
+        blobs.close();
+
+        assertEquals(List.of(), files());
     }
 
     @Test

@@ -9,9 +9,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A data directory on a file system of its own has a {@code lost+found}, which only root may enter. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
 class FileOwnerTest {
     @TempDir
     private Path data;

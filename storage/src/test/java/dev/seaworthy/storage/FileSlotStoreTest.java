@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -136,6 +138,7 @@ class FileSlotStoreTest {
     /** Uses a device that accepts no bytes and cannot be synced. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
     void storeNeverRetriesAfterAFailure(boolean write) throws IOException {
         Path device = Path.of("/dev/full");
         assumeTrue(Files.isWritable(device), "there is no " + device + " on this system");

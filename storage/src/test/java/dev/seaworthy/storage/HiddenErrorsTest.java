@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -28,6 +29,7 @@ class HiddenErrorsTest {
     private static final LevelDbOptions SMALL = new LevelDbOptions(64 << 10, 4 << 10, 1 << 20);
     private static final int VALUE_BYTES = 4000;
     private static final int TABLES = 100;
+    private static final String REASON = OS.WINDOWS.isCurrentOs() ? "IO error" : ".sst: Is a directory";
 
     @TempDir
     private Path root;
@@ -40,7 +42,7 @@ class HiddenErrorsTest {
         AtomicInteger written = new AtomicInteger();
         Thread writer = writer(store, written);
         StoreException failure = awaitFailure(store);
-        assertTrue(failure.getMessage().contains(".sst: Is a directory"), failure.getMessage());
+        assertTrue(failure.getMessage().contains(REASON), failure.getMessage());
         assertTrue(failure.getMessage().contains("look at the disk"), failure.getMessage());
         // The last write may wait in LevelDB until the table can be written.
         for (Path obstacle : obstacles) {
@@ -66,7 +68,7 @@ class HiddenErrorsTest {
         Path obstacle = Files.createDirectory(table(killed, Integer.parseInt(first.group(1))));
         String message = assertThrows(StoreException.class, () -> LevelDbStore.open(killed, SMALL))
                 .getMessage();
-        assertTrue(message.contains("Is a directory"), message);
+        assertTrue(message.contains(REASON), message);
         Files.delete(obstacle);
         assertHolds(killed, written);
     }

@@ -174,7 +174,7 @@ class LevelDbStoreTest {
 
     /** A named pipe stands for the older log file: it can be opened, and shows a sync by refusing it. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a named pipe")
     void olderLogFilesAreSyncedOnlyWhenASyncedWriteFollowsAnUnsyncedOne() throws Exception {
         WriteBatch batch = new WriteBatch().put(new byte[] {1}, new byte[] {1});
         Path older = data.resolve("000001.log");

@@ -2,18 +2,24 @@ package dev.seaworthy.storage;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
-import org.fusesource.hawtjni.runtime.Library;
-import org.fusesource.leveldbjni.JniDBFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where LevelDB's native library is unpacked, and that no other copies are left behind. */
 class NativeLibraryTest {
@@ -21,6 +27,7 @@ class NativeLibraryTest {
     private Path root;
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inode numbers")
     void nativeLibraryIsUnpackedOnceAndRepairedIfItDiffers() throws IOException {
         Path directory = root.resolve("native");
         Path library = NativeLibrary.unpack(directory, true);
@@ -43,15 +50,33 @@ class NativeLibraryTest {
         assertArrayEquals(new byte[] {1, 2, 3}, Files.readAllBytes(library));
     }
 
-    @Test
-    void aLibraryForAnotherProcessorIsNotTaken() {
-        Library library = new Library("leveldbjni", JniDBFactory.class);
-        List<String> arm = NativeLibrary.resources(library, "aarch64");
-        assertEquals(1, arm.size());
-        assertTrue(arm.get(0).contains("/aarch64/"), arm.get(0));
-        assertEquals(
-                library.getPlatformSpecifcResourcePath(),
-                NativeLibrary.resources(library, "amd64").get(1));
+    /** The offsets are those of the processor's number in ELF and Mach-O, and of the magic number otherwise. */
+    @ParameterizedTest
+    @CsvSource({
+        "Linux, amd64, 18, 3e00",
+        "Linux, aarch64, 18, b700",
+        "Mac OS X, x86_64, 0, cafebabe",
+        "Mac OS X, aarch64, 4, 0c000001",
+        "Windows 11, amd64, 0, 4d5a"
+    })
+    void everySupportedPlatformHasItsLibrary(String system, String architecture, int offset, String hex)
+            throws IOException {
+        try (InputStream library = packaged(system, architecture).get(0).openStream()) {
+            assertEquals(hex, HexFormat.of().formatHex(library.readAllBytes(), offset, offset + hex.length() / 2));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Linux, ppc64le", "Linux, arm", "Windows 11, aarch64"})
+    void aLibraryForAnotherProcessorIsNotTaken(String system, String architecture) {
+        assertEquals(List.of(), packaged(system, architecture));
+    }
+
+    private static List<URL> packaged(String system, String architecture) {
+        return NativeLibrary.resources(OperatingSystem.named(system), architecture).stream()
+                .map(NativeLibrary.class.getClassLoader()::getResource)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Test

@@ -23,6 +23,8 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is peculiar to segments, on real files. The contracts that all stores share are tested elsewhere. */
@@ -236,6 +238,7 @@ class SegmentStoreTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes files that are open")
     void aDirectoryThatIsGoneIsAFailureAndNotAFullDisk() throws IOException {
         fill(1, 9);
         try (SegmentStore store = open()) {

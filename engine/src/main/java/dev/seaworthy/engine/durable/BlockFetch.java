@@ -104,13 +104,22 @@ final class BlockFetch {
         transfers.call(
                 "receiving a checkpoint",
                 () -> {
-                    byte[] current = read(ports.files().current(), block);
+                    byte[] current = readOwn(block);
                     return new Local(Block.hash(read(ports.files().incoming(), block)), Block.hash(current), current);
                 },
                 local -> {
                     requested.put(block, local);
                     request(block, local);
                 });
+    }
+
+    /** Only saves a transfer. The database may have locked the block, which on Windows keeps others from reading it. */
+    private byte[] readOwn(Block block) {
+        try {
+            return read(ports.files().current(), block);
+        } catch (IOException unreadable) {
+            return new byte[0];
+        }
     }
 
     private byte[] read(Path directory, Block block) throws IOException {

@@ -50,7 +50,9 @@ final class FileImage {
                 files.put(name + "/", new byte[0]);
                 readInto(files, name + "/", path);
             } else {
-                files.put(name, Files.readAllBytes(path));
+                // Databases lock such files, and on Windows a lock keeps others from reading.
+                boolean hasNoData = name.endsWith(SHARED_MEMORY_SUFFIX) || Files.size(path) == 0;
+                files.put(name, hasNoData ? new byte[0] : Files.readAllBytes(path));
             }
         }
     }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * with the real stores: everything acknowledged is there, and nothing that was never written.
  */
 @Tag("e2e")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs LD_PRELOAD")
 class PowerFailureTest {
     private static final boolean TORTURE = Boolean.getBoolean("seaworthy.storage.torture");
     private static final Pattern COMPACTED_AT_ONCE = Pattern.compile(

@@ -26,6 +26,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -57,6 +58,8 @@ class ReplicaStorageTest {
     private FullBlobs blobs;
     private ReplicaStorage storage;
 
+    private final List<SlotStore> openedSlots = new ArrayList<>();
+
     @BeforeEach
     void start() {
         start(LIMITS);
@@ -78,7 +81,9 @@ class ReplicaStorageTest {
     }
 
     private DurableLogStore open() {
-        return DurableLogStore.open(new NonClosingStore(store), FileSlotStore.open(directory));
+        SlotStore slots = FileSlotStore.open(directory);
+        openedSlots.add(slots);
+        return DurableLogStore.open(new NonClosingStore(store), slots);
     }
 
     @AfterEach
@@ -86,6 +91,7 @@ class ReplicaStorageTest {
         store.full(false);
         store.letAll();
         storage.close();
+        openedSlots.forEach(SlotStore::close);
     }
 
     @Test
