@@ -3,12 +3,14 @@ package dev.seaworthy.cli.client;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.storage.Directories;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.function.ToIntFunction;
 
 /** Creates a file whole or not at all, also if several commands try it at once. Stateless. */
@@ -20,8 +22,8 @@ final class AtomicFileCreator {
         requireAbsent(file);
         // A file of its own: closing any descriptor of a file releases the process's locks on it.
         Path lock = file.resolveSibling(file.getFileName() + ".part.lock");
-        try (FileOutputStream open = new FileOutputStream(lock.toFile(), true)) {
-            if (!tryLock(open.getChannel()) || Files.notExists(lock)) {
+        try (FileChannel open = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            if (!tryLock(open) || Files.notExists(lock)) {
                 throw new BadInputException(
                         "another command is writing " + file + ": wait for it, or choose another name");
             }
@@ -31,6 +33,13 @@ final class AtomicFileCreator {
                 boolean unusedPart = partOf(file).toFile().delete();
                 boolean unusedLock = lock.toFile().delete();
             }
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            throw new BadInputException(
+                    "cannot write " + file
+                            + (e instanceof NoSuchFileException
+                                    ? " (No such file or directory)"
+                                    : " (Permission denied)"),
+                    e);
         } catch (IOException e) {
             throw new BadInputException("cannot write " + e.getMessage(), e);
         }

@@ -22,7 +22,7 @@ public record TerminalEscaper(boolean onTerminal) {
 
     /** A text that may have several lines. */
     public String text(String text) {
-        return escape(text, "\n\t");
+        return escape(onTerminal ? text.replace(System.lineSeparator(), "\n") : text, "\n\t");
     }
 
     /** A text that is part of a line. */

@@ -8,7 +8,6 @@ import dev.seaworthy.cli.sim.PortfolioOptions;
 import dev.seaworthy.cli.sim.SeedRange;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,7 +87,7 @@ public final class DoctorCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--jobs must be at least 1, not " + jobs);
         }
         for (Path jdk : jdks) {
-            if (!Files.isExecutable(jdk.resolve("bin/java"))) {
+            if (!JvmConfiguration.hasJava(jdk)) {
                 throw new BadInputException("there is no bin/java in " + jdk);
             }
         }

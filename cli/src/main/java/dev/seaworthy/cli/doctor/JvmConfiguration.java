@@ -80,9 +80,12 @@ public record JvmConfiguration(String name, Path home, List<String> flags) {
 
     private static boolean isUsable(Path home) {
         String major = release(home).split("[^0-9]", 2)[0];
-        return Files.isExecutable(home.resolve("bin/java"))
-                && !major.isEmpty()
-                && Integer.parseInt(major) >= RELEASE_MIN;
+        return hasJava(home) && !major.isEmpty() && Integer.parseInt(major) >= RELEASE_MIN;
+    }
+
+    /** Whether a folder is the home of a JVM. */
+    static boolean hasJava(Path home) {
+        return Files.isExecutable(home.resolve("bin/java")) || Files.isExecutable(home.resolve("bin/java.exe"));
     }
 
     private static boolean isSame(Path one, Path other) {

@@ -237,7 +237,7 @@ public final class LocalCluster implements AutoCloseable {
     /** Stops all in an orderly way; those that do not stop in time are killed. */
     @Override
     public void close() {
-        processes.values().forEach(Process::destroy);
+        processes.values().forEach(LocalCluster::requestStop);
         for (Process process : processes.values()) {
             try {
                 if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
@@ -247,6 +247,19 @@ public final class LocalCluster implements AutoCloseable {
                 process.destroyForcibly();
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** Windows has no signal for that, but a node also stops at the end of its input. */
+    private static void requestStop(Process node) {
+        try {
+            if (node.supportsNormalTermination()) {
+                node.destroy();
+            } else {
+                node.getOutputStream().close();
+            }
+        } catch (IOException e) {
+            node.destroy();
         }
     }
 }
