@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>dev.seaworthy</groupId>
@@ -9,6 +10,25 @@
     <packaging>pom</packaging>
     <name>Seaworthy</name>
     <description>A Raft engine for the JVM, tested by deterministic simulation.</description>
+
+    <!-- The project's owner supplies the publish properties: see CONTRIBUTING.md. -->
+    <url>${publish.url}</url>
+    <licenses>
+        <license>
+            <name>Apache-2.0</name>
+            <url>https://www.apache.org/licenses/LICENSE-2.0</url>
+        </license>
+    </licenses>
+    <developers>
+        <developer>
+            <name>${publish.developer.name}</name>
+            <email>${publish.developer.email}</email>
+        </developer>
+    </developers>
+    <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+        <url>${publish.scm.url}</url>
+        <connection>${publish.scm.connection}</connection>
+    </scm>
 
     <modules>
         <module>build/bom</module>
@@ -41,7 +61,6 @@
         <project.build.outputTimestamp>2026-12-29T00:00:00Z</project.build.outputTimestamp>
         <slf4j.version>2.0.20</slf4j.version>
         <logback.version>1.6.8</logback.version>
-        <leveldbjni.group>org.fusesource.leveldbjni</leveldbjni.group>
         <leveldbjni.version>1.8</leveldbjni.version>
         <jackson.version>2.23.0</jackson.version>
         <netty.version>4.2.21.Final</netty.version>
@@ -119,7 +138,7 @@
                 <version>${logback.version}</version>
             </dependency>
             <dependency>
-                <groupId>${leveldbjni.group}</groupId>
+                <groupId>org.fusesource.leveldbjni</groupId>
                 <artifactId>leveldbjni-all</artifactId>
                 <version>${leveldbjni.version}</version>
                 <!-- All that it needs is in the jar itself. -->
@@ -137,7 +156,6 @@
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
-            <!-- Brought in as grpc-netty has it, so that one process holds one Netty. -->
             <dependency>
                 <groupId>org.jetbrains.lincheck</groupId>
                 <artifactId>lincheck</artifactId>
@@ -307,6 +325,19 @@
             <artifactId>jqwik</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- javac warns if it cannot find the annotations of gRPC's classes. Users do not get them. -->
+        <dependency>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>error_prone_annotations</artifactId>
+            <version>2.50.0</version>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>com.google.code.findbugs</groupId>
+            <artifactId>jsr305</artifactId>
+            <version>3.0.2</version>
+            <scope>provided</scope>
+        </dependency>
     </dependencies>
 
     <build>
@@ -444,7 +475,7 @@
                 <artifactId>spotless-maven-plugin</artifactId>
                 <version>3.11.0</version>
                 <configuration>
-                    <lineEndings>UNIX</lineEndings>
+                    <lineEndings>PRESERVE</lineEndings>
                     <java>
                         <includes>
                             <include>src/main/java/**/*.java</include>
@@ -596,21 +627,6 @@
             </properties>
         </profile>
 
-        <!-- The usual LevelDB binding has no library for ARM; this one, with the same classes, has those of Linux and
-             of Apple silicon. -Pleveldb-arm takes it elsewhere. -->
-        <profile>
-            <id>leveldb-arm</id>
-            <activation>
-                <os>
-                    <arch>aarch64</arch>
-                </os>
-            </activation>
-            <properties>
-                <leveldbjni.group>io.github.tronprotocol</leveldbjni.group>
-                <leveldbjni.version>1.18.2</leveldbjni.version>
-            </properties>
-        </profile>
-
         <!-- What a release has beside its jars: sources, docstrings as pages, and the list of all that is in it. -->
         <profile>
             <id>release</id>
@@ -639,7 +655,7 @@
                             <source>${maven.compiler.release}</source>
                             <detectJavaApiLink>false</detectJavaApiLink>
                             <detectOfflineLinks>false</detectOfflineLinks>
-                            <!-- The jars only have module names, and some dependencies cannot be on a module path. -->
+                            <!-- The sources are compiled without descriptors, and some dependencies cannot be on a module path. -->
                             <legacyMode>true</legacyMode>
                         </configuration>
                         <executions>
@@ -667,6 +683,87 @@
                             <!-- Spark is the cluster's, and not part of a release. -->
                             <excludeArtifactId>seaworthy-spark</excludeArtifactId>
                         </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
+        <!-- A jar needs a descriptor if it uses explicit modules, which an automatic module cannot require. It is added
+             to the jar, so that the compiler and the tests stay on the class path. -->
+        <profile>
+            <id>module-descriptor</id>
+            <activation>
+                <file>
+                    <exists>src/main/module/module-info.java</exists>
+                </file>
+            </activation>
+            <properties>
+                <maven.jar.forceCreation>true</maven.jar.forceCreation>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.moditect</groupId>
+                        <artifactId>moditect-maven-plugin</artifactId>
+                        <version>1.3.0.Final</version>
+                        <executions>
+                            <execution>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>add-module-info</goal>
+                                </goals>
+                                <configuration>
+                                    <overwriteExistingFiles>true</overwriteExistingFiles>
+                                    <module>
+                                        <moduleInfoFile>src/main/module/module-info.java</moduleInfoFile>
+                                    </module>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+
+        <!-- -Ppublish, for build/stage-release: POMs that hold the owner's values, and signatures. -->
+        <profile>
+            <id>publish</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>flatten-maven-plugin</artifactId>
+                        <version>1.8.0</version>
+                        <executions>
+                            <execution>
+                                <phase>process-resources</phase>
+                                <goals>
+                                    <goal>flatten</goal>
+                                </goals>
+                                <configuration>
+                                    <flattenMode>ossrh</flattenMode>
+                                    <updatePomFile>true</updatePomFile>
+                                    <outputDirectory>${project.build.directory}</outputDirectory>
+                                    <pomElements>
+                                        <url>resolve</url>
+                                        <scm>resolve</scm>
+                                        <developers>resolve</developers>
+                                    </pomElements>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-gpg-plugin</artifactId>
+                        <version>3.2.8</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>sign</goal>
+                                </goals>
+                            </execution>
+                        </executions>
                     </plugin>
                 </plugins>
             </build>

@@ -16,6 +16,7 @@
         <test.forks.fast>1C</test.forks.fast>
         <!-- A command line speaks on the console. -->
         <rules.console.skip>true</rules.console.skip>
+        <notices.phase>none</notices.phase>
     </properties>
 
     <dependencies>
@@ -146,6 +147,27 @@
                     </execution>
                 </executions>
             </plugin>
+            <!-- Lists the jars of the archive and the image with their licences, if notices.phase is set. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>license-maven-plugin</artifactId>
+                <version>2.7.1</version>
+                <executions>
+                    <execution>
+                        <phase>${notices.phase}</phase>
+                        <goals>
+                            <goal>add-third-party</goal>
+                        </goals>
+                        <configuration>
+                            <includedScopes>compile,runtime</includedScopes>
+                            <excludedGroups>dev.seaworthy</excludedGroups>
+                            <failOnMissing>true</failOnMissing>
+                            <force>true</force>
+                            <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
     </build>
 
@@ -155,6 +177,7 @@
             <id>release</id>
             <properties>
                 <test.compiler/>
+                <notices.phase>prepare-package</notices.phase>
             </properties>
             <build>
                 <plugins>

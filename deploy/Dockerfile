@@ -8,10 +8,12 @@
 FROM eclipse-temurin:17-jdk-jammy AS build
 WORKDIR /src
 COPY . .
-RUN ./mvnw -q -B -Dquick package -pl cli -am \
+RUN ./mvnw -q -B -Dquick -Dnotices.phase=prepare-package package -pl cli -am \
     && mkdir -p /opt/seaworthy/lib \
     && cp cli/target/lib/*.jar /opt/seaworthy/lib/ \
     && find cli/target -maxdepth 1 -name 'seaworthy-cli-*.jar' -exec cp {} /opt/seaworthy/lib/ \; \
+    && cp -r build/licenses /opt/seaworthy/ \
+    && cp cli/target/licenses/THIRD-PARTY.txt storage/src/main/resources/META-INF/LICENSE-native.txt /opt/seaworthy/licenses/ \
     && cp seaworthy LICENSE /opt/seaworthy/
 
 FROM eclipse-temurin:17-jre-jammy

@@ -17,6 +17,19 @@
         </license>
     </licenses>
 
+    <!-- The project's owner supplies the publish properties: see CONTRIBUTING.md. -->
+    <url>${publish.url}</url>
+    <developers>
+        <developer>
+            <name>${publish.developer.name}</name>
+            <email>${publish.developer.email}</email>
+        </developer>
+    </developers>
+    <scm>
+        <url>${publish.scm.url}</url>
+        <connection>${publish.scm.connection}</connection>
+    </scm>
+
     <build>
         <pluginManagement>
             <plugins>
@@ -97,4 +110,82 @@
             </dependency>
         </dependencies>
     </dependencyManagement>
+
+    <profiles>
+        <!-- -Ppublish, for build/stage-release: POMs that hold the owner's values, and signatures. -->
+        <profile>
+            <id>publish</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <version>3.6.3</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireProperty>
+                                            <property>publish.url</property>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>publish.developer.name</property>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>publish.developer.email</property>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>publish.scm.url</property>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>publish.scm.connection</property>
+                                        </requireProperty>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>flatten-maven-plugin</artifactId>
+                        <version>1.8.0</version>
+                        <executions>
+                            <execution>
+                                <phase>process-resources</phase>
+                                <goals>
+                                    <goal>flatten</goal>
+                                </goals>
+                                <configuration>
+                                    <flattenMode>ossrh</flattenMode>
+                                    <updatePomFile>true</updatePomFile>
+                                    <outputDirectory>${project.build.directory}</outputDirectory>
+                                    <pomElements>
+                                        <url>resolve</url>
+                                        <scm>resolve</scm>
+                                        <developers>resolve</developers>
+                                        <dependencyManagement>resolve</dependencyManagement>
+                                    </pomElements>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-gpg-plugin</artifactId>
+                        <version>3.2.8</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>sign</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

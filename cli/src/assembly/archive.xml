@@ -38,6 +38,17 @@
             <source>../testing/spark/target/seaworthy-spark.jar</source>
             <outputDirectory>spark</outputDirectory>
         </file>
+        <file>
+            <source>../seaworthy.cmd</source>
+        </file>
+        <file>
+            <source>target/licenses/THIRD-PARTY.txt</source>
+            <outputDirectory>licenses</outputDirectory>
+        </file>
+        <file>
+            <source>../storage/src/main/resources/META-INF/LICENSE-native.txt</source>
+            <outputDirectory>licenses</outputDirectory>
+        </file>
         <!-- For those who build upon the libraries: with the jars below, a Maven repository. -->
         <file>
             <source>../pom.xml</source>
@@ -138,6 +149,10 @@
                 <include>*/jvm.options</include>
                 <include>*/src/**</include>
             </includes>
+        </fileSet>
+        <fileSet>
+            <directory>../build/licenses</directory>
+            <outputDirectory>licenses</outputDirectory>
         </fileSet>
     </fileSets>
     <dependencySets>

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -77,6 +78,22 @@ class SourceRulesTest {
             }
         }
         assertEquals(List.of(), List.copyOf(bare), "packages without package-info.java");
+    }
+
+    /** The compiler does not see the descriptors. */
+    @Test
+    void moduleDescriptorsExportEveryPackage() throws IOException {
+        for (Path descriptor : sources("src/main/module")) {
+            Path java = descriptor.getParent().resolveSibling("java");
+            String text = Files.readString(descriptor);
+            for (Path source : Project.filesBelow(java)) {
+                String line = "exports "
+                        + java.relativize(source.getParent()).toString().replace(File.separatorChar, '.') + ";";
+                assertTrue(
+                        source.endsWith("package-info.java") || text.contains(line),
+                        shown(descriptor) + " lacks " + line);
+            }
+        }
     }
 
     @Test

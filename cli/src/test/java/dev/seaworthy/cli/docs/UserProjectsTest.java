@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -20,6 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * it is.
  */
 @Tag("e2e")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class UserProjectsTest {
     private static final Path ROOT = Path.of(System.getProperty("seaworthy.home"));
     private static final String RAFT_NODE = "docs/embedders/raft-node.md";
@@ -80,6 +84,7 @@ class UserProjectsTest {
         copySample("box-office", "sample");
         copySample("job-queue", "durable");
         copySample("sharded-counters", "sharded");
+        copySample("spring-boot", "spring");
         write("jqwik", ours, jqwik);
         write("jqwik-junit-5", ours, olderJqwik);
 
@@ -99,6 +104,8 @@ class UserProjectsTest {
                         "JobQueueClusterTest 1 of 1, JobQueueTest 2 of 2",
                         "as-shown",
                         scores,
+                        "spring",
+                        "CounterApplicationTest 1 of 1",
                         "sample",
                         "BoxOfficeTest 1 of 1",
                         "sharded",
@@ -109,14 +116,20 @@ class UserProjectsTest {
                         both)),
                 ran,
                 said);
-        theSampleServesItsClient();
+        SamplePackaging sample = new SamplePackaging(home.resolve("sample"));
+        sample.assertSmallAndConsistent();
+        theSampleServesItsClient(sample.onClassPath());
+        theSampleServesItsClient(sample.asFatJar());
+        theSampleServesItsClient(sample.asModule());
     }
 
     private void copySample(String name, String project) throws IOException {
         Path example = ROOT.resolve("examples").resolve(name);
         Path copy = Files.createDirectory(home.resolve(project));
         Path pom = Files.copy(example.resolve("pom.xml"), copy.resolve("pom.xml"));
-        assertTrue(Files.readString(pom).contains(OLDEST_JUNIT), "the sample stands for the oldest JUnit");
+        assertTrue(
+                project.equals("spring") || Files.readString(pom).contains(OLDEST_JUNIT),
+                "the sample stands for the oldest JUnit");
         try (Stream<Path> files = Files.walk(example.resolve("src"))) {
             for (Path file : files.toList()) {
                 Files.copy(file, copy.resolve(example.relativize(file)));
@@ -126,23 +139,25 @@ class UserProjectsTest {
     }
 
     /** Maven may choose other versions of gRPC and Netty for a user than for these sources. */
-    private void theSampleServesItsClient() throws Exception {
+    private void theSampleServesItsClient(SamplePackaging.Launch launch) throws Exception {
+        String data = Files.createTempDirectory(home, "data").toString();
         List<String> addresses = Nodes.freeAddresses(2);
 
         String peers = "1=" + addresses.get(1);
-        Process server = startSample("BoxOfficeServer", "1", "data", peers, addresses.get(0));
+        Process server = startSample(launch, "BoxOfficeServer", "1", data, peers, addresses.get(0));
         try {
-            Process client = startSample("BoxOfficeClient", addresses.get(0), "hamlet", "2");
+            Process client = startSample(launch, "BoxOfficeClient", addresses.get(0), "hamlet", "2");
             String answer = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertEquals("198 left", answer.strip(), Files.readString(home.resolve("sample.log")));
+            assertFalse(Files.readString(home.resolve("sample.log")).contains("epoll is unavailable"));
         } finally {
             server.destroyForcibly().waitFor();
         }
     }
 
-    private Process startSample(String main, String... arguments) throws IOException {
+    private Process startSample(SamplePackaging.Launch launch, String main, String... arguments) throws IOException {
         List<String> words = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", SHORT_LIVED));
-        words.addAll(List.of("-cp", "sample/target/classes:sample/target/*", "com.example." + main));
+        words.addAll(launch.options("com.example." + main));
         words.addAll(List.of(arguments));
         return new ProcessBuilder(words)
                 .directory(home.toFile())

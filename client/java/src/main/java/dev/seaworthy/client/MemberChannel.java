@@ -64,6 +64,7 @@ public final class MemberChannel {
             String address, ChannelCredentials security, Optional<LoginInterceptor> login) {
         int colon = address.lastIndexOf(':');
         int port = Integer.parseInt(address.substring(colon + 1));
+        GrpcProviders.registerMissing();
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.substring(0, colon), port, security)
                 .directExecutor()
                 .maxInboundMessageSize(RESPONSE_BYTES_MAX)

@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.GrpcProviders;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
@@ -275,6 +276,7 @@ public final class KvServer implements AutoCloseable {
                 .intercept(calls);
         services.forEach(builder::addService);
         ends.push(builder.build().start()::shutdownNow);
+        GrpcProviders.registerMissing();
         inProcessChannel = InProcessChannelBuilder.forName(name)
                 .directExecutor()
                 .disableRetry()

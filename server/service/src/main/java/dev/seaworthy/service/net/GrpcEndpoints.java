@@ -1,5 +1,6 @@
 package dev.seaworthy.service.net;
 
+import dev.seaworthy.client.GrpcProviders;
 import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
@@ -81,6 +82,7 @@ public final class GrpcEndpoints {
 
     /** @param tls null for plaintext */
     private static NettyChannelBuilder channelTo(HostPort address, SslContext tls) {
+        GrpcProviders.registerMissing();
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.host(), address.port())
                 .maxInboundMessageSize(RESPONSE_BYTES_MAX)
                 // Otherwise a connection that has gone silent would be noticed after a quarter of an hour or more.
