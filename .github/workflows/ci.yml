@@ -22,7 +22,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     container:
       image: debian:12
       # Tests mount small file systems to fill them, and wait for killed processes to be reaped.
@@ -42,6 +42,11 @@ jobs:
           java-version: |
             25
             17
+      - name: Install micromamba, for the JDK that runs under Wine
+        if: inputs.all || github.ref_type == 'tag'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: Check
         run: SEAWORTHY_JDK25="$JAVA_HOME_25_X64" .ci/run ${{ (inputs.all || github.ref_type == 'tag') && '--all' || '' }}
       - name: Keep the test reports
@@ -50,3 +55,27 @@ jobs:
         with:
           name: test-reports
           path: '**/target/surefire-reports'
+
+  platform:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04-arm, macos-15, macos-15-intel, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    env:
+      SUFFIX: ${{ startsWith(matrix.os, 'windows') && '.cmd' || '' }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - name: Install the runtime of LevelDB's library
+        if: runner.os == 'Windows'
+        run: choco install vcredist2010 --yes --no-progress
+      - run: ./seaworthy${{ env.SUFFIX }} cluster --demo
+      - run: ./seaworthy${{ env.SUFFIX }} sim --seeds 1..20
+      - run: ./mvnw${{ env.SUFFIX }} -B -ntp verify

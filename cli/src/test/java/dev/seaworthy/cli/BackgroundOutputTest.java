@@ -15,6 +15,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what happens to output that is not read. */
@@ -67,6 +69,7 @@ class BackgroundOutputTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void nodeServesWhileItsOutputIsNotRead(@TempDir Path home) throws Exception {
         String client = Nodes.freeAddresses(1).get(0);
         Shell.run("init", "--dir", home.toString(), "--peers", "1=127.0.0.1:0", "--clients", "1=" + client)

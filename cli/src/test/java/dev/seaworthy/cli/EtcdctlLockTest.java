@@ -19,11 +19,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Locks and elections of etcd's own command line while the leader is killed; without etcdctl on the PATH, skipped. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("e2e")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class EtcdctlLockTest {
     private static final int HOLDERS = 3;
     private static final int TURNS = 2;

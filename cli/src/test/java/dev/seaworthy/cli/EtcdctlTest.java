@@ -21,11 +21,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** etcd's own command line against three nodes; where there is none on the PATH, skipped. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("e2e")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class EtcdctlTest {
     @TempDir
     Path home;

@@ -24,10 +24,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The installer, with archives of the form that a release has: the launcher and the jars of this build. */
 @Tag("e2e")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "installs a systemd service")
 class InstallTest {
     private static final Path HOME = Path.of(System.getProperty("seaworthy.home"));
 

@@ -21,8 +21,9 @@ class LogTextTest {
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         ConsoleAppender<ILoggingEvent> appender = (ConsoleAppender<ILoggingEvent>) root.getAppender("stderr");
         return new String(
-                appender.getEncoder().encode(new LoggingEvent("", root, Level.WARN, message, failure, null)),
-                StandardCharsets.UTF_8);
+                        appender.getEncoder().encode(new LoggingEvent("", root, Level.WARN, message, failure, null)),
+                        StandardCharsets.UTF_8)
+                .replace(System.lineSeparator(), "\n");
     }
 
     @Test

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("e2e")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Debian's packages")
 class PatroniTest {
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
     /** PostgreSQL refuses to run as root. */

@@ -1,6 +1,7 @@
 package dev.seaworthy.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.FileInputStream;
@@ -12,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.junit.jupiter.api.condition.OS;
 
 /** Runs the {@code main} method of a test's class in a JVM of its own, which may open few files. */
 public final class OtherJvm {
@@ -19,6 +21,7 @@ public final class OtherJvm {
 
     /** Fails the test, with everything that was printed, if the method throws. */
     public static void run(int filesMax, Class<?> main, String... options) throws Exception {
+        assumeTrue(OS.LINUX.isCurrentOs(), "needs Linux, to limit file descriptors");
         List<String> command = new ArrayList<>(List.of(
                 "sh",
                 "-c",

@@ -22,11 +22,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of the manifests, as a shell expands them in each pod. */
 @Timeout(120)
 @Tag("e2e")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "runs the commands of a Linux container")
 class KubernetesJobTest {
     private static final Path MANIFESTS =
             Path.of(System.getProperty("seaworthy.home"), "deploy", "kubernetes", "campaign.yaml");

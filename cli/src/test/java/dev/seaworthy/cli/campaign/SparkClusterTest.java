@@ -27,11 +27,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A campaign on a real master with two workers, each a process. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("e2e")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "campaigns need Linux")
 class SparkClusterTest {
     private static final Path ROOT = Path.of(System.getProperty("seaworthy.home"));
     private static final Path SPARK_HOME = ROOT.resolve("testing/spark/target/home");

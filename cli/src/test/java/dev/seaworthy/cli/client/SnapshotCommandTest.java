@@ -41,6 +41,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code seaworthy snapshot} must not pass off as a backup, destroy or expose. */
@@ -97,12 +99,14 @@ class SnapshotCommandTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links")
     void fileThatCannotBeOpenedIsNotReportedAsInvalid() throws IOException {
         Path loop = Files.createSymbolicLink(home.resolve("loop"), home.resolve("loop"));
         Shell.run("snapshot", "verify", loop.toString()).expect(2);
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void convertedFileIsAccessibleOnlyToItsOwner() throws IOException {
         Path file = home.resolve("for-etcd");
         Shell.run("snapshot", "convert", BACKUP.toString(), file.toString()).expect(0);

@@ -12,10 +12,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shell whose child does the work, as in {@code sh -c 'job; cleanup'}. */
 @Timeout(20)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class SupervisedProcessTest {
     private static final KvSession.Held HELD = new KvSession.Held(ByteString.EMPTY, ByteString.EMPTY, 1);
 

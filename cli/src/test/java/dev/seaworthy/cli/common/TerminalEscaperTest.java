@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class TerminalEscaperTest {
     private static final String HOSTILE = "red\u001b[31m\u009b2J\r\n\t\u202eé😀";
@@ -25,6 +27,7 @@ class TerminalEscaperTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a control character in a path")
     void errorMessagesNeverContainTerminalEscapes() {
         String file = Shell.run("check", "no\u001b[2Jfile").expect(2).err();
         assertTrue(file.contains("there is no file no\\u001b[2Jfile"), file);

@@ -19,6 +19,8 @@ import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Opening the simulated disk holds the directory against it: these tests fail by what that finds. */
@@ -109,6 +111,7 @@ class LevelDbBackingStoreTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes files that are open")
     void directoryThatLostMoreThanTheDiskIsDetected() {
         BackingStore careless = new BackingStore() {
             private final BackingStore real = new LevelDbBackingStore(folder.resolve("careless"), tally);

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
@@ -66,6 +68,7 @@ class DocsTest {
 
     @Tag("e2e")
     @TestFactory
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "runs the commands of the manual for Linux")
     Stream<DynamicContainer> everyCodeBlockBehavesAsDocumented() throws IOException {
         List<DynamicContainer> pages = new ArrayList<>();
         int blocks = 0;

@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.docs;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ final class Pages {
         List<String> pages = new ArrayList<>();
         for (Path folder : List.of(root, root.resolve("docs"))) {
             try (Stream<Path> files = Files.walk(folder, folder.equals(root) ? 1 : Integer.MAX_VALUE)) {
-                files.map(file -> root.relativize(file).toString())
+                files.map(file -> root.relativize(file).toString().replace(File.separatorChar, '/'))
                         .filter(name -> name.endsWith(".md") && !name.equals("CHANGELOG.md"))
                         .sorted()
                         .forEach(pages::add);

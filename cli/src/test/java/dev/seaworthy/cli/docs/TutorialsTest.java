@@ -9,12 +9,15 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each tutorial works from an empty folder, exactly as it is written. */
 @Tag("e2e")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "follows the tutorials in a Linux shell")
 class TutorialsTest {
     private static final Path ROOT = Path.of(System.getProperty("seaworthy.home"));
 

@@ -16,8 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** What is there to run a node as a service goes with the node. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "checks files for Linux")
 class DeployTest {
     private static final Path DEPLOY = Path.of(System.getProperty("seaworthy.home"), "deploy");
     private static final Path UNIT = DEPLOY.resolve("seaworthy.service");

@@ -30,6 +30,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.function.Executable;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
  * have all its keys or refuse to start, and repeating the command must complete it.
  */
 @Tag("e2e")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs LD_PRELOAD")
 class KilledCommandsTest {
     private static final String PEERS = "1=127.0.0.1:1,2=127.0.0.1:2";
     private static final String CLIENTS = "1=127.0.0.1:4,2=127.0.0.1:5";

@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests that Ctrl-Z, or a machine that is paused, does not make a seed fail. */
 @Tag("e2e")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "torture needs Linux")
 class SuspendedRunTest {
     /** A process whose only run is suspended for longer than it may take, and then needs another moment. */
     static final class Suspended {

@@ -30,11 +30,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short torture of three processes, and what the command refuses. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("e2e")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "torture needs Linux")
 class TortureCommandTest {
     private static final Pattern READ =
             Pattern.compile("(\\{:process \\d+, :type :ok, :f :get, :key \"[^\"]*\", :value \")[^\"]*(\"\\})");

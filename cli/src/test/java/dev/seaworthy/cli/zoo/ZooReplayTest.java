@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -116,6 +118,7 @@ class ZooReplayTest {
 
     @ParameterizedTest
     @ValueSource(strings = {BUG, "leader-never-quiet"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links")
     void malformedRecordingIsBadInput(String bug) throws IOException {
         Path file = Files.writeString(copy(bug), "{}");
 

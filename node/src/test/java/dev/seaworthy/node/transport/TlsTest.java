@@ -43,6 +43,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -279,6 +282,7 @@ class TlsTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a second loopback address")
     void callerVerifiesTheCertificateAgainstTheHostName() throws Exception {
         // The certificate is not valid for this address.
         NettyTransport two = transport(TWO, new HostPort("127.0.0.2", 0), TransportSecurity.tls(any));
@@ -411,6 +415,7 @@ class TlsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void worldReadableKeyCausesAWarning() throws Exception {
         TlsFiles here = TlsFiles.of(home.resolve("node.pem"), home.resolve("node.key"), home.resolve("ca.pem"));
         put(any, here);

@@ -10,10 +10,13 @@ import java.util.Map;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class AddressFileTest {
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "syncs a directory")
     void contentIsSyncedAndThenItsName(@TempDir Path data) throws IOException {
         Map<Long, HostPort> addresses = Map.of(2L, HostPort.parse("127.0.0.1:2380"));
         Path events = data.resolve("events.jfr");

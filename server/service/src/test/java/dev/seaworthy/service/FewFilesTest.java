@@ -25,11 +25,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a member in a process that may open few files, with more clients than that. */
 @Timeout(120)
 @Tag("e2e")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "limits file descriptors with ulimit")
 class FewFilesTest {
     private static final int FILES_MAX = 300;
     /** The client's part of the handshake of HTTP/2: a fixed text, and empty settings. */

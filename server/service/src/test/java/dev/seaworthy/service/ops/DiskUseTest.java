@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the size of directories. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links")
 class DiskUseTest {
     @TempDir
     Path home;
