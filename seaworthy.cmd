@@ -34,23 +34,12 @@ if not errorlevel 1 goto run
 
 :build
 >&2 echo building seaworthy ...
-set sw_app=app.%RANDOM%%RANDOM%
-set "sw_jars=%sw_state%\%sw_app%"
 if not exist "%sw_state%" mkdir "%sw_state%"
->"%sw_state%\stamp.new" echo %sw_app%
-if exist "%sw_home%\cli\target\lib" rmdir /s /q "%sw_home%\cli\target\lib"
-if exist "%sw_home%\cli\target\seaworthy-cli-*.jar" del /q "%sw_home%\cli\target\seaworthy-cli-*.jar"
-pushd "%sw_home%"
-call "%sw_home%\mvnw.cmd" -q -B -ntp -Dquick -pl cli -am package >"%sw_state%\build.log" 2>&1 <nul
-set sw_status=%errorlevel%
-popd
-if not %sw_status%==0 goto build_failed
-rem Renaming fails for the folders that running commands use.
-for /d %%d in ("%sw_state%\app.*") do ren "%%~d" unused 2>nul && rmdir /s /q "%sw_state%\unused"
-mkdir "%sw_jars%"
-copy /y "%sw_home%\cli\target\lib\*.jar" "%sw_jars%" >nul
-copy /y "%sw_home%\cli\target\seaworthy-cli-*.jar" "%sw_jars%" >nul
-move /y "%sw_state%\stamp.new" "%sw_state%\stamp" >nul
+rem Only one process can have the log open, so it is also the lock.
+set sw_build=locked
+call :package >"%sw_state%\build.log"
+if %sw_build%==locked goto build_locked
+if %sw_build%==failed goto build_failed
 
 :run
 rem The shell script explains these options. The JVM chooses the garbage collector.
@@ -62,14 +51,21 @@ if %sw_version% geq 24 set sw_jvm=%sw_jvm% --enable-native-access=ALL-UNNAMED --
 set "sw_path=%sw_jars%\*"
 if defined SEAWORTHY_CLASSPATH set "sw_path=%sw_path%;%SEAWORTHY_CLASSPATH%"
 
+rem Lets the command detect characters that Java has replaced.
+set sw_arguments=%*
+
 rem The command prints UTF-8. Without the redirection, chcp would consume its standard input.
 set sw_page=
 for /f "tokens=2 delims=:." %%p in ('chcp ^<nul') do set sw_page=%%p
 if defined sw_page chcp 65001 >nul <nul
-"%sw_java%" %sw_jvm% %sw_sources% %SEAWORTHY_JAVA_OPTS% -cp "%sw_path%" dev.seaworthy.cli.Main %*
+rem The rest of the line also runs after Ctrl+C.
+"%sw_java%" %sw_jvm% %sw_sources% %SEAWORTHY_JAVA_OPTS% -cp "%sw_path%" dev.seaworthy.cli.Main %* & call :restore
+exit /b %sw_status%
+
+:restore
 set sw_status=%errorlevel%
 if defined sw_page chcp %sw_page% >nul <nul
-exit /b %sw_status%
+exit /b
 
 :no_java
 >&2 echo seaworthy: JDK 17 or newer required, but "%sw_java%" is missing or older: put java on the PATH or set JAVA_HOME
@@ -79,3 +75,34 @@ exit /b 70
 >&2 type "%sw_state%\build.log"
 >&2 echo seaworthy: the build failed
 exit /b 70
+
+:build_locked
+>&2 echo seaworthy: cannot write to "%sw_state%": if another command is building, wait for it
+exit /b 70
+
+:package
+set sw_build=failed
+set sw_app=app.%RANDOM%%RANDOM%
+set "sw_jars=%sw_state%\%sw_app%"
+>"%sw_state%\stamp.new" echo %sw_app%
+if exist "%sw_home%\cli\target\lib" rmdir /s /q "%sw_home%\cli\target\lib"
+if exist "%sw_home%\cli\target\seaworthy-cli-*.jar" del /q "%sw_home%\cli\target\seaworthy-cli-*.jar"
+pushd "%sw_home%"
+call "%sw_home%\mvnw.cmd" -q -B -ntp -Dquick -pl cli -am package 2>&1 <nul
+set sw_status=%errorlevel%
+popd
+if not %sw_status%==0 exit /b
+rem Renaming fails for the folders that running commands use.
+pushd "%sw_state%"
+for /d %%d in (app.*) do ren %%d unused.%%d 2>nul
+for /d %%d in (unused.*) do rmdir /s /q %%d
+popd
+mkdir "%sw_jars%"
+copy /y "%sw_home%\cli\target\lib\*.jar" "%sw_jars%"
+if errorlevel 1 exit /b
+copy /y "%sw_home%\cli\target\seaworthy-cli-*.jar" "%sw_jars%"
+if errorlevel 1 exit /b
+move /y "%sw_state%\stamp.new" "%sw_state%\stamp"
+if errorlevel 1 exit /b
+set sw_build=done
+exit /b

@@ -77,6 +77,10 @@ public final class Main implements Runnable {
         }
         int code = ExitCode.INTERNAL_ERROR;
         try {
+            if (WindowsArguments.areAltered()) {
+                err.println("seaworthy: " + WindowsArguments.REMEDY);
+                return ExitCode.BAD_INPUT;
+            }
             code = commandLine(context, arguments).setOut(out).setErr(err).execute(arguments);
         } catch (Error failure) {
             // Not an Exception, so picocli lets it pass, and the JVM would end with the exit code of a violation.

@@ -95,6 +95,9 @@ class EmulatedPlatformsTest {
                 .contains("No violation"));
         assertTrue(run(1, cmd.command(shell, "seaworthy.cmd", "check", "stale read.edn"))
                 .contains("linearizable"));
+        // Through a shell, because this JVM may have no UTF-8 for arguments.
+        String put = "LC_ALL=C.UTF-8 \"$0\" seaworthy.cmd put $(printf '\\346\\227\\245') value";
+        assertTrue(run(2, cmd.command("sh", "-c", put, shell)).contains("cannot pass"));
         assertTrue(
                 run(0, cmd.command(shell, "seaworthy.cmd", "cluster", "--demo")).contains("the same history"));
     }
