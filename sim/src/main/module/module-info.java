@@ -38,4 +38,7 @@ open module dev.seaworthy.sim {
     exports dev.seaworthy.sim.shrink;
     exports dev.seaworthy.sim.story;
     exports dev.seaworthy.sim.testing;
+
+    provides dev.seaworthy.sim.campaign.ScenarioRunner with dev.seaworthy.sim.campaign.SimulatedScenarioRunner;
+    provides dev.seaworthy.sim.schedule.Explorer with dev.seaworthy.sim.explore.CoreExplorer;
 }

@@ -37,7 +37,10 @@ final class FileImage {
                 return new FileImage(files);
             } catch (IOException e) {
                 if (attempt == READ_ATTEMPTS_MAX) {
-                    throw new UncheckedIOException(e);
+                    throw new UncheckedIOException(
+                            "cannot copy the files of the open database in " + directory
+                                    + ": on Windows, turn off its file locks in simulations",
+                            e);
                 }
             }
         }
