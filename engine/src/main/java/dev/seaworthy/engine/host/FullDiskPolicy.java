@@ -65,6 +65,12 @@ final class FullDiskPolicy implements ReplicaExtension {
         return restricted && classifiers.stream().noneMatch(it -> it.freesSpace(command));
     }
 
+    /** Whether the follower on this node would ignore a leadership transfer, during which all proposals are refused. */
+    boolean isFull(long nodeId) {
+        return host.core().role() == RoleName.LEADER
+                && fullFollowers.keySet().stream().anyMatch(follower -> follower.nodeId() == nodeId);
+    }
+
     @Override
     public void onMessage(Member from, ExtensionMessage type, DataInputStream body) throws IOException {
         long expiryNanos = host.now() + host.core().quorumTimeoutNanos();

@@ -92,6 +92,17 @@ class FullDiskPolicyTest {
     }
 
     @Test
+    void transferToAFullFollowerDoesNotHoldUpWrites() {
+        start(CURRENT);
+        setDisks("2", DiskCondition.FULL);
+        run(100);
+
+        leader().transferLeadership(2, outcome -> {});
+
+        assertEquals("committed", propose("a"));
+    }
+
+    @Test
     void diskWithoutHeadroomTakesNothing() {
         start(CURRENT);
         nodes.values().forEach(node -> node.disk().headroom = false);

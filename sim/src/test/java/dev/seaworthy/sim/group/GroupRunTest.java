@@ -123,13 +123,13 @@ class GroupRunTest {
     }
 
     /**
-     * Two lists of hosts with an uncommitted change; a spare host that the operator never gave up; chunks that failed
-     * reads held back; a read error that was reported as the shortage before it; a checkpoint that the rate limit
-     * cannot move within the usual deadline; a read that waited for a slow group at every step.
+     * Two lists of hosts with an uncommitted change; a spare host that the operator never gave up; a transfer to a full
+     * host; chunks that failed reads held back; a read error that was reported as the shortage before it; a checkpoint
+     * that the rate limit cannot move within the usual deadline; a read that waited for a slow group at every step.
      */
     @Test
     void seedsThatOnceFailedAreClean() {
-        for (long seed : new long[] {3, 39, 11_289, 201_270, 222_413, 224_610, 249_946}) {
+        for (long seed : new long[] {3, 39, 874, 11_289, 201_270, 222_413, 224_610, 249_946}) {
             assertEquals(Optional.empty(), simulator.run(seed).violation(), "seed " + seed);
         }
     }
