@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.platform.LevelDbBinaries;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,9 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.fusesource.hawtjni.runtime.Library;
 import org.fusesource.leveldbjni.JniDBFactory;
 
@@ -141,7 +140,7 @@ final class NativeLibrary {
 
     private static byte[] bytesFor(Library library, Path directory) throws IOException {
         String architecture = System.getProperty("os.arch");
-        for (String resource : resources(OperatingSystem.CURRENT, architecture)) {
+        for (String resource : LevelDbBinaries.resources(OperatingSystem.CURRENT, architecture)) {
             try (InputStream in = NativeLibrary.class.getClassLoader().getResourceAsStream(resource)) {
                 if (in != null) {
                     return in.readAllBytes();
@@ -153,21 +152,6 @@ final class NativeLibrary {
                 + ": " + USE_SEGMENTS + ", or put a "
                 + library.getLibraryFileName() + " built for it into " + directory
                 + " and name that directory with -D" + PROPERTY);
-    }
-
-    /** The places in the jars where the library may be, best first. Those for x86 have no folder for the processor. */
-    static List<String> resources(OperatingSystem system, String architecture) {
-        boolean x86 = architecture.matches("x86|i[3-6]86");
-        String bits = x86 || architecture.equals("arm") ? "32" : "64";
-        String own = switch (system) {
-            case LINUX -> "linux" + bits + "/" + architecture + "/libleveldbjni.so";
-            case MACOS -> "osx" + bits + "/" + architecture + "/libleveldbjni.jnilib";
-            case WINDOWS -> "windows" + bits + "/" + architecture + "/leveldbjni.dll";
-            case OTHER -> Library.getPlatform() + "/" + architecture + "/libleveldbjni.so";
-        };
-        String general = own.replace((system == OperatingSystem.MACOS ? bits : "") + "/" + architecture, "");
-        Stream<String> places = x86 || architecture.matches("amd64|x86_64") ? Stream.of(own, general) : Stream.of(own);
-        return places.map(place -> "META-INF/native/" + place).toList();
     }
 
     private static void install(byte[] bytes, Path target) throws IOException {

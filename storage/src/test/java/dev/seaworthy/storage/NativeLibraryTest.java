@@ -3,6 +3,7 @@ package dev.seaworthy.storage;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seaworthy.storage.platform.LevelDbBinaries;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,7 +74,7 @@ class NativeLibraryTest {
     }
 
     private static List<URL> packaged(String system, String architecture) {
-        return NativeLibrary.resources(OperatingSystem.named(system), architecture).stream()
+        return LevelDbBinaries.resources(OperatingSystem.named(system), architecture).stream()
                 .map(NativeLibrary.class.getClassLoader()::getResource)
                 .filter(Objects::nonNull)
                 .toList();
