@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.core;
 
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Encodes a core's state in canonical form, which forks, digests and comparisons rely on, and decodes it. */
 final class CoreCodec {
@@ -8,6 +9,9 @@ final class CoreCodec {
 
     /** A flag beside the number of the disk's condition. */
     private static final long USES_HEADROOM = 1 << 5;
+
+    /** So is the number of full followers. */
+    private static final int FULL_FOLLOWERS_SHIFT = 6;
 
     private CoreCodec() {}
 
@@ -26,7 +30,10 @@ final class CoreCodec {
         state.backoff.encode(out);
         out.writeLong(state.commitIndex).writeLong(state.electionDeadlineNanos).writeLong(state.promisedUntilNanos);
         out.writeLong(state.nowNanos).writeLong(state.randomState).writeBoolean(state.halted);
-        out.writeLong(state.disk.number() | (state.usesHeadroom ? USES_HEADROOM : 0));
+        out.writeLong(state.disk.number()
+                | (state.usesHeadroom ? USES_HEADROOM : 0)
+                | (long) state.fullFollowers.size() << FULL_FOLLOWERS_SHIFT);
+        state.fullFollowers.forEach(out::writeMember);
         encodeSnapshots(state, out);
         out.writeLong(state.capabilities.size());
         for (Map.Entry<Member, Integer> known : state.capabilities.entrySet()) {
@@ -59,8 +66,11 @@ final class CoreCodec {
         state.randomState = in.readLong();
         state.halted = in.readBoolean();
         long disk = in.readLong();
-        state.disk = DiskCondition.of(disk & ~USES_HEADROOM);
+        state.disk = DiskCondition.of(disk & (USES_HEADROOM - 1));
         state.usesHeadroom = (disk & USES_HEADROOM) != 0;
+        state.fullFollowers = Stream.generate(in::readMember)
+                .limit(disk >> FULL_FOLLOWERS_SHIFT)
+                .toList();
         decodeSnapshots(state, in);
         int known = in.count();
         for (int i = 0; i < known; i++) {

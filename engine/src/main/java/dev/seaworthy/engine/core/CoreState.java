@@ -60,6 +60,10 @@ final class CoreState {
     DiskCondition disk = DiskCondition.OK;
 
     boolean usesHeadroom;
+
+    /** The followers that have reported a full disk to this leader. */
+    List<Member> fullFollowers = List.of();
+
     /** The {@link Capabilities} of the replicas that this process has heard from. */
     final TreeMap<Member, Integer> capabilities = new TreeMap<>();
 

@@ -93,12 +93,11 @@ final class Membership {
      * after appending it, the change could neither be committed nor be undone, because no leader could be elected.
      */
     private boolean couldElect(Leader leader, Configuration configuration, long rollCall) {
-        return Quorum.reached(configuration, member -> {
-                    Progress peer = leader.progressOf(member);
-                    boolean there = peer != null && peer.readSequence() >= rollCall && isResponsive(peer);
-                    return member.equals(state.self()) || there && peer.mayVote() ? 1 : 0;
-                })
-                > 0;
+        return configuration.isQuorum(member -> {
+            Progress peer = leader.progressOf(member);
+            boolean there = peer != null && peer.readSequence() >= rollCall && isResponsive(peer);
+            return member.equals(state.self()) || there && peer.mayVote();
+        });
     }
 
     private boolean isResponsive(Progress peer) {

@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.core;
 
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -251,11 +252,14 @@ public final class RaftCore {
         finish();
     }
 
-    /** Whether a full disk takes entries after all. The leader's host then proposes only what leads to free space. */
-    public void onHeadroom(long nowNanos, boolean used) {
+    /**
+     * Reports the full disks of a leader's followers, which would ignore a leadership transfer.
+     *
+     * @param usesHeadroom whether a full disk takes entries after all, because only what frees space is proposed
+     */
+    public void onFullDisks(long nowNanos, boolean usesHeadroom, List<Member> followers) {
         if (!refusesEvents(nowNanos)) {
-            state.usesHeadroom = used;
-            transfers.stayOnFullDisk();
+            transfers.onFullDisks(usesHeadroom, followers);
             finish();
         }
     }

@@ -60,12 +60,14 @@ final class Transfers {
         }
     }
 
-    /** Gives up handing over once the quorum needs this full disk anyway, because a transfer refuses all proposals. */
-    void stayOnFullDisk() {
-        if (state.usesHeadroom
-                && state.disk == DiskCondition.FULL
-                && state.role instanceof Leader leader
-                && leader.transfer() != null) {
+    /** Gives up a transfer that is futile now, because it refuses all proposals. */
+    void onFullDisks(boolean usesHeadroom, List<Member> followers) {
+        state.usesHeadroom = usesHeadroom;
+        state.fullFollowers = List.copyOf(followers);
+        boolean quorumNeedsThisDisk = usesHeadroom && state.disk == DiskCondition.FULL;
+        if (state.role instanceof Leader leader
+                && leader.transfer() != null
+                && (quorumNeedsThisDisk || followers.contains(leader.transfer().target()))) {
             abort(leader, Reason.DISK_FULL);
         }
     }
@@ -148,6 +150,7 @@ final class Transfers {
 
     private boolean mayLead(Progress peer) {
         return state.configuration().voters().contains(peer.member())
+                && !state.fullFollowers.contains(peer.member())
                 && state.bothHave(peer.member(), Capabilities.TRANSFER);
     }
 }

@@ -36,6 +36,9 @@ final class FullDiskPolicy implements ReplicaExtension {
     private boolean restricted;
     private boolean usesHeadroom;
 
+    /** The full followers that the core knows of. */
+    private List<Member> reportedFollowers = List.of();
+
     /** The term of the last message. What the messages say ends with it. */
     private long term;
 
@@ -63,12 +66,6 @@ final class FullDiskPolicy implements ReplicaExtension {
     /** Whether this replica leads, and has to keep the remaining space from this command. */
     boolean refuses(byte[] command) {
         return restricted && classifiers.stream().noneMatch(it -> it.freesSpace(command));
-    }
-
-    /** Whether the follower on this node would ignore a leadership transfer, during which all proposals are refused. */
-    boolean isFull(long nodeId) {
-        return host.core().role() == RoleName.LEADER
-                && fullFollowers.keySet().stream().anyMatch(follower -> follower.nodeId() == nodeId);
     }
 
     @Override
@@ -100,9 +97,11 @@ final class FullDiskPolicy implements ReplicaExtension {
         boolean isAsked =
                 full && isSameTerm && core.role() == RoleName.FOLLOWER && host.now() < leaderRestrictedUntilNanos;
         boolean used = (restricted || isAsked) && (!full || store.hasHeadroom());
-        if (used != usesHeadroom) {
+        List<Member> followers = List.copyOf(fullFollowers.keySet());
+        if (used != usesHeadroom || !followers.equals(reportedFollowers)) {
             usesHeadroom = used;
-            core.onHeadroom(host.now(), used);
+            reportedFollowers = followers;
+            core.onFullDisks(host.now(), used, followers);
             host.replica().carryOut();
             if (restricted) {
                 host.probe(ReplicaProbe.WRITES_RESTRICTED);

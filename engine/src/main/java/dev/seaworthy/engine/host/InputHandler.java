@@ -119,9 +119,7 @@ final class InputHandler implements Input.Handler {
 
     @Override
     public void onTransfer(Input.Transfer input) {
-        Admission admission = replica.fullDisks().isFull(input.nodeId())
-                ? new Admission(0, Reason.NO_TARGET)
-                : core.onTransfer(replica.nowNanos(), input.nodeId());
+        Admission admission = core.onTransfer(replica.nowNanos(), input.nodeId());
         if (admission.isAccepted()) {
             waiting.transfer(input.listener());
         } else {

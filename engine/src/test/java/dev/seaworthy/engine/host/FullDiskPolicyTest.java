@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.RoleName;
 import java.nio.charset.StandardCharsets;
@@ -91,13 +92,15 @@ class FullDiskPolicyTest {
         assertEquals("committed", outcomeOf(listener -> leader().changeMembership(removal, listener)));
     }
 
-    @Test
-    void transferToAFullFollowerDoesNotHoldUpWrites() {
+    @ParameterizedTest
+    @ValueSource(longs = {2, HardState.NOBODY})
+    void transferToAFullFollowerDoesNotHoldUpWrites(long target) {
         start(CURRENT);
         setDisks("2", DiskCondition.FULL);
         run(100);
 
-        leader().transferLeadership(2, outcome -> {});
+        leader().transferLeadership(target, outcome -> {});
+        run(50);
 
         assertEquals("committed", propose("a"));
     }
