@@ -242,16 +242,16 @@ public final class RaftHost implements AutoCloseable {
     }
 
     /**
-     * Removes a host as {@link #changeHosts} does, but is refused with {@link Reason#VOTERS_MISSING} if a group may
-     * have no reachable majority without it. Fails as {@link #status} does.
+     * Removes a host as {@link #changeHosts} does, but is refused with {@link Reason#VOTERS_MISSING} if the host runs
+     * and has replicas, or if a group may have no reachable majority without it.
      */
     public CompletableFuture<ProposalOutcome> removeHost(Member leaving) {
         Objects.requireNonNull(leaving, "leaving");
-        return inspect(it -> HostRemoval.groupsThatNeed(it, leaving))
-                .thenCompose(groups -> groups.isEmpty()
-                        ? changeHosts(hosts -> hosts.without(leaving))
-                        : CompletableFuture.completedFuture(new ProposalOutcome.Refused(
-                                Reason.VOTERS_MISSING, 0, "first move or delete the groups " + groups)));
+        return requests.submit(
+                GroupCatalog.GROUP_ID,
+                0,
+                RaftGroup.PROPOSAL_FAILURES,
+                (it, done) -> HostRemoval.remove(it, leaving, done::accept));
     }
 
     private CompletableFuture<ProposalOutcome> submitChange(MembershipChange wanted) {

@@ -170,12 +170,10 @@ class RaftHostTest {
         try (HostCluster cluster = new HostCluster(home, 3, SHORT_LOGS)) {
             cluster.createGroups(1, List.of(1L, 2L));
 
-            ProposalOutcome needed =
-                    cluster.host(1).removeHost(HostCluster.member(2)).get();
-
-            assertEquals(
-                    "first move or delete the groups [1]",
-                    assertInstanceOf(ProposalOutcome.Refused.class, needed).detail());
+            Await.until(() -> refusesRemoval(cluster, 2, "node 2 runs, and has replicas (1)"));
+            cluster.detach(2).close();
+            Await.until(() -> refusesRemoval(cluster, 2, "majority for good (1): [1]"));
+            cluster.start(2);
             cluster.detach(3).close();
             Await.until(() -> cluster.hosts().stream()
                     .map(host -> host.removeHost(HostCluster.member(3))
@@ -183,6 +181,13 @@ class RaftHostTest {
                             .join())
                     .anyMatch(status -> status.hosts().members().size() == 2));
         }
+    }
+
+    private static boolean refusesRemoval(HostCluster cluster, int node, String detail) {
+        return cluster.hosts().stream()
+                .map(host -> host.removeHost(HostCluster.member(node)).join())
+                .anyMatch(it -> it instanceof ProposalOutcome.Refused refused
+                        && refused.detail().contains(detail));
     }
 
     @Test

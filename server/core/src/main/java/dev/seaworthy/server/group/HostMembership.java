@@ -30,7 +30,6 @@ public final class HostMembership {
     /** Beyond so many, the oldest request to join is forgotten. Its host repeats it. */
     private static final int APPLICANTS_MAX = 64;
 
-    private static final int NAMED_GROUPS_MAX = 20;
     private static final long CATALOG = GroupCatalog.GROUP_ID;
 
     /**
@@ -131,24 +130,9 @@ public final class HostMembership {
      */
     public void remove(long nodeId, boolean force, Consumer<GroupReply<Configuration>> done) {
         withHost(nodeId, done, (status, member) -> {
-            List<Long> dependent = force ? List.of() : HostRemoval.groupsThatNeed(host, member);
-            boolean runs =
-                    member.equals(status.self()) || host.status().reachable().contains(nodeId);
-            long groups = host.placementsAfter(CATALOG, Integer.MAX_VALUE).stream()
-                    .filter(placement -> placement.replicaOn(member) != null)
-                    .count();
-            if (status.configuration().voters().equals(List.of(member))) {
-                refuse(done, "node " + nodeId + " is the only voter of the catalog: promote another host first");
-            } else if (runs && groups > 0) {
-                // It would no longer learn of changes of the catalog, and so would run its replicas forever.
-                refuse(done, "node " + nodeId + " runs, and has replicas (" + groups + "): move their groups first");
-            } else if (!dependent.isEmpty()) {
-                refuse(
-                        done,
-                        "without node " + nodeId + ", groups may lose their majority for good (" + dependent.size()
-                                + "): " + dependent.subList(0, Math.min(dependent.size(), NAMED_GROUPS_MAX))
-                                + ". Start their hosts, and move or delete them first. If its disk is lost,"
-                                + " force the removal (--force)");
+            Optional<String> objection = HostRemoval.objection(host, member, force);
+            if (objection.isPresent()) {
+                refuse(done, objection.get());
             } else {
                 applicants.values().removeIf(applicant -> applicant.diskId() == member.diskId());
                 change(status, status.configuration().without(member), done);
