@@ -83,7 +83,7 @@ public final class GroupStorage implements HostStorage {
         founders = InitialMembersDigest.of(found.get(0).restored());
         catalogVersion = log.catalogVersion();
         scheduler = new LogScheduler(log, workers, space, limits);
-        jobs = new SnapshotJobs(workers, space, limits);
+        jobs = new SnapshotJobs(workers, space, limits, scheduler::usableBytes);
     }
 
     /** Takes the snapshots that a replica keeps out of {@code names}. One whose data is unusable keeps all. */

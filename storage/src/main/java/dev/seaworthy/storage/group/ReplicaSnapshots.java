@@ -186,6 +186,11 @@ final class ReplicaSnapshots implements SnapshotStore {
         });
     }
 
+    @Override
+    public boolean lacksSpaceFor(SnapshotMeta snapshot) {
+        return receiver.lacksSpaceFor(snapshot, jobs.measured.usableBytes());
+    }
+
     /** The catalog must be able to catch up on a full disk, to learn of the deletions that free it. */
     private boolean isCatalog() {
         return blobs.owner().groupId() == GroupCatalog.GROUP_ID;

@@ -1,6 +1,7 @@
 package dev.seaworthy.storage.group;
 
 import dev.seaworthy.storage.thread.SpaceBudget;
+import dev.seaworthy.storage.thread.SpaceGauge;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +18,15 @@ final class SnapshotJobs {
     final StorageLimits limits;
     final HostWorkers workers;
 
+    /** The last measurement of the space, which does not block. */
+    final SpaceGauge measured;
+
     private List<Runnable> postponed = new ArrayList<>();
     private long retryNanos = Long.MAX_VALUE;
     private String failure;
 
-    SnapshotJobs(HostWorkers workers, SpaceBudget space, StorageLimits limits) {
+    SnapshotJobs(HostWorkers workers, SpaceBudget space, StorageLimits limits, SpaceGauge measured) {
+        this.measured = measured;
         this.workers = workers;
         this.space = space;
         this.limits = limits;

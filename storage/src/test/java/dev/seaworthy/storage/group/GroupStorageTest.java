@@ -94,7 +94,8 @@ class GroupStorageTest {
         usableBytes = LIMITS.fullBytes() + 10_000;
         ReplicaStores first = attach(1);
         first.snapshots().receive(snapshot, 0, new byte[100]);
-        attach(2).snapshots().receive(snapshot, 0, new byte[100]);
+        ReplicaStores second = attach(2);
+        second.snapshots().receive(snapshot, 0, new byte[100]);
         run(Lane.TRANSFER);
         assertEquals(1, drafts());
         usableBytes -= 2_000;
@@ -104,7 +105,9 @@ class GroupStorageTest {
             run(Lane.LOG);
             run(Lane.TRANSFER);
         }
-        first.snapshots().drop(snapshot);
+        assertTrue(second.snapshots().lacksSpaceFor(snapshot));
+        usableBytes = LIMITS.fullBytes() / 2;
+        first.snapshots().receive(snapshot, 100, new byte[100]);
         run(Lane.TRANSFER);
         assertEquals(0, drafts());
     }
