@@ -25,7 +25,8 @@ final class NativeLibrary {
     static final String PROPERTY = "library.leveldbjni.path";
 
     static final String USE_SEGMENTS =
-            "keep the log in segments, which need no native code (--log-store segments, or LogStoreKind.SEGMENTS)";
+            "keep the log in segments, which need no native code (--log-store segments, or LogStoreKind.SEGMENTS;"
+                    + " not for hosts of many groups)";
 
     /** Once loaded, the library is no longer needed on disk, and its directory may have been deleted. */
     private static boolean provided;
