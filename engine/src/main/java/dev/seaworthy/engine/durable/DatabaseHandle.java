@@ -16,6 +16,9 @@ final class DatabaseHandle {
 
     /** Null while it is closed. */
     private volatile Database database;
+
+    private volatile boolean failedVerification;
+
     /** The checkpoints that may not have been written yet. Changed only by jobs of the write lane, and by closing. */
     private final List<BegunCheckpoint> checkpoints = new ArrayList<>();
 
@@ -89,6 +92,7 @@ final class DatabaseHandle {
         ports.files().install();
         open(ports.files().current());
         requireStateOf(manifest);
+        failedVerification = false;
         return Optional.empty();
     }
 
@@ -114,15 +118,30 @@ final class DatabaseHandle {
         }
     }
 
-    DurableStateMachine.CheckpointWriter beginCheckpoint(Path directory, boolean forBackup) throws Exception {
+    DurableStateMachine.CheckpointWriter beginCheckpoint(Path directory, boolean mayFillDisk) throws Exception {
         if (!database.machine().checkpointsLinkFiles()) {
             // A copy that fills the disk would fail, and could halt this member by failing a commit.
-            ports.files().reserveCopy(directory, forBackup);
+            ports.files().reserveCopy(directory, mayFillDisk);
         }
         BegunCheckpoint begun = new BegunCheckpoint(database.machine().checkpoint(directory));
         checkpoints.removeIf(earlier -> earlier.called);
         checkpoints.add(begun);
         return begun;
+    }
+
+    /** Verifies a checkpoint of this database. */
+    void verify(Path checkpoint) throws DamagedCheckpointException {
+        try {
+            database.machine().verifyCheckpoint(checkpoint);
+            failedVerification = false;
+        } catch (Exception e) {
+            failedVerification = true;
+            throw new DamagedCheckpointException(e);
+        }
+    }
+
+    boolean hasFailedVerification() {
+        return failedVerification;
     }
 
     /** The replica can stop before it calls a writer, and only that call releases what the checkpoint has pinned. */

@@ -1,5 +1,6 @@
 package dev.seaworthy.engine.durable;
 
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ExtensionHost;
 import dev.seaworthy.engine.machine.DurableStateMachine;
@@ -165,6 +166,8 @@ final class DatabaseScheduler {
         long lastCommand = lastCommand();
         long coveredIndex = Math.max(lastCommand, host.replica().appliedIndex());
         Path directory = ports.files().checkpoint(id);
+        // A replica needs a checkpoint to move off a disk that is full already.
+        boolean mayFillDisk = forBackup || host.core().status().disk() == DiskCondition.FULL;
         Consumer<Throwable> onFailure = cause -> {
             ports.files().release(directory);
             deleteCheckpoint(id);
@@ -175,7 +178,7 @@ final class DatabaseScheduler {
                 () -> {
                     writer.write();
                     ports.files().release(directory);
-                    verify(directory);
+                    database.verify(directory);
                     return new Manifest(
                             id, lastCommand, coveredIndex, ports.files().list(directory));
                 },
@@ -189,17 +192,9 @@ final class DatabaseScheduler {
                 "beginning a checkpoint",
                 () -> {
                     ports.files().allocate(directory, List.of());
-                    return database.beginCheckpoint(directory, forBackup);
+                    return database.beginCheckpoint(directory, mayFillDisk);
                 },
                 write,
                 onFailure);
-    }
-
-    private void verify(Path checkpoint) throws DamagedCheckpointException {
-        try {
-            database.get().machine().verifyCheckpoint(checkpoint);
-        } catch (Exception e) {
-            throw new DamagedCheckpointException(e);
-        }
     }
 }

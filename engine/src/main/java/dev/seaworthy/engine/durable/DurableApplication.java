@@ -173,6 +173,11 @@ public final class DurableApplication implements HostedApplication {
         extension.scheduler().deleteCheckpoint(manifest.id());
     }
 
+    /** Whether the last checkpoint has failed its verification. May be called by any thread. */
+    public boolean hasFailedVerification() {
+        return database.hasFailedVerification();
+    }
+
     /** The open database, for inspection while no job runs; null after a failed installation. */
     public Database database() {
         return database.get();

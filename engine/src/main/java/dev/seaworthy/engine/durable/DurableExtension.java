@@ -90,6 +90,11 @@ final class DurableExtension implements ExternalState {
     }
 
     @Override
+    public boolean hasFailedVerification() {
+        return database.hasFailedVerification();
+    }
+
+    @Override
     public long busySinceNanos() {
         return scheduler == null ? Long.MAX_VALUE : scheduler.writingSinceNanos();
     }

@@ -21,8 +21,12 @@ public interface StateFiles {
     /** Everything below a directory, in order of names. */
     List<Manifest.Item> list(Path directory) throws IOException;
 
-    /** Reserves the space for a copy of the database in a directory. That of a backup may make the disk full. */
-    void reserveCopy(Path directory, boolean forBackup) throws NoSpaceException;
+    /**
+     * Reserves the space for a copy of the database in a directory.
+     *
+     * @param mayFillDisk whether the disk may be {@code FULL} afterwards
+     */
+    void reserveCopy(Path directory, boolean mayFillDisk) throws NoSpaceException;
 
     /** Reserves the space for so many bytes in the incoming directory, including those that it has. */
     void reserveIncoming(long bytes) throws NoSpaceException;

@@ -108,6 +108,10 @@ final class Group implements Transport {
         return replica != null && liveness.isQuiet();
     }
 
+    boolean hasDamagedDatabase() {
+        return replica != null && control.hasDamagedDatabase();
+    }
+
     /** See {@link GroupLiveness#isFollowedBy}. */
     boolean isFollowedBy(PeerStatus peer) {
         return liveness.isFollowedBy(peer);

@@ -290,6 +290,10 @@ public final class GroupHost {
                 status(),
                 count(group -> group.foundAtStart && !group.isRunning() && !group.isHalted()),
                 count(group -> group.isRunning() && group.core().hardState().recovering()),
+                host.groups.all().stream()
+                        .filter(Group::hasDamagedDatabase)
+                        .map(Group::groupId)
+                        .toList(),
                 host.disk(),
                 host.ports.storage().usableBytes());
     }

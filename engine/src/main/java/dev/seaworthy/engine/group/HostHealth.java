@@ -1,13 +1,16 @@
 package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.core.DiskCondition;
+import java.util.List;
 
 /**
  * A host's status with the further facts that its health checks need. Immutable. Not part of the supported API.
  *
  * @param opening how many of the replicas that the host found at its start have not been opened yet
  * @param recovering how many replicas may have lost acknowledged data, and do not vote until they have it again
+ * @param damaged the groups whose last checkpoint on this host has failed its verification
  * @param disk {@code OK}, {@code STALLED} or {@code FULL}
  * @param usableBytes the free disk space beyond the store's reserve; {@link Long#MAX_VALUE} if unknown
  */
-public record HostHealth(HostStatus status, int opening, int recovering, DiskCondition disk, long usableBytes) {}
+public record HostHealth(
+        HostStatus status, int opening, int recovering, List<Long> damaged, DiskCondition disk, long usableBytes) {}

@@ -28,6 +28,11 @@ public interface ExternalState extends ReplicaExtension {
         return false;
     }
 
+    /** Whether the last checkpoint of this state has failed its verification, however long ago. */
+    default boolean hasFailedVerification() {
+        return false;
+    }
+
     /** Since when a call that changes this state has not returned; {@link Long#MAX_VALUE} if there is none. */
     default long busySinceNanos() {
         return Long.MAX_VALUE;

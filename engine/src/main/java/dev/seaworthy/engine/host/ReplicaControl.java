@@ -43,6 +43,11 @@ public final class ReplicaControl {
         return !replica.parts().changes().isEmpty();
     }
 
+    /** See {@link ExternalState#hasFailedVerification}. */
+    public boolean hasDamagedDatabase() {
+        return replica.parts().applier().external().hasFailedVerification();
+    }
+
     /**
      * Evicts entries from memory. Entries that are not yet committed and durable always stay.
      *

@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.client.GrpcProviders;
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.etcd.KVGrpc;
@@ -186,11 +187,13 @@ public final class KvServer implements AutoCloseable {
             CompletableFuture<Void> unused = node.status()
                     .thenAccept(now -> addresses.setListener(now.replica().configuration(), node::addresses));
             addresses.keepSaved(threads.files());
+            ops.onStarted(
+                    node, () -> application instanceof DurableApplication durable && durable.hasFailedVerification());
         } catch (IOException | RuntimeException | Error e) {
             shutDown();
             throw e;
         }
-        ops.onStarted(node);
+
         clientAddresses().forEach(address -> LOG.info("node {} serves clients at {}", self, address));
     }
 

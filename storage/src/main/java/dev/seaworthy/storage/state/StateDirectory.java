@@ -137,13 +137,13 @@ public final class StateDirectory implements StateFiles {
     }
 
     @Override
-    public void reserveCopy(Path directory, boolean forBackup) throws NoSpaceException {
+    public void reserveCopy(Path directory, boolean mayFillDisk) throws NoSpaceException {
         long bytes = bytesBelow(current().toFile());
         // The log and the database grow during the copy.
         reserve(
                 directory,
                 bytes + bytes / 8,
-                forBackup ? budget.snapshotFloorBytes() : budget.outgoingFloorBytes(),
+                mayFillDisk ? budget.snapshotFloorBytes() : budget.transferFloorBytes(),
                 ". If checkpoints consist of hard links, override DurableStateMachine.checkpointsLinkFiles");
     }
 

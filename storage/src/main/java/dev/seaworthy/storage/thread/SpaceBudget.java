@@ -68,11 +68,6 @@ public final class SpaceBudget implements SpaceGauge {
         return limits.fullBytes();
     }
 
-    /** What a checkpoint for another replica has to leave free. A replica needs one to move off a {@code FULL} disk. */
-    public long outgoingFloorBytes() {
-        return usableBytes() < limits.spaceAgainBytes() ? snapshotFloorBytes() : transferFloorBytes();
-    }
-
     /** What a snapshot or a backup has to leave free. Both are needed on a {@code FULL} disk, too. */
     public long snapshotFloorBytes() {
         return limits.snapshotFloorBytes();

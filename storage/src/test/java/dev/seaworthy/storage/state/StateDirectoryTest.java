@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.seaworthy.engine.durable.Manifest.Item;
+import dev.seaworthy.engine.durable.NoSpaceException;
+import dev.seaworthy.storage.thread.SpaceBudget;
+import dev.seaworthy.storage.thread.StorageLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,5 +69,14 @@ class StateDirectoryTest {
         for (String name : List.of("", "/etc", "../log", "a/../../log", "..\\log")) {
             assertThrows(IllegalArgumentException.class, () -> new Item(name, 0), name);
         }
+    }
+
+    @Test
+    void copyMakesAHealthyDiskFullOnlyIfItMay() throws IOException {
+        StateDirectory files = withIncoming(home);
+        files.useBudget(new SpaceBudget(() -> StorageLimits.DEFAULT.fullBytes() + 1, StorageLimits.DEFAULT));
+
+        assertThrows(NoSpaceException.class, () -> files.reserveCopy(files.checkpoint(1), false));
+        files.reserveCopy(files.checkpoint(1), true);
     }
 }

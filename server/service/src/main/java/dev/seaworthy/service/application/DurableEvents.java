@@ -70,7 +70,7 @@ final class DurableEvents implements DurableObserver {
 
     @Override
     public void onFailure(String action, Throwable cause, boolean fatal) {
-        meters.recordFailure(cause);
+        meters.recordFailure();
         String message = subject + ": the durable state machine failed while " + action;
         if (fatal) {
             LOG.error("{}. {}", message, onHalt, cause);

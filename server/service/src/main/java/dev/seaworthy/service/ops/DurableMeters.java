@@ -1,8 +1,6 @@
 package dev.seaworthy.service.ops;
 
-import dev.seaworthy.engine.durable.DamagedCheckpointException;
 import io.prometheus.metrics.core.metrics.Counter;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The metrics of a durable state machine. Thread-safe. */
 public final class DurableMeters {
@@ -13,12 +11,12 @@ public final class DurableMeters {
     private final Counter receivedBytes;
     private final Counter reusedBytes;
     private final Counter failures;
-    private final AtomicBoolean damaged;
+
     private volatile long syncedIndex;
 
     /** Adds them to a member's metrics. */
     public DurableMeters(Meters member) {
-        damaged = member.databaseDamaged;
+
         transactions =
                 member.counter("seaworthy_durable_transactions_total", "Batches that the database has committed.");
         commands = member.counter("seaworthy_durable_commands_total", "Commands in committed batches.");
@@ -52,7 +50,6 @@ public final class DurableMeters {
     /** Records a complete checkpoint of this member. */
     public void recordCheckpoint() {
         checkpoints.inc();
-        damaged.set(false);
     }
 
     /** Records a block of a checkpoint that is being fetched. */
@@ -63,15 +60,12 @@ public final class DurableMeters {
     /** Records that a checkpoint up to a log index has replaced the database. */
     public void recordInstallation(long index) {
         installations.inc();
-        damaged.set(false);
+
         syncedIndex = index;
     }
 
     /** Records a failed job. */
-    public void recordFailure(Throwable cause) {
+    public void recordFailure() {
         failures.inc();
-        if (cause instanceof DamagedCheckpointException) {
-            damaged.set(true);
-        }
     }
 }

@@ -18,12 +18,13 @@ import java.util.Set;
 public final class Health {
     static final String LINEARIZABLE_READ = "linearizable_read";
     static final String SERIALIZABLE_READ = "serializable_read";
+    static final String DATA_CORRUPTION = "data_corruption";
 
     /** The checks that {@code /readyz} consists of. */
     static final Set<String> READINESS = Set.of("replica", "member", "leader", "disk", "groups", LINEARIZABLE_READ);
 
     /** The checks that are made only on request. */
-    static final Set<String> OPTIONAL = Set.of(SERIALIZABLE_READ, "data_corruption", "non_learner");
+    static final Set<String> OPTIONAL = Set.of(SERIALIZABLE_READ, DATA_CORRUPTION, "non_learner");
 
     private Health() {}
 
@@ -68,7 +69,12 @@ public final class Health {
                         member(now.self(), now.hosts()),
                         new HealthCheckResult("leader", knowsLeader ? "" : "no replica knows a leader"),
                         disk(health.disk()),
-                        groups(health)),
+                        groups(health),
+                        new HealthCheckResult(
+                                DATA_CORRUPTION,
+                                health.damaged().isEmpty()
+                                        ? ""
+                                        : "the databases of groups " + health.damaged() + " are damaged")),
                 health.disk() == DiskCondition.FULL);
     }
 
@@ -92,7 +98,7 @@ public final class Health {
         return List.of(
                 new HealthCheckResult(SERIALIZABLE_READ, trouble),
                 new HealthCheckResult(
-                        "data_corruption", isDatabaseDamaged ? "a checkpoint of its database is damaged" : trouble),
+                        DATA_CORRUPTION, isDatabaseDamaged ? "a checkpoint of its database is damaged" : trouble),
                 new HealthCheckResult("non_learner", learner ? "it is a learner" : ""));
     }
 

@@ -17,6 +17,7 @@ record HealthReport(List<HealthCheckResult> checks, boolean outOfSpace) {
     /** What a read would have shown; empty if nothing is wrong. A full disk is an alarm of its own. */
     String troubleWithoutRead() {
         return checks.stream()
+                .filter(it -> Health.READINESS.contains(it.name()))
                 .filter(it -> !it.isPassed() && !(outOfSpace && it.name().equals("disk")))
                 .map(it -> it.name() + ": " + it.trouble())
                 .findFirst()

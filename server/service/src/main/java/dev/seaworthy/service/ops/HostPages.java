@@ -50,7 +50,8 @@ public final class HostPages implements PageProvider, AutoCloseable {
     @Override
     public CompletionStage<OpsResponse> answer(QueryStringDecoder wanted, String accept) {
         String check = wanted.path().replaceFirst("^/readyz/", "");
-        if (check.equals(Health.LINEARIZABLE_READ) || Health.OPTIONAL.contains(check)) {
+        if (check.equals(Health.LINEARIZABLE_READ)
+                || Health.OPTIONAL.contains(check) && !check.equals(Health.DATA_CORRUPTION)) {
             return CompletableFuture.completedFuture(
                     OpsResponse.text(OpsResponse.NOT_FOUND, "hosts lack this check\n"));
         }

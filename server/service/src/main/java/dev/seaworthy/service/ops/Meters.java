@@ -15,7 +15,6 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
@@ -36,9 +35,6 @@ public final class Meters {
     private static final double FIRST_APPLY_SECONDS = 0.000_001;
 
     private static final int APPLY_BUCKETS = 12;
-
-    /** Whether the last checkpoint of the member's database has failed its verification. */
-    final AtomicBoolean databaseDamaged = new AtomicBoolean();
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Histogram syncs = latencies(

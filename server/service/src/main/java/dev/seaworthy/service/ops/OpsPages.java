@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 
 /**
  * One member's probes and metrics as HTTP pages: {@code /livez}, {@code /readyz}, {@code /health}, {@code /metrics} and
@@ -28,7 +29,7 @@ public final class OpsPages implements PageProvider, AutoCloseable {
             "there are /livez, /readyz (both with ?verbose), /health, /metrics and /version\n";
 
     private final MonitoredMember subject;
-    private final Meters meters;
+
     private final HealthProbes<NodeStatus> probes = new HealthProbes<>();
     private final MetricsExporter exposition;
     private final MultiCollector collector;
@@ -71,7 +72,7 @@ public final class OpsPages implements PageProvider, AutoCloseable {
     /** @param listen null for no server */
     private OpsPages(HostPort listen, SslContext tls, Meters meters, MonitoredMember subject) throws IOException {
         this.subject = subject;
-        this.meters = meters;
+
         exposition = new MetricsExporter(meters, subject);
         collector = () -> new MetricSnapshots(exposition.own(probes.status().join()));
         version = OpsResponse.version(subject.etcdVersion(), subject.version());
@@ -104,12 +105,14 @@ public final class OpsPages implements PageProvider, AutoCloseable {
     }
 
     /** Called when the member has started. */
-    public void onStarted(RaftNode node) {
+    public void onStarted(RaftNode node, BooleanSupplier isDatabaseDamaged) {
         probes.onStarted(new HealthProbes.Subject<>(
                 node::status,
                 STATUS_MILLIS,
                 now -> Health.ofMember(
-                        now, subject.store().get().footprint() > StoreQuota.BYTES_MAX, meters.databaseDamaged.get()),
+                        now,
+                        subject.store().get().footprint() > StoreQuota.BYTES_MAX,
+                        isDatabaseDamaged.getAsBoolean()),
                 Optional.of(() -> node.read(subject.question()))));
     }
 

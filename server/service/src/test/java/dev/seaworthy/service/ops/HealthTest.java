@@ -61,6 +61,17 @@ class HealthTest {
     }
 
     @Test
+    void hostNamesTheGroupsWithDamagedDatabasesAndStaysInService() {
+        HostStatus status = new HostStatus(SELF, ALONE, List.of(), 0, 4, 0, 0, 0, 0, 0, 0);
+        HealthReport report = Health.ofHost(new HostHealth(status, 0, 0, List.of(7L), DiskCondition.OK, 0));
+
+        assertEquals(
+                "the databases of groups [7] are damaged",
+                report.check("data_corruption").trouble());
+        assertEquals("", report.troubleWithoutRead());
+    }
+
+    @Test
     void hostIsReadyWhileMostOfItsReplicasWorkEvenWithoutTheCatalog() {
         assertEquals("", ofHost(1, 2, 0, DiskCondition.OK));
         assertEquals("groups: 3 of 4 replicas have halted or lost data", ofHost(0, 3, 0, DiskCondition.OK));
@@ -71,7 +82,12 @@ class HealthTest {
 
     private static String ofHost(int leaderless, int halted, int opening, DiskCondition disk) {
         return troubles(Health.ofHost(new HostHealth(
-                new HostStatus(SELF, ALONE, List.of(), 0, 4, 0, leaderless, 0, halted, 0, 0), opening, 0, disk, 0)));
+                new HostStatus(SELF, ALONE, List.of(), 0, 4, 0, leaderless, 0, halted, 0, 0),
+                opening,
+                0,
+                List.of(),
+                disk,
+                0)));
     }
 
     @Test
