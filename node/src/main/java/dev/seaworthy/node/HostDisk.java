@@ -10,30 +10,24 @@ import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
-import dev.seaworthy.storage.concurrent.DaemonThreads;
+import dev.seaworthy.storage.concurrent.LaneThreads;
 import dev.seaworthy.storage.group.GroupStorage;
-import dev.seaworthy.storage.group.HostWorkers;
 import dev.seaworthy.storage.group.SharedLog;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
-import java.util.EnumMap;
-import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import dev.seaworthy.storage.thread.StorageWorkers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A host's open data directory and the threads that work on it. */
-final class HostDisk implements HostWorkers {
+final class HostDisk implements StorageWorkers {
     private static final Logger LOG = LoggerFactory.getLogger(HostDisk.class);
 
     /** Two, so that one group's large or hung snapshot does not hold up those of the others. */
     private static final int SNAPSHOT_THREADS = 2;
 
-    private final Map<Lane, ExecutorService> lanes = new EnumMap<>(Lane.class);
+    private final LaneThreads<Lane> lanes;
     private final Complaints warnings = new Complaints(System::nanoTime, LOG::warn);
     private final Inbox<GroupHost> inbox;
     private final HostDirectory directory;
@@ -65,11 +59,10 @@ final class HostDisk implements HostWorkers {
                 .ifPresent(warning -> LOG.warn("host {}: {}", wanted.member.nodeId(), warning));
         SetAside.list(wanted.directory)
                 .forEach(path -> LOG.warn("host {}: {}", wanted.member.nodeId(), SetAside.describe(path)));
-        for (Lane lane : Lane.values()) {
-            String name = "seaworthy-" + lane.name().toLowerCase(Locale.ROOT) + "-" + wanted.member.nodeId();
-            int threads = lane == Lane.LOG ? 1 : SNAPSHOT_THREADS;
-            lanes.put(lane, Executors.newFixedThreadPool(threads, DaemonThreads.factory(name)));
-        }
+        lanes = new LaneThreads<>(
+                Lane.class,
+                lane -> lane == Lane.LOG || lane == Lane.CHECK ? 1 : SNAPSHOT_THREADS,
+                lane -> "seaworthy-" + lane + "-" + wanted.member.nodeId());
     }
 
     GroupStorage storage() {
@@ -78,7 +71,7 @@ final class HostDisk implements HostWorkers {
 
     @Override
     public void submit(Lane lane, Runnable work, Runnable done) {
-        lanes.get(lane).execute(() -> {
+        lanes.execute(lane, () -> {
             if (!closing) {
                 work.run();
                 inbox.add(host -> done.run());
@@ -104,18 +97,9 @@ final class HostDisk implements HostWorkers {
     void close(boolean sound) {
         closing = true;
         storage.cancelSaves();
-        lanes.values().forEach(ExecutorService::shutdown);
-        long deadline = System.nanoTime() + patienceNanos;
-        try {
-            for (ExecutorService lane : lanes.values()) {
-                if (!lane.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                    throw new StoreException(
-                            "the disk has not finished a request: its files stay open until this process ends");
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StoreException("closing was interrupted: the files stay open until this process ends", e);
+        if (!lanes.close(patienceNanos)) {
+            throw new StoreException(
+                    "the disk has not finished a request: its files stay open until this process ends");
         }
         try (directory) {
             if (sound) {

@@ -67,6 +67,17 @@ final class DiskFaultInjector {
         node.onStorageFailed(e.getMessage());
     }
 
+    /** The same for a failure that a job has caught. One that is not the disk's ends the run. */
+    void onFailure(FaultKind met, Throwable cause) {
+        if (cause instanceof StoreException error) {
+            onError(met, error);
+        } else if (cause instanceof Error error) {
+            throw error;
+        } else {
+            throw cause instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(cause);
+        }
+    }
+
     /** Whether the read that begins now has to fail, which uses up the armed error. */
     boolean failsRead() {
         boolean fails = failsRead;

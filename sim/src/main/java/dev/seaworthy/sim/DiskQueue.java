@@ -40,6 +40,11 @@ final class DiskQueue {
         schedule(world.now() + nanos, 0, then);
     }
 
+    /** The same for a timer, which does not keep the cluster from being calm. */
+    void timer(long nanos, Runnable then) {
+        world.queue().schedule(world.now() + nanos, EventKind.DISK, node, 0, new Work(life, 0, then));
+    }
+
     /** Completes an operation; false if its process has ended, or if the disk is stalled. */
     boolean onDone(Object work) {
         Work done = (Work) work;

@@ -7,6 +7,6 @@ interface NodeLog extends LogStore {
     /** The last index that was reported durable to the process, or that it has found at its start. */
     long acknowledgedIndex();
 
-    /** The free space may have changed. */
-    void checkFreeSpace();
+    /** The process has started, or the free space may have changed. */
+    default void checkFreeSpace() {}
 }

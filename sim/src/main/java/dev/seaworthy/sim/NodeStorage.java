@@ -114,14 +114,15 @@ final class NodeStorage {
         // Opening needs little space, which a full disk keeps in reserve.
         disk.setFull(false);
         SimStore opened = disk.open();
+        DiskSpec spec = world.scenario().disk();
+        MarkSync markSync = spec.markNanos() == null ? MarkSync.BEFORE_ACKNOWLEDGING : MarkSync.LATER;
         long loadedBytesMax =
                 Objects.requireNonNullElse(world.scenario().replica().loadedBytesMax(), Long.MAX_VALUE);
-        store = DurableLogStore.open(
-                opened, disk.slots(), opened.verdict(), MarkSync.BEFORE_ACKNOWLEDGING, loadedBytesMax);
+        store = DurableLogStore.open(opened, disk.slots(), opened.verdict(), markSync, loadedBytesMax);
         Restored restored = store.restored();
         LogDevice device = new LogDevice(node, world, store, restored.lastIndex());
-        DiskSpec spec = world.scenario().disk();
-        log = spec.mergeBytesMax() == null ? new UnqueuedLog(node, device) : new QueuedLog(node, device, spec);
+
+        log = spec.mergeBytesMax() == null ? new UnqueuedLog(node, device) : new QueuedLog(node, world, device, store);
         archive = new SnapshotArchive(blobs.open());
         verifyNewestSnapshot();
         archive.keepSnapshotOf(restored);
@@ -209,6 +210,7 @@ final class NodeStorage {
         } finally {
             store = null;
             archive = null;
+            work.onProcessEnded();
         }
     }
 

@@ -1,46 +1,68 @@
 package dev.seaworthy.sim;
 
-import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.engine.host.StorageResult;
+import dev.seaworthy.sim.disk.InjectedErrorException;
+import dev.seaworthy.sim.disk.MarkOracle;
 import dev.seaworthy.sim.scenario.DiskSpec;
-import dev.seaworthy.storage.thread.GroupCommitScheduler;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.storage.DurableLogStore;
+import dev.seaworthy.storage.thread.MemberLog;
+import dev.seaworthy.storage.thread.ReplicaLogQueue;
 import dev.seaworthy.storage.thread.StorageLimits;
+import dev.seaworthy.storage.thread.StorageWorkers;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
- * A log as in production: a {@link GroupCommitScheduler} orders and merges the requests, and one writer performs them.
- * Batches that are still queued are lost when the process is killed. Not thread safe.
+ * Production's {@link MemberLog}, with its threads in virtual time. A job takes effect when it starts, and ends when
+ * the disk has synced or read. Batches that are still queued are lost when the process is killed. Not thread safe.
  */
 final class QueuedLog implements NodeLog {
+
     private final SimNode node;
+    private final World world;
     private final NodeStorage storage;
     private final LogDevice device;
-    private final GroupCommitScheduler scheduler;
-    /** Whether the writer performs a task, waits for space, or has failed. */
-    private boolean busy;
+    private final MemberLog log;
+    private final MarkOracle marks;
+    private final ArrayDeque<Long> submittedNanos = new ArrayDeque<>();
+    private final ArrayDeque<StorageResult> results = new ArrayDeque<>();
 
-    private boolean polling;
-    private DiskCondition reported = DiskCondition.OK;
+    /** Schedules the end of the job that is being started; null unless that is a read or a write of entries. */
+    private Consumer<Runnable> latency;
 
-    QueuedLog(SimNode node, LogDevice device, DiskSpec spec) {
+    private FaultKind errorKind;
+    private boolean running;
+    private long timerNanos = Long.MAX_VALUE;
+
+    QueuedLog(SimNode node, World world, LogDevice device, DurableLogStore store) {
         this.node = node;
+        this.world = world;
         this.device = device;
         storage = node.storage();
-        scheduler = new GroupCommitScheduler(limits(spec), storage.usableBytes());
+        StorageLimits limits = limits(world.scenario().disk());
+        marks = new MarkOracle(node.id(), storage.disk(), limits.markNanos(), world);
+        log = new MemberLog(
+                new MemberLog.Disk(store, new DeviceLog(), this::startJob, storage::usableBytes), limits, results::add);
+        setTimer(LogDevice.POLL_NANOS);
     }
 
-    private static StorageLimits limits(DiskSpec spec) {
+    static StorageLimits limits(DiskSpec spec) {
         StorageLimits usual = StorageLimits.DEFAULT;
         return new StorageLimits(
-                spec.mergeBytesMax(),
+                Objects.requireNonNullElse(spec.mergeBytesMax(), usual.mergeBytesMax()),
                 Objects.requireNonNullElse(spec.queueBatchesMax(), usual.queueBatchesMax()),
                 usual.queueBytesMax(),
                 usual.slowNanos(),
                 usual.stalledNanos(),
                 usual.fullBytes(),
                 usual.spaceAgainBytes(),
-                LogDevice.POLL_NANOS,
-                usual.markNanos(),
+                spec.markNanos() == null ? LogDevice.POLL_NANOS : Math.max(LogDevice.POLL_NANOS, spec.markNanos() / 10),
+                Objects.requireNonNullElse(spec.markNanos(), usual.markNanos()),
                 usual.closePatienceNanos());
     }
 
@@ -52,83 +74,136 @@ final class QueuedLog implements NodeLog {
     @Override
     public void submit(StorageBatch batch) {
         device.onSubmitted(batch);
-        scheduler.submit(batch, node.localNow());
-        startNext();
-        if (scheduler.updateCondition(node.localNow())) {
-            // The replica is in the middle of its turn.
-            storage.work().after(0, this::reportAndRun);
-        }
+        submittedNanos.add(node.localNow());
+        request(() -> log.submit(batch));
     }
 
     @Override
     public void read(long firstIndex, long lastIndex) {
         device.readRequested(firstIndex);
-        scheduler.read(firstIndex, lastIndex);
-        startNext();
+        request(() -> log.read(firstIndex, lastIndex));
     }
 
     @Override
     public boolean hasHeadroom() {
-        return scheduler.hasHeadroom();
+        return log.hasHeadroom();
     }
 
-    @Override
-    public void checkFreeSpace() {
-        if (!polling && (storage.usableBytes() < Long.MAX_VALUE || !scheduler.isIdle())) {
-            polling = true;
-            storage.work().after(LogDevice.POLL_NANOS, () -> {
-                polling = false;
-                startNext();
-                reportAndRun();
+    private void request(Runnable task) {
+        run(task);
+        if (!results.isEmpty()) {
+            // The replica is in the middle of its turn.
+            storage.work().after(0, this::deliver);
+        }
+    }
+
+    private void complete(Runnable task) {
+        run(task);
+        deliver();
+    }
+
+    private void run(Runnable task) {
+        log.advance(world.now());
+        task.run();
+        if (hasFailed()) {
+            return;
+        }
+        long deadlineNanos = log.flush();
+        if (!running && !hasFailed()) {
+            marks.onChanceToSync(world.now());
+        }
+        if (deadlineNanos != Long.MAX_VALUE) {
+            setTimer(Math.max(0, deadlineNanos - world.now()));
+        }
+    }
+
+    private boolean hasFailed() {
+        return results.peekLast() instanceof StorageResult.Failed;
+    }
+
+    private void setTimer(long nanos) {
+        if (world.now() + nanos < timerNanos) {
+            timerNanos = world.now() + nanos;
+            storage.work().timer(nanos, () -> {
+                if (world.now() >= timerNanos) {
+                    timerNanos = Long.MAX_VALUE;
+                    complete(() -> {});
+                }
             });
         }
     }
 
-    private void startNext() {
-        GroupCommitScheduler.Task task = busy ? null : scheduler.next();
-        if (task instanceof GroupCommitScheduler.Read read) {
-            busy = true;
-            device.read(read.firstIndex(), read.lastIndex(), this::onTaskEnded);
-        } else if (task instanceof GroupCommitScheduler.Write write) {
-            busy = true;
-            write(write);
-        } else if (task instanceof GroupCommitScheduler.FreeSpace) {
-            busy = device.freeSpace(this::onTaskEnded);
+    private void deliver() {
+        if (results.isEmpty()) {
+            return;
         }
-    }
-
-    private void write(GroupCommitScheduler.Write write) {
-        long submittedNanos = node.localNow() - scheduler.oldestWaitNanos(node.localNow());
-        LogDevice.Attempt attempt = device.write(write.merge(), submittedNanos, () -> {
-            scheduler.onWritten(write);
-            onTaskEnded();
-        });
-        if (attempt == LogDevice.Attempt.NO_SPACE) {
-            scheduler.onRefused();
-            storage.work().after(LogDevice.POLL_NANOS, () -> {
-                onTaskEnded();
-                node.run();
-            });
+        while (!results.isEmpty()) {
+            StorageResult result = results.element();
+            if (result instanceof StorageResult.Failed failed) {
+                storage.errors().onFailure(errorKind, failed.cause());
+                return;
+            }
+            if (results.remove() instanceof StorageResult.ConditionChanged changed) {
+                device.report(changed.condition());
+            } else {
+                result.accept(node.replica());
+            }
         }
-    }
-
-    private void onTaskEnded() {
-        busy = false;
-        reportCondition();
-        startNext();
-    }
-
-    private void reportAndRun() {
-        reportCondition();
         node.run();
     }
 
-    private void reportCondition() {
-        scheduler.onSpace(storage.usableBytes());
-        scheduler.updateCondition(node.localNow());
-        if (scheduler.condition() != reported) {
-            reported = scheduler.condition();
-            device.report(reported);
+    private void startJob(StorageWorkers.Lane lane, Runnable work, Runnable done) {
+        if (lane == StorageWorkers.Lane.CHECK) {
+            work.run();
+            done.run();
+            return;
+        }
+        running = true;
+        latency = null;
+        errorKind = FaultKind.WRITE_ERROR;
+        long syncsBefore = storage.disk().requestedSyncs();
+        work.run();
+        long written = storage.disk().written();
+        Runnable end = () -> {
+            running = false;
+            marks.onJobEnded(world.now());
+            complete(done);
+        };
+        if (latency != null) {
+            latency.accept(end);
+        } else if (storage.disk().requestedSyncs() > syncsBefore) {
+            storage.work().sync(0, () -> {
+                storage.disk().syncThrough(written);
+                world.oracles().onDurable(node.id());
+                end.run();
+            });
+        } else {
+            storage.work().timer(0, end);
+        }
+    }
+
+    private final class DeviceLog implements ReplicaLogQueue.Log {
+        @Override
+        public void write(StorageBatch merged, int batches) {
+            marks.onChanceToSync(world.now());
+            try {
+                device.write(merged);
+            } catch (InjectedErrorException e) {
+                latency = end -> storage.work().sync(merged.ioSeq(), end);
+                throw e;
+            }
+            long oldestNanos = submittedNanos.element();
+            for (int i = 0; i < batches; i++) {
+                submittedNanos.remove();
+            }
+            latency = end -> device.sync(merged, oldestNanos, end);
+        }
+
+        @Override
+        public List<LogEntry> read(long firstIndex, long lastIndex) {
+            errorKind = FaultKind.READ_ERROR;
+            latency = end -> device.awaitRead(firstIndex, lastIndex, end);
+            return device.read(firstIndex, lastIndex);
         }
     }
 }

@@ -2,6 +2,9 @@ package dev.seaworthy.sim;
 
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.storage.DiskFullException;
+import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.thread.DiskWatch;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayDeque;
@@ -42,7 +45,14 @@ final class UnqueuedLog implements NodeLog {
     @Override
     public void read(long firstIndex, long lastIndex) {
         device.readRequested(firstIndex);
-        device.read(firstIndex, lastIndex, () -> {});
+        device.awaitRead(firstIndex, lastIndex, () -> {
+            try {
+                node.replica().entriesRead(device.read(firstIndex, lastIndex));
+                node.run();
+            } catch (StoreException e) {
+                storage.errors().onError(FaultKind.READ_ERROR, e);
+            }
+        });
     }
 
     /** Schedules a check for space, which also resumes writes that had to wait for it. */
@@ -69,16 +79,22 @@ final class UnqueuedLog implements NodeLog {
     private void writeWaiting() {
         while (!waiting.isEmpty()) {
             Submitted next = waiting.peek();
-            LogDevice.Attempt attempt = device.write(next.batch(), next.localNanos(), () -> {});
-            if (attempt == LogDevice.Attempt.NO_SPACE) {
+            long ioSeq = next.batch().ioSeq();
+            try {
+                device.write(next.batch());
+            } catch (DiskFullException e) {
                 refused = true;
                 checkFreeSpace();
                 return;
-            }
-            if (attempt == LogDevice.Attempt.FAILED) {
+            } catch (StoreException e) {
+                storage.work().sync(ioSeq, () -> storage.errors().onError(FaultKind.WRITE_ERROR, e));
                 waiting.clear();
                 return;
             }
+            device.sync(next.batch(), next.localNanos(), () -> {
+                node.replica().persisted(ioSeq);
+                node.run();
+            });
             refused = false;
             waiting.remove();
         }

@@ -108,4 +108,8 @@ final class DurabilityMarks {
             unsynced = null;
         }
     }
+
+    boolean isUnsynced() {
+        return unsynced != null;
+    }
 }

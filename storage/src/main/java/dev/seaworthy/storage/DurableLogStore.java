@@ -299,6 +299,11 @@ public final class DurableLogStore implements AutoCloseable {
         }
     }
 
+    /** Whether {@link #syncMark} has anything to do. Does not block. */
+    public boolean hasUnsyncedMark() {
+        return marks.isUnsynced();
+    }
+
     /**
      * Why the log must not be used any longer although no write has failed; null if there is no reason. May be called
      * by any thread, also while a write is blocked.

@@ -12,8 +12,8 @@ public enum MarkSync {
      */
     BEFORE_ACKNOWLEDGING,
     /**
-     * On {@link DurableLogStore#syncMark}, which the log thread calls when it is idle and once a second under load, and
-     * on closing. A process kill loses no mark. After a power failure:
+     * On {@link DurableLogStore#syncMark}, which the scheduler calls when the log is idle and once a second under load,
+     * and on closing. A process kill loses no mark. After a power failure:
      *
      * <ul>
      *   <li>If the disk loses batches that it had synced, without a trace, and no mark was synced after them, the loss

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  *   <li>At worst, a crash leaves behind a snapshot that no log refers to; {@link #keepOnly} deletes it.
  * </ul>
  *
- * <p>{@link #save} may run on a thread of its own, concurrently with the other methods, which are used by one thread at
- * a time.
+ * <p>{@link #save} and {@link #open} may run on threads of their own, concurrently with the other methods, which are
+ * used by one thread at a time.
  */
 public final class SnapshotArchive implements AutoCloseable {
     private final BlobStore blobs;
@@ -34,7 +34,7 @@ public final class SnapshotArchive implements AutoCloseable {
 
     private SnapshotWriter received;
     /** The snapshot that the next {@link #open} need not verify in advance; null if there is none. */
-    private SnapshotMeta verified;
+    private volatile SnapshotMeta verified;
 
     /** Takes ownership of the store and closes it. */
     public SnapshotArchive(BlobStore blobs) {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,29 +21,14 @@ class CoverageCommandTest {
 
     @Test
     void coverageOfTheDefaultSeedsDoesNotFall() {
-        JsonNode result = Shell.run("sim", "coverage", "--json", "--missed", "storage")
-                .expect(0)
-                .json();
-        JsonNode modules = result.get("modules");
-        subtractPlatformAdapter((ObjectNode) modules.get("storage"), result.get("missed"));
+        JsonNode modules =
+                Shell.run("sim", "coverage", "--json").expect(0).json().get("modules");
         System.out.println("branch coverage: " + modules);
         List<String> fallen = FLOORS.keySet().stream()
                 .filter(name -> percent(modules.get(name)) < FLOORS.get(name))
                 .map(name -> name + " is at " + percent(modules.get(name)) + " %, below " + FLOORS.get(name))
                 .toList();
         assertEquals(List.of(), fallen, "./seaworthy sim coverage --missed MODULE lists the lines");
-    }
-
-    /** Like the other adapters, it has no floor: a run must not depend on the operating system. */
-    private static void subtractPlatformAdapter(ObjectNode storage, JsonNode missed) {
-        for (JsonNode line : missed) {
-            if (line.get("file").asText().contains("/storage/platform/")) {
-                for (String count : List.of("branches", "executed")) {
-                    storage.put(
-                            count, storage.get(count).asInt() - line.get(count).asInt());
-                }
-            }
-        }
     }
 
     private static double percent(JsonNode module) {

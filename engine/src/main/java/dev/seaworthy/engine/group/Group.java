@@ -19,6 +19,7 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaControl;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
+import dev.seaworthy.engine.host.StorageResult;
 import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.engine.host.WorkBudget;
 import dev.seaworthy.engine.wire.FrameCodec;

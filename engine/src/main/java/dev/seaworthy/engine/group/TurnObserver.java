@@ -3,6 +3,7 @@ package dev.seaworthy.engine.group;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.host.LogStore;
+import dev.seaworthy.engine.host.StorageResult;
 import java.nio.ByteBuffer;
 import java.util.function.ToLongFunction;
 

@@ -44,6 +44,10 @@ public final class SimDisk {
     private boolean failsRead;
     private int failsAfter = -1;
     private long version;
+    private long requestedSyncs;
+
+    /** The newest write of a mark; null if there is none. */
+    private Write lastMark;
 
     /** An unsynced write, and what it replaced. */
     private static final class Write {
@@ -140,6 +144,15 @@ public final class SimDisk {
         return undoLog.size();
     }
 
+    /** How often a sync was requested. */
+    public long requestedSyncs() {
+        return requestedSyncs;
+    }
+
+    boolean hasUnsyncedMark() {
+        return undoLog.contains(lastMark);
+    }
+
     /**
      * Completes the syncs requested for writes up to {@code write} (inclusive). Writes that are already durable or lost
      * are not affected, nor are those for which no sync was requested.
@@ -189,7 +202,7 @@ public final class SimDisk {
                 lostBatches += write.slot == null ? 1 : 0;
             }
         }
-        if (torn && first != null && first.slot != null) {
+        if (torn && first != null && first.slot != null && first.asked) {
             byte[] spoilt = new byte[SlotStore.SLOT_BYTES];
             Arrays.fill(spoilt, (byte) 0x55);
             slots.put(first.slot, spoilt);
@@ -414,7 +427,9 @@ public final class SimDisk {
         byte[] after = before.clone();
         System.arraycopy(content, 0, after, 0, content.length);
         slots.put(slot, after);
-        undoLog.add(new Write(++written, null, slot, before));
+        Write write = new Write(++written, null, slot, before);
+        undoLog.add(write);
+        lastMark = slot == Slot.MARK_A || slot == Slot.MARK_B ? write : lastMark;
     }
 
     /**
@@ -423,6 +438,7 @@ public final class SimDisk {
      * @param slot the slot to sync; null for the batches
      */
     void sync(Slot slot) {
+        requestedSyncs++;
         if (fails()) {
             // After a failed sync, the operating system may discard the data, so that a later sync has nothing left to
             // write.

@@ -13,9 +13,9 @@ import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.group.GroupStorage;
-import dev.seaworthy.storage.group.HostWorkers;
 import dev.seaworthy.storage.group.SharedLog;
 import dev.seaworthy.storage.thread.SpaceBudget;
+import dev.seaworthy.storage.thread.StorageWorkers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +75,7 @@ final class SharedDisk {
     }
 
     /** @throws StoreException if the storage refuses the data, or an injected error interrupts it */
-    GroupStorage open(HostSpec spec, HostWorkers workers) {
+    GroupStorage open(HostSpec spec, StorageWorkers workers) {
         // Opening needs little space, which a full disk keeps in reserve.
         keys.setFull(false);
         store = keys.open();

@@ -2,7 +2,7 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
-import dev.seaworthy.storage.group.HostWorkers;
+import dev.seaworthy.storage.thread.StorageWorkers;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +10,7 @@ import java.util.List;
  * The disk's threads of one process. A job takes effect at one moment between its submission and its completion, and
  * jobs overtake each other. The end of the process interrupts the pending ones at any write.
  */
-final class SimWorkers implements HostWorkers {
+final class SimWorkers implements StorageWorkers {
     private static final int WRITES_OF_JOB_MAX = 8;
     private static final int READS_OF_JOB_MAX = 5;
     private static final int SHORTAGE_PERCENT = 15;

@@ -6,12 +6,12 @@ import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
-import dev.seaworthy.engine.group.StorageResult;
 import dev.seaworthy.engine.group.TurnObserver;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.engine.host.StorageResult;
 import dev.seaworthy.sim.oracle.ForkOracle;
 import dev.seaworthy.sim.oracle.conformance.LogReadOracle;
 import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
@@ -93,7 +93,7 @@ final class TurnMonitor implements TurnObserver {
             snapshotSchedule.saved(saved.snapshot().bytes());
         } else if (result instanceof StorageResult.SnapshotCancelled) {
             snapshotSchedule.cancelled();
-        } else {
+        } else if (result instanceof StorageResult.EntriesRead) {
             reads.ended();
         }
     }

@@ -11,6 +11,8 @@ package dev.seaworthy.sim.scenario;
  *     without a queue, which writes each batch at once
  * @param queueBatchesMax how many batches may wait in that queue before the disk is busy; null for the default
  * @param snapshotsNeedSpace true if a full disk also affects snapshots; null or false if it affects only the log
+ * @param markNanos how long the mark of a batch may stay unsynced, as in production; null if it is synced before the
+ *     batch is acknowledged
  */
 public record DiskSpec(
         long syncMinNanos,
@@ -19,7 +21,8 @@ public record DiskSpec(
         long snapshotMeanNanos,
         Long mergeBytesMax,
         Integer queueBatchesMax,
-        Boolean snapshotsNeedSpace) {
+        Boolean snapshotsNeedSpace,
+        Long markNanos) {
     /** Every operation takes no time. */
     public static final DiskSpec PLAIN = new DiskSpec(0, 0, 0, 0);
 
@@ -39,7 +42,30 @@ public record DiskSpec(
         this(syncMinNanos, syncMeanNanos, readMeanNanos, snapshotMeanNanos, mergeBytesMax, queueBatchesMax, null);
     }
 
+    /** A disk whose marks are synced with their batches. */
+    public DiskSpec(
+            long syncMinNanos,
+            long syncMeanNanos,
+            long readMeanNanos,
+            long snapshotMeanNanos,
+            Long mergeBytesMax,
+            Integer queueBatchesMax,
+            Boolean snapshotsNeedSpace) {
+        this(
+                syncMinNanos,
+                syncMeanNanos,
+                readMeanNanos,
+                snapshotMeanNanos,
+                mergeBytesMax,
+                queueBatchesMax,
+                snapshotsNeedSpace,
+                null);
+    }
+
     public DiskSpec {
+        if (markNanos != null && (markNanos < 1 || mergeBytesMax == null)) {
+            throw new IllegalArgumentException("markNanos is at least 1, and requires mergeBytesMax");
+        }
         if (mergeBytesMax != null && mergeBytesMax < 1) {
             throw new IllegalArgumentException("mergeBytesMax is at least 1, not " + mergeBytesMax);
         }
@@ -54,7 +80,14 @@ public record DiskSpec(
     /** This disk with other latencies and the same queue. */
     public DiskSpec withTimes(long syncMin, long syncMean, long readMean, long snapshotMean) {
         return new DiskSpec(
-                syncMin, syncMean, readMean, snapshotMean, mergeBytesMax, queueBatchesMax, snapshotsNeedSpace);
+                syncMin,
+                syncMean,
+                readMean,
+                snapshotMean,
+                mergeBytesMax,
+                queueBatchesMax,
+                snapshotsNeedSpace,
+                markNanos);
     }
 
     /** Whether a full disk also affects snapshots. */

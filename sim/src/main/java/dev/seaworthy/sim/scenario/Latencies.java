@@ -38,7 +38,8 @@ record Latencies(NetworkSpec network, DiskSpec disk) {
                 disk.snapshotMeanNanos(),
                 disk.mergeBytesMax() == null ? null : Math.max(SLOW_MERGE_BYTES_MIN, disk.mergeBytesMax()),
                 disk.queueBatchesMax(),
-                disk.snapshotsNeedSpace());
+                disk.snapshotsNeedSpace(),
+                disk.markNanos());
     }
 
     /** These limits with timeouts that are longer by a sync and a round trip. */

@@ -212,7 +212,10 @@ final class SettingsGenerator {
                 random.logUniform(100_000L, limits.electionTimeoutMaxNanos()),
                 queued ? queue.logUniform(200L, 200_000L) : null,
                 queued && queue.chance(30) ? queue.logUniform(2, 50) : null,
-                /* snapshotsNeedSpace= */ true);
+                /* snapshotsNeedSpace= */ true,
+                queued && queue.chance(60)
+                        ? queue.logUniform(limits.heartbeatNanos(), 20 * limits.heartbeatNanos())
+                        : null);
     }
 
     List<MachineSpec> machines(int nodes) {

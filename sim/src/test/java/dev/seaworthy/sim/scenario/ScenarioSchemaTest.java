@@ -56,6 +56,7 @@ class ScenarioSchemaTest {
             "snapshotLogBytesMax",
             "internalLimits",
             "snapshotsNeedSpace",
+            "markNanos",
             "storeLimits",
             "compaction",
             "newCluster",

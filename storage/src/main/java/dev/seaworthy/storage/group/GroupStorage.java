@@ -7,12 +7,16 @@ import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.InitialMembersDigest;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.StorageResult;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.BlobStore;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.thread.LogScheduler;
+import dev.seaworthy.storage.thread.SnapshotJobs;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
+import dev.seaworthy.storage.thread.StorageWorkers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,30 +27,20 @@ import java.util.function.LongPredicate;
 
 /**
  * A host's storage on a {@link SharedLog} and a shared {@link BlobStore}. Makes all decisions on the host's thread, and
- * leaves the disk to {@link HostWorkers}. To end it, the runtime stops those and closes the stores.
+ * leaves the disk to {@link StorageWorkers}. To end it, the runtime stops those and closes the stores.
  */
 public final class GroupStorage implements HostStorage {
-    private record Attached(LogScheduler scheduler, ReplicaLogQueue log, ReplicaSnapshots snapshots)
-            implements ReplicaStores {
-        @Override
-        public DiskCondition condition() {
-            return scheduler.condition(log);
-        }
 
-        @Override
-        public boolean lackedDescriptor() {
-            return snapshots.lackedDescriptor();
-        }
-    }
-
+    private final SharedLog log;
     private final BlobStore blobs;
+    private final AttachedReplica.Shared shared;
     private final LogScheduler scheduler;
     private final SnapshotJobs jobs;
     private final LongPredicate accounted;
     private final long boot;
     private final long founders;
     private final long catalogVersion;
-    private final Map<ReplicaId, Attached> attached = new HashMap<>();
+    private final Map<ReplicaId, AttachedReplica> attached = new HashMap<>();
 
     /** The snapshots that were found of the replicas that have not been attached yet. */
     private final Map<ReplicaId, List<String>> foundBlobs = new HashMap<>();
@@ -61,7 +55,9 @@ public final class GroupStorage implements HostStorage {
      * @throws AmnesiaException if the data of the host or of its catalog cannot be used
      * @throws StoreException if the stores cannot be read or written
      */
-    public GroupStorage(SharedLog log, BlobStore blobs, HostWorkers workers, SpaceBudget space, StorageLimits limits) {
+    public GroupStorage(
+            SharedLog log, BlobStore blobs, StorageWorkers workers, SpaceBudget space, StorageLimits limits) {
+        this.log = log;
         this.blobs = blobs;
         TreeMap<String, List<String>> names = new TreeMap<>();
         for (String name : blobs.names()) {
@@ -84,6 +80,7 @@ public final class GroupStorage implements HostStorage {
         catalogVersion = log.catalogVersion();
         scheduler = new LogScheduler(log, workers, space, limits);
         jobs = new SnapshotJobs(workers, space, limits, scheduler::usableBytes);
+        shared = new AttachedReplica.Shared(log, scheduler, jobs, workers, space);
     }
 
     /** Takes the snapshots that a replica keeps out of {@code names}. One whose data is unusable keeps all. */
@@ -156,7 +153,7 @@ public final class GroupStorage implements HostStorage {
     @Override
     public void create(ReplicaId id, Configuration initial, long version, Consumer<Stored> then) {
         scheduler.change(
-                log -> {
+                () -> {
                     Stored stored = log.create(id, initial, version);
                     return () -> then.accept(stored);
                 },
@@ -170,13 +167,13 @@ public final class GroupStorage implements HostStorage {
         if (neverRan) {
             attach(id, input -> {});
         }
-        Attached stores = attached.remove(id);
-        stores.log().close();
+        AttachedReplica stores = attached.remove(id);
+        stores.closeLog();
         scheduler.change(
-                log -> {
+                () -> {
                     log.remove(id, version);
                     return () -> {
-                        stores.snapshots().remove();
+                        stores.removeSnapshots();
                         then.run();
                     };
                 },
@@ -186,7 +183,7 @@ public final class GroupStorage implements HostStorage {
     @Override
     public void recordVersion(long version, Runnable then) {
         scheduler.change(
-                log -> {
+                () -> {
                     log.recordVersion(version);
                     return then;
                 },
@@ -198,9 +195,7 @@ public final class GroupStorage implements HostStorage {
         PrefixedBlobs own = new PrefixedBlobs(blobs, id);
         foundBlobs.getOrDefault(id, List.of()).forEach(own::found);
         foundBlobs.remove(id);
-        ReplicaLogQueue queue = new ReplicaLogQueue(id, inbox, scheduler);
-        ReplicaSnapshots snapshots = new ReplicaSnapshots(jobs, own, inbox, bytes -> scheduler.account(queue, bytes));
-        Attached stores = new Attached(scheduler, queue, snapshots);
+        AttachedReplica stores = new AttachedReplica(shared, id, own, inbox);
         attached.put(id, stores);
         return stores;
     }
@@ -218,7 +213,10 @@ public final class GroupStorage implements HostStorage {
 
     @Override
     public DiskCondition condition(long nowNanos) {
-        return scheduler.condition(nowNanos);
+        if (scheduler.isFull()) {
+            return DiskCondition.FULL;
+        }
+        return scheduler.isStalled(nowNanos) ? DiskCondition.STALLED : DiskCondition.OK;
     }
 
     @Override
@@ -228,6 +226,7 @@ public final class GroupStorage implements HostStorage {
 
     @Override
     public String failure() {
-        return scheduler.failure() != null ? scheduler.failure() : jobs.failure();
+        StorageResult.Failed failed = scheduler.failure() != null ? scheduler.failure() : jobs.failure();
+        return failed == null ? null : failed.evidence();
     }
 }

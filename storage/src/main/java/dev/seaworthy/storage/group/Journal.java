@@ -112,4 +112,8 @@ final class Journal {
     void syncMark() {
         log.syncMark();
     }
+
+    boolean hasUnsyncedMark() {
+        return log.hasUnsyncedMark();
+    }
 }

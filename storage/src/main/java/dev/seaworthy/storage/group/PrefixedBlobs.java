@@ -2,10 +2,8 @@ package dev.seaworthy.storage.group;
 
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.storage.BlobStore;
-import dev.seaworthy.storage.StoreException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.function.Consumer;
 
 /**
  * One replica's blobs in a shared store. Their names begin with its group id and replica id in base 36. It tracks the
@@ -14,28 +12,11 @@ import java.util.function.Consumer;
 final class PrefixedBlobs implements BlobStore {
     private final BlobStore blobs;
     private final ReplicaId id;
-    private final CopyOnWriteArraySet<String> names;
-    private final Consumer<StoreException> readFailures;
+    private final CopyOnWriteArraySet<String> names = new CopyOnWriteArraySet<>();
 
     PrefixedBlobs(BlobStore blobs, ReplicaId id) {
-        this(blobs, id, new CopyOnWriteArraySet<>(), failure -> {});
-    }
-
-    private PrefixedBlobs(
-            BlobStore blobs, ReplicaId id, CopyOnWriteArraySet<String> names, Consumer<StoreException> readFailures) {
         this.blobs = blobs;
         this.id = id;
-        this.names = names;
-        this.readFailures = readFailures;
-    }
-
-    /** A view of the same blobs that passes the failure of a read to a listener before it throws it. */
-    PrefixedBlobs reportingReadFailures(Consumer<StoreException> listener) {
-        return new PrefixedBlobs(blobs, id, names, listener);
-    }
-
-    ReplicaId owner() {
-        return id;
     }
 
     static String prefixOf(ReplicaId id) {
@@ -101,12 +82,7 @@ final class PrefixedBlobs implements BlobStore {
 
     @Override
     public byte[] read(String name, long offset, int bytes) {
-        try {
-            return blobs.read(prefixOf(id) + name, offset, bytes);
-        } catch (StoreException e) {
-            readFailures.accept(e);
-            throw e;
-        }
+        return blobs.read(prefixOf(id) + name, offset, bytes);
     }
 
     @Override

@@ -19,6 +19,8 @@ import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.thread.LogScheduler;
+import dev.seaworthy.storage.thread.ReplicaLogQueue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +47,7 @@ import java.util.function.LongPredicate;
  *
  * <p>Used by one thread at a time.
  */
-public final class SharedLog {
+public final class SharedLog implements LogScheduler.Store {
     private static final byte LOG = 'G';
     private static final byte REGISTRY = 'R';
     private static final byte SLOTS = 'S';
@@ -244,9 +246,9 @@ public final class SharedLog {
         try {
             logs.get(id).write(batch);
         } catch (StoreException e) {
-            // It refuses all further calls, and must not fail those for the whole store.
+            // It must not fail later calls for the whole store, and the batch must not be repeated.
             logs.remove(id);
-            throw e;
+            throw new StoreException(e.getMessage(), e);
         }
     }
 
@@ -255,8 +257,24 @@ public final class SharedLog {
         return logs.get(id).read(firstIndex, lastIndex);
     }
 
+    /** The log of one replica, for its queue. */
+    ReplicaLogQueue.Log logOf(ReplicaId id) {
+        return new ReplicaLogQueue.Log() {
+            @Override
+            public void write(StorageBatch merged, int batches) {
+                SharedLog.this.write(id, merged);
+            }
+
+            @Override
+            public List<LogEntry> read(long firstIndex, long lastIndex) {
+                return SharedLog.this.read(id, firstIndex, lastIndex);
+            }
+        };
+    }
+
     /** Like {@link DurableLogStore#freeSpace}, for all replicas and the removed ones. Nothing may be staged. */
-    void freeSpace() {
+    @Override
+    public void freeSpace() {
         int staged = 0;
         for (DurableLogStore log : logs.values()) {
             if (log.freeSpace() && ++staged == LOGS_FREED_PER_COMMIT_MAX) {
@@ -269,19 +287,27 @@ public final class SharedLog {
     }
 
     /** Makes all staged changes durable, with one sync. After a refusal for lack of space, it may be repeated. */
-    void commit() {
+    @Override
+    public void commit() {
         if (journal.hasStaged()) {
             journal.commit();
         }
     }
 
     /** See {@link DurableLogStore#syncMark}. To be called before the stores are closed, unless a commit has failed. */
+    @Override
     public void syncMark() {
         journal.syncMark();
     }
 
+    @Override
+    public boolean hasUnsyncedMark() {
+        return journal.hasUnsyncedMark();
+    }
+
     /** See {@link OrderedStore#failure}. May be called by any thread. */
-    StoreException failure() {
+    @Override
+    public StoreException failure() {
         return store.failure();
     }
 

@@ -4,6 +4,6 @@
  *
  * <p>Each replica has an ordinary {@link dev.seaworthy.storage.DurableLogStore} on a range of keys, and so its own
  * checksums, hash chain and verdict. {@link dev.seaworthy.storage.group.SharedLog} has the layout and the handling of
- * damage; {@link dev.seaworthy.storage.group.GroupStorage} schedules the work.
+ * damage; {@link dev.seaworthy.storage.group.GroupStorage} connects it to the schedulers.
  */
 package dev.seaworthy.storage.group;

@@ -6,9 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The writes and reads that wait for the log thread. Writes are processed in order of submission. Reads are answered in
- * order of request, each as soon as all writes submitted before it are done. Uses no clock and no threads. Not thread
- * safe.
+ * The writes and reads that wait for the disk. Writes are processed in order of submission. Reads are answered in order
+ * of request, each as soon as all writes submitted before it are done. Uses no clock and no threads. Not thread safe.
  */
 final class LogQueue {
     /**
@@ -20,8 +19,8 @@ final class LogQueue {
 
     private record Write(StorageBatch batch, long bytes, long sinceNanos) {}
 
-    private final ArrayDeque<Write> writes = new ArrayDeque<>();
-    private final ArrayDeque<Read> reads = new ArrayDeque<>();
+    private final ArrayDeque<Write> writes = new ArrayDeque<>(1);
+    private final ArrayDeque<Read> reads = new ArrayDeque<>(1);
     private long submitted;
     private long written;
     private long bytes;
@@ -56,9 +55,13 @@ final class LogQueue {
         return writes.isEmpty() ? 0 : nowNanos - writes.peek().sinceNanos();
     }
 
-    /** Removes and returns the next read if every write before it is done; null if none is due. */
-    Read takeDueRead() {
-        return !reads.isEmpty() && reads.peek().afterWrites() <= written ? reads.remove() : null;
+    /** The next read if every write before it is done; null if none is due. It stays until {@link #answered}. */
+    Read dueRead() {
+        return !reads.isEmpty() && reads.peek().afterWrites() <= written ? reads.peek() : null;
+    }
+
+    void answered() {
+        reads.remove();
     }
 
     /**

@@ -3,15 +3,22 @@ package dev.seaworthy.storage.thread;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DurableLogStore;
+import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
+import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The storage of a replica, on threads of its own. Implements both of the engine's storage ports with a
@@ -32,8 +39,12 @@ import java.io.InputStream;
  */
 public final class ReplicaStorage implements LogStore, SnapshotStore, AutoCloseable {
     private final Runnable closeFiles;
-    private final LogThread logThread;
-    private final SnapshotThreads snapshotThreads;
+    private final StorageLimits limits;
+    private final SchedulerThreads threads;
+    private final MemberReports reports;
+    private final MemberLog log;
+    private final SnapshotJobs jobs;
+    private final ReplicaSnapshots snapshots;
     private boolean closed;
 
     /**
@@ -62,11 +73,7 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
      */
     public ReplicaStorage(
             DataDirectory data, ReplicaInbox inbox, StorageLimits limits, SyncObserver syncs, SpaceGauge space) {
-        this(
-                new Files(data.log(), data.snapshots(), data::close, space),
-                StorageCompletions.postingTo(inbox),
-                limits,
-                syncs);
+        this(new Files(data.log(), data.snapshots(), data::close, space), inbox, limits, syncs);
     }
 
     /**
@@ -76,15 +83,7 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
      */
     public ReplicaStorage(
             DurableLogStore log, SnapshotArchive archive, ReplicaInbox inbox, SpaceGauge space, StorageLimits limits) {
-        this(log, archive, StorageCompletions.postingTo(inbox), space, limits);
-    }
 
-    ReplicaStorage(
-            DurableLogStore log,
-            SnapshotArchive archive,
-            StorageCompletions answers,
-            SpaceGauge space,
-            StorageLimits limits) {
         this(
                 new Files(
                         log,
@@ -94,7 +93,7 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
                             archive.close();
                         },
                         space),
-                answers,
+                inbox,
                 limits,
                 SyncObserver.NONE);
     }
@@ -102,81 +101,160 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
     /** What the threads work on, how to close it, and how much free space it has. */
     private record Files(DurableLogStore log, SnapshotArchive archive, Runnable close, SpaceGauge space) {}
 
-    private ReplicaStorage(Files files, StorageCompletions answers, StorageLimits limits, SyncObserver syncs) {
-        this.closeFiles = files.close();
+    record TimedLog(DurableLogStore store, SyncObserver syncs) implements ReplicaLogQueue.Log {
+        @Override
+        public void write(StorageBatch merged, int batches) {
+            long begunNanos = System.nanoTime();
+            store.write(merged);
+            syncs.onSynced(System.nanoTime() - begunNanos, batches, BatchMerge.bytesOf(merged));
+        }
+
+        @Override
+        public List<LogEntry> read(long firstIndex, long lastIndex) {
+            return store.read(firstIndex, lastIndex);
+        }
+    }
+
+    private ReplicaStorage(Files files, ReplicaInbox inbox, StorageLimits limits, SyncObserver syncs) {
+        this.limits = limits;
+        closeFiles = files.close();
         files.log().forgetRestored();
-        StorageReporter reporter = new StorageReporter(answers);
         SpaceBudget space =
                 files.space() instanceof SpaceBudget shared ? shared : new SpaceBudget(files.space(), limits);
-        logThread = new LogThread(files.log(), space, limits, reporter, syncs);
-        snapshotThreads = new SnapshotThreads(files.archive(), space, limits, reporter, logThread);
-        logThread.start();
+        threads = new SchedulerThreads(this::advance, this::flush);
+        reports = new MemberReports(inbox, syncs, threads, this::addPendingBytes);
+        log = new MemberLog(
+                new MemberLog.Disk(files.log(), new TimedLog(files.log(), syncs), threads, space), limits, reports);
+        jobs = new SnapshotJobs(threads, space, limits, log.scheduler()::usableBytes);
+        snapshots = new ReplicaSnapshots(jobs, files.archive(), space.transferFloorBytes(), reports);
+        threads.start();
+    }
+
+    private void advance(long nowNanos) {
+        log.advance(nowNanos);
+    }
+
+    private void addPendingBytes(long bytes) {
+        log.queue().addPendingBytes(bytes);
+    }
+
+    private long flush(long nowNanos) {
+        if (jobs.failure() != null) {
+            reports.onResult(jobs.failure());
+            return Long.MAX_VALUE;
+        }
+        jobs.flush(nowNanos);
+        long deadlineNanos = log.flush();
+        reports.onHealth(log.health());
+        return Math.min(deadlineNanos, jobs.nextDeadlineNanos());
     }
 
     @Override
     public void submit(StorageBatch batch) {
-        logThread.submit(batch);
+        threads.request(() -> log.submit(batch));
     }
 
     @Override
     public void read(long firstIndex, long lastIndex) {
-        logThread.read(firstIndex, lastIndex);
+        threads.request(() -> log.read(firstIndex, lastIndex));
     }
 
     @Override
     public boolean hasHeadroom() {
-        return logThread.hasHeadroom();
+        return threads.get(log::hasHeadroom);
     }
 
     @Override
     public void save(
             EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view) {
-        snapshotThreads.save(last, timeNanos, configurationIndex, configuration, view);
+        threads.request(() -> snapshots.save(last, timeNanos, configurationIndex, configuration, view));
     }
 
     @Override
     public InputStream open(SnapshotMeta snapshot) {
-        return snapshotThreads.open(snapshot);
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        threads.request(() -> snapshots.afterTransfers(() -> turn.complete(true)));
+        while (isOpen()) {
+            if (turn.copy()
+                    .completeOnTimeout(false, limits.pollNanos(), TimeUnit.NANOSECONDS)
+                    .join()) {
+                try {
+                    return new ObservedInput(snapshots.open(snapshot), this::readWithRetry);
+                } catch (IllegalStateException e) {
+                    if (!ShortageException.isCauseOf(e)) {
+                        throw e;
+                    }
+                    pause();
+                }
+            }
+        }
+        throw new IllegalStateException("the snapshots are closed");
+    }
+
+    /**
+     * The file is opened for every chunk, and a state machine that restores on the replica's thread cannot start over.
+     */
+    private int readWithRetry(ObservedInput.Read read) throws IOException {
+        while (isOpen()) {
+            try {
+                return read.run();
+            } catch (IOException e) {
+                if (!ShortageException.isCauseOf(e)) {
+                    throw e;
+                }
+                pause();
+            }
+        }
+        throw new IOException("the snapshots are closed");
+    }
+
+    private boolean isOpen() {
+        return !threads.isClosing() && !threads.isStopped();
+    }
+
+    private void pause() {
+        LockSupport.parkNanos(limits.pollNanos());
     }
 
     @Override
     public void read(SnapshotMeta snapshot, long offset, int bytes) {
-        snapshotThreads.read(snapshot, offset, bytes);
+        threads.request(() -> snapshots.read(snapshot, offset, bytes));
     }
 
     @Override
     public void receive(SnapshotMeta snapshot, long offset, byte[] content) {
-        snapshotThreads.receive(snapshot, offset, content);
+        threads.request(() -> snapshots.receive(snapshot, offset, content));
     }
 
     @Override
     public boolean lacksSpaceFor(SnapshotMeta snapshot) {
-        return snapshotThreads.lacksSpaceFor(snapshot);
+        return threads.get(() -> snapshots.lacksSpaceFor(snapshot));
     }
 
     @Override
     public void finish(SnapshotMeta snapshot) {
-        snapshotThreads.finish(snapshot);
+        threads.request(() -> snapshots.finish(snapshot));
     }
 
     @Override
     public void cancelSave() {
-        snapshotThreads.cancelSave();
+        threads.request(snapshots::cancelSave);
     }
 
     @Override
     public boolean load(SnapshotMeta snapshot, Runnable task) {
-        return snapshotThreads.load(snapshot, task);
+        threads.request(() -> snapshots.load(snapshot, task));
+        return true;
     }
 
     @Override
     public void drop(SnapshotMeta snapshot) {
-        snapshotThreads.drop(snapshot);
+        threads.request(() -> snapshots.drop(snapshot));
     }
 
     /** The totals so far, and the current condition of the disk. */
     public StorageStatistics statistics() {
-        return logThread.statistics(snapshotThreads.saved(), snapshotThreads.postponed(), snapshotThreads.dropped());
+        return threads.get(() -> reports.statistics(log));
     }
 
     /**
@@ -193,8 +271,12 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
             return;
         }
         closed = true;
-        boolean snapshotsAtRest = snapshotThreads.close();
-        if (!logThread.close() || !snapshotsAtRest) {
+        Runnable finish = () -> {
+            // The log would never refer to that snapshot, and the next start would delete it.
+            snapshots.cancelSave();
+            log.scheduler().close();
+        };
+        if (!threads.close(finish, limits.closePatienceNanos())) {
             throw new StoreException(
                     "the disk has not finished a request: its files stay open until this process ends");
         }

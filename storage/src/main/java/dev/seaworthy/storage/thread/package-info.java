@@ -1,13 +1,11 @@
 /**
- * The storage of a replica in production: implements the engine's ports {@link dev.seaworthy.engine.host.LogStore} and
- * {@link dev.seaworthy.engine.host.SnapshotStore} with threads.
+ * Schedules the work on a disk: implements the engine's ports {@link dev.seaworthy.engine.host.LogStore} and
+ * {@link dev.seaworthy.engine.host.SnapshotStore}.
  *
- * <p>{@link dev.seaworthy.storage.thread.ReplicaStorage} is the class to use. The <b>log thread</b> answers the reads
- * that are due. If there are none, it merges all waiting writes into one batch
- * ({@link dev.seaworthy.storage.thread.BatchMerge}), writes and syncs it, and reports it as durable. A
- * {@link dev.seaworthy.storage.thread.GroupCommitScheduler} makes these decisions, also in the simulator. The
- * <b>watcher</b> checks the disk while requests are outstanding, and whether the log's work in the background has
- * failed. Two more threads are for snapshots: one saves them, one transfers their pieces.
+ * <p>{@link dev.seaworthy.storage.thread.ReplicaStorage} is the class to use. Its decisions are those of
+ * {@link dev.seaworthy.storage.thread.LogScheduler} and {@link dev.seaworthy.storage.thread.ReplicaSnapshots}, which
+ * hosts of many groups and the simulator run, too. They leave the disk to
+ * {@link dev.seaworthy.storage.thread.StorageWorkers}: a member has one thread for each kind of job.
  *
  * <p><b>The condition of the disk</b> is determined by {@link dev.seaworthy.storage.thread.DiskWatch} and reported to
  * the replica when it changes. SLOW and STALLED are for monitoring: the core steps down by a limit of its own. BUSY and

@@ -23,9 +23,10 @@ import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.WriteBatch;
-import dev.seaworthy.storage.group.HostWorkers.Lane;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
+import dev.seaworthy.storage.thread.StorageWorkers;
+import dev.seaworthy.storage.thread.StorageWorkers.Lane;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ class GroupStorageTest {
         HostDirectory.init(home, IDENTITY, none, (store, slots) -> SharedLog.init(store, slots, SELF, none));
         files = HostDirectory.open(home, IDENTITY);
         SharedLog log = SharedLog.open(new FailingStore(), files.slots(), SELF, files.verdict(), MarkSync.LATER);
-        HostWorkers workers = (lane, work, done) -> queueOf(lane).add(() -> {
+        StorageWorkers workers = (lane, work, done) -> queueOf(lane).add(() -> {
             work.run();
             done.run();
         });
@@ -102,8 +103,7 @@ class GroupStorageTest {
         for (DiskCondition expected : List.of(DiskCondition.OK, DiskCondition.FULL)) {
             assertEquals(expected, storage.condition(0));
             storage.flush(LIMITS.markNanos());
-            run(Lane.LOG);
-            run(Lane.TRANSFER);
+            run(Lane.CHECK);
         }
         assertTrue(second.snapshots().lacksSpaceFor(snapshot));
         usableBytes = LIMITS.fullBytes() / 2;
@@ -130,6 +130,7 @@ class GroupStorageTest {
         storage.remove(id, 2, () -> {});
         for (long now = 0; logBytes() > 1 << 20; now += LIMITS.pollNanos()) {
             storage.flush(now);
+            run(Lane.CHECK);
             run(Lane.LOG);
             Thread.sleep(10);
         }
@@ -145,7 +146,7 @@ class GroupStorageTest {
     void idleHostNoticesAFullDiskOnWhichOnlyTheCatalogGoesOn() {
         usableBytes = 1 << 20;
         storage.flush(LIMITS.markNanos());
-        run(Lane.LOG);
+        run(Lane.CHECK);
         assertEquals(DiskCondition.FULL, attach(1).condition());
         assertEquals(
                 DiskCondition.OK,
@@ -170,12 +171,12 @@ class GroupStorageTest {
         storage.recordVersion(1, () -> {});
         storage.flush(0);
         storage.flush(LIMITS.stalledNanos() + 1);
-        run(Lane.TRANSFER);
+        run(Lane.CHECK);
         assertNull(storage.failure());
 
         backgroundFailure = new StoreException("a table cannot be written");
         storage.flush(LIMITS.stalledNanos() + 1 + LIMITS.pollNanos());
-        run(Lane.TRANSFER);
+        run(Lane.CHECK);
 
         assertTrue(String.valueOf(storage.failure()).contains("a table cannot be written"), storage.failure());
     }

@@ -12,7 +12,10 @@ import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.thread.LogScheduler;
+import dev.seaworthy.storage.thread.ReplicaLogQueue;
 import dev.seaworthy.storage.thread.StorageLimits;
+import dev.seaworthy.storage.thread.StorageWorkers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +39,7 @@ class LogSchedulerTest {
                 (store, slots) -> SharedLog.init(store, slots, SELF, Configuration.NONE));
         try (HostDirectory files = HostDirectory.open(home, IDENTITY)) {
             SharedLog log = SharedLog.open(files.store(), files.slots(), SELF, files.verdict(), MarkSync.LATER);
-            HostWorkers atOnce = (lane, work, done) -> {
+            StorageWorkers atOnce = (lane, work, done) -> {
                 work.run();
                 done.run();
             };
@@ -49,7 +52,7 @@ class LogSchedulerTest {
                 log.create(id, Configuration.NONE, group);
                 log.write(id, new StorageBatch(1, new HardState(1, null, 0, false), 0, null, entry));
                 log.commit();
-                new ReplicaLogQueue(id, answer -> answered.add(id.groupId()), scheduler).read(1, 1);
+                new ReplicaLogQueue(scheduler, log.logOf(id), answer -> answered.add(id.groupId())).read(1, 1);
             }
             scheduler.flush(0);
             assertEquals(List.of(1L, 2L), answered);

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.engine.host.StorageResult;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
@@ -22,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -171,8 +172,17 @@ class CloseUnderLoadTest {
     }
 
     /** Collects the reports to a replica. */
-    private class Persisted implements StorageCompletions {
+    private class Persisted implements ReplicaInbox {
         @Override
+        public void add(Consumer<Replica> input) {
+            if (input instanceof StorageResult.Persisted persisted) {
+                persisted(persisted.ioSeq());
+            } else if (!(input instanceof StorageResult.ConditionChanged)) {
+                failure.set(input.toString());
+                busy.countDown();
+            }
+        }
+
         public void persisted(long ioSeq) {
             if (ioSeq <= durable.getAndSet(ioSeq)) {
                 failure.set("not in order");
@@ -180,48 +190,6 @@ class CloseUnderLoadTest {
             if (ioSeq >= DURABLE_BEFORE_CLOSING) {
                 busy.countDown();
             }
-        }
-
-        @Override
-        public void storageFailed(String evidence) {
-            failure.set(evidence);
-            busy.countDown();
-        }
-
-        @Override
-        public void stateMachineFailed(String evidence) {
-            storageFailed(evidence);
-        }
-
-        @Override
-        public void snapshotLoaded() {}
-
-        @Override
-        public void snapshotCancelled() {}
-
-        @Override
-        public void diskCondition(DiskCondition condition) {
-            // A slow disk does not matter to this test.
-        }
-
-        @Override
-        public void entriesRead(List<LogEntry> entries) {
-            failure.set("nobody asked for entries");
-        }
-
-        @Override
-        public void chunkRead(byte[] content) {
-            failure.set("nobody asked for a piece");
-        }
-
-        @Override
-        public void snapshotSaved(SnapshotMeta snapshot) {
-            failure.set("there is no snapshot");
-        }
-
-        @Override
-        public void snapshotReceived(SnapshotMeta snapshot, boolean sound) {
-            failure.set("there is no snapshot");
         }
     }
 }

@@ -3,8 +3,6 @@ package dev.seaworthy.storage.thread;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.seaworthy.engine.core.DiskCondition;
-import dev.seaworthy.engine.host.StorageBatch;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The condition of a disk, threshold by threshold. */
@@ -66,22 +64,5 @@ class DiskWatchTest {
 
     private DiskCondition space(long usable, boolean refused) {
         return watch.look(new DiskWatch.Sight(0, 0, 0, usable, refused));
-    }
-
-    @Test
-    void hungDiskWithAFullQueueIsBusyForTheReplicaAndStalledForHealthChecks() {
-        GroupCommitScheduler scheduler = new GroupCommitScheduler(StorageLimits.DEFAULT, Long.MAX_VALUE);
-        long lateNanos = StorageLimits.DEFAULT.stalledNanos() + 1;
-        scheduler.submit(new StorageBatch(1, null, 0, null, List.of()), 0);
-        GroupCommitScheduler.Write first = (GroupCommitScheduler.Write) scheduler.next();
-        scheduler.submit(new StorageBatch(2, null, 0, null, List.of()), 0);
-        scheduler.addPieceBytes(1L << 30);
-        scheduler.updateCondition(0);
-        scheduler.updateCondition(lateNanos);
-        assertEquals(DiskCondition.BUSY, scheduler.condition());
-        assertEquals(DiskCondition.STALLED, scheduler.health());
-        scheduler.onWritten(first);
-        scheduler.updateCondition(lateNanos);
-        assertEquals(DiskCondition.BUSY, scheduler.health());
     }
 }

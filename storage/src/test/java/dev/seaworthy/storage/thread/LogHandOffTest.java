@@ -1,15 +1,8 @@
 package dev.seaworthy.storage.thread;
 
-import static org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt.forClasses;
-
-import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.EntryKind;
-import dev.seaworthy.engine.core.HardState;
-import dev.seaworthy.engine.entry.LogEntry;
-import dev.seaworthy.engine.host.StorageBatch;
-import dev.seaworthy.storage.DurableLogStore;
-import dev.seaworthy.storage.StoreException;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.junit.jupiter.api.Tag;
@@ -19,11 +12,6 @@ import org.junit.jupiter.api.Test;
 @Tag("e2e")
 class LogHandOffTest {
     private static final int INTERLEAVINGS = Integer.getInteger("seaworthy.interleavings", 100);
-
-    private static StorageBatch batch(long index) {
-        LogEntry entry = new LogEntry(index, 1, EntryKind.COMMAND, new byte[1]);
-        return new StorageBatch(index, index == 1 ? new HardState(1, null, 0, false) : null, 0, null, List.of(entry));
-    }
 
     @Test
     void writerWakesUpForEveryRequestAndReportsInOrder() {
@@ -37,45 +25,31 @@ class LogHandOffTest {
                 .minimizeFailedScenario(false)
                 // The first run instruments classes, which exceeds the default on a busy machine.
                 .invocationTimeout$lincheck(300_000)
-                // Lincheck cannot analyze the VarHandles with which the store encodes records.
-                .addGuarantee(forClasses(DurableLogStore.class.getName(), BatchMerge.class.getName())
-                        .allMethods()
-                        .ignore())
-                .addGuarantee(forClasses(GroupCommitScheduler.class.getName())
-                        .allMethods()
-                        .treatAsAtomic())
                 .sequentialSpecification(Expected.class)
                 .check(Replica.class);
     }
 
     /** The only acceptable result. */
     public static final class Expected {
-        public List<String> writeReadAndFail() {
-            return List.of("persisted 1", "read 1 to 1", "FAILED");
+        public List<String> runTwoJobsAndStop() {
+            return List.of("first", "second");
         }
     }
 
     /** Uses a log as a replica does. */
     public static final class Replica {
         @Operation
-        public List<String> writeReadAndFail() throws InterruptedException {
-            GatedStore store = new GatedStore();
-            CountedSlots slots = new CountedSlots();
-            DurableLogStore.init(store, slots, Configuration.NONE);
-            DurableLogStore log = DurableLogStore.open(store, slots);
-            RecordedCompletions reports = new RecordedCompletions();
-            LogThread thread = new LogThread(
-                    log, () -> Long.MAX_VALUE, StorageLimits.DEFAULT, new StorageReporter(reports), SyncObserver.NONE);
-            thread.start();
-            thread.submit(batch(1));
-            thread.read(1, 1);
+        public List<String> runTwoJobsAndStop() throws InterruptedException {
+            BlockingQueue<String> reports = new LinkedBlockingQueue<>();
+            SchedulerThreads threads = new SchedulerThreads(now -> {}, now -> Long.MAX_VALUE);
+            for (String job : List.of("first", "second")) {
+                threads.request(() -> threads.submit(StorageWorkers.Lane.LOG, () -> {}, () -> reports.add(job)));
+            }
             // A lost wake-up hangs here.
-            String written = reports.next();
-            String read = reports.next();
-            // A failure ends the threads. close() would, too, but its timed joins take real time under Lincheck.
-            store.failWith(new StoreException("broken"));
-            thread.submit(batch(2));
-            return List.of(written, read, reports.next());
+            List<String> reported = List.of(reports.take(), reports.take());
+            // As a failure does. The timed joins of close() would take real time under Lincheck.
+            threads.request(threads::stop);
+            return reported;
         }
     }
 }

@@ -24,12 +24,14 @@ class LogQueueTest {
         queue.read(1, 1);
         queue.submit(batch(2, 10), 0);
         queue.read(2, 2);
-        assertNull(queue.takeDueRead());
+        assertNull(queue.dueRead());
         queue.written(1);
-        assertEquals(new LogQueue.Read(1, 1, 1), queue.takeDueRead());
-        assertNull(queue.takeDueRead());
+        assertEquals(new LogQueue.Read(1, 1, 1), queue.dueRead());
+        queue.answered();
+        assertNull(queue.dueRead());
         queue.written(1);
-        assertEquals(new LogQueue.Read(2, 2, 2), queue.takeDueRead());
+        assertEquals(new LogQueue.Read(2, 2, 2), queue.dueRead());
+        queue.answered();
         assertTrue(queue.isEmpty());
     }
 

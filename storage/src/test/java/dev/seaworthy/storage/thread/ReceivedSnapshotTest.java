@@ -153,7 +153,7 @@ class ReceivedSnapshotTest {
         storage.receive(snapshotOf(2, content), 0, content);
         storage.drop(snapshot);
         save(1, out -> out.write(content));
-        awaitWaiting("storage-snapshots");
+
         busy.countDown();
         heard.expect("saved 1");
         storage.read(snapshot, 0, 2);
@@ -209,24 +209,16 @@ class ReceivedSnapshotTest {
         assertArrayEquals(content, storage.open(heard.saved).readAllBytes());
     }
 
-    /** Waits until a thread is blocked: it has finished its work or waits in the middle of it. */
-    private static void awaitWaiting(String name) {
-        while (Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(it -> it.getName().equals(name) && it.getState() == Thread.State.WAITING)) {
-            Thread.onSpinWait();
-        }
-    }
-
     /** Called by the storage's threads. A test can make the pieces thread wait here. */
     private long usableBytes() {
-        if (Thread.currentThread().getName().equals("storage-pieces")) {
+        if (Thread.currentThread().getName().equals("storage-transfer")) {
             try {
                 piecesWait.await();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
         }
-        if (Thread.currentThread().getName().equals("storage-snapshots")) {
+        if (Thread.currentThread().getName().equals("storage-save")) {
             saverLooks.release();
         }
         return space.get();

@@ -3,15 +3,17 @@ package dev.seaworthy.storage.thread;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.StorageResult;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Records everything that a storage reports, as text and in order. */
-final class RecordedCompletions implements StorageCompletions {
+final class RecordedCompletions implements ReplicaInbox {
     private static final long PATIENCE_SECONDS = 60;
 
     private final LinkedBlockingQueue<String> lines = new LinkedBlockingQueue<>();
@@ -51,55 +53,39 @@ final class RecordedCompletions implements StorageCompletions {
     }
 
     @Override
-    public void persisted(long ioSeq) {
-        lines.add("persisted " + ioSeq);
+    public void add(Consumer<Replica> input) {
+        if (!(input instanceof StorageResult.SnapshotLoaded)) {
+            lines.add(lineOf(input));
+        }
     }
 
-    @Override
-    public void entriesRead(List<LogEntry> entries) {
-        lines.add(
-                entries.isEmpty()
-                        ? "read nothing"
-                        : "read " + entries.get(0).index() + " to "
-                                + entries.get(entries.size() - 1).index());
-    }
-
-    @Override
-    public void chunkRead(byte[] content) {
-        lines.add("piece of " + content.length);
-    }
-
-    @Override
-    public void snapshotSaved(SnapshotMeta snapshot) {
-        saved = snapshot;
-        lines.add("saved " + snapshot.last().index());
-    }
-
-    @Override
-    public void snapshotReceived(SnapshotMeta snapshot, boolean sound) {
-        lines.add("received " + snapshot.last().index() + (sound ? " sound" : " unsound"));
-    }
-
-    @Override
-    public void snapshotLoaded() {}
-
-    @Override
-    public void snapshotCancelled() {
-        lines.add("cancelled");
-    }
-
-    @Override
-    public void diskCondition(DiskCondition condition) {
-        lines.add(condition.name());
-    }
-
-    @Override
-    public void storageFailed(String evidence) {
-        lines.add("failed: " + evidence);
-    }
-
-    @Override
-    public void stateMachineFailed(String evidence) {
-        lines.add("state machine failed: " + evidence);
+    private String lineOf(Consumer<Replica> input) {
+        if (input instanceof StorageResult.Persisted it) {
+            return "persisted " + it.ioSeq();
+        }
+        if (input instanceof StorageResult.EntriesRead it) {
+            List<LogEntry> entries = it.entries();
+            return entries.isEmpty()
+                    ? "read nothing"
+                    : "read " + entries.get(0).index() + " to "
+                            + entries.get(entries.size() - 1).index();
+        }
+        if (input instanceof StorageResult.ChunkRead it) {
+            return "piece of " + it.content().length;
+        }
+        if (input instanceof StorageResult.SnapshotSaved it) {
+            saved = it.snapshot();
+            return "saved " + saved.last().index();
+        }
+        if (input instanceof StorageResult.SnapshotReceived it) {
+            return "received " + it.snapshot().last().index() + (it.sound() ? " sound" : " unsound");
+        }
+        if (input instanceof StorageResult.ConditionChanged it) {
+            return it.condition().name();
+        }
+        if (input instanceof StorageResult.StateMachineFailed it) {
+            return "state machine failed: " + it.what() + ": " + it.cause();
+        }
+        return input instanceof StorageResult.Failed it ? "failed: " + it.evidence() : "cancelled";
     }
 }

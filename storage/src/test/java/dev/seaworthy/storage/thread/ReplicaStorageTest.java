@@ -429,13 +429,23 @@ class ReplicaStorageTest {
 
     @Test
     void aSnapshotThatFailsForAnotherReasonIsAFailure() throws Exception {
-        save(1, out -> {
-            throw new IOException("the state cannot be read");
-        });
+        blobs.full = true;
+        save(1, out -> out.write(1));
+
         heard.expect("FAILED");
         String failure = heard.next();
         assertTrue(failure.startsWith("failed: a snapshot could not be written"), failure);
-        assertTrue(failure.contains("the state cannot be read"), failure);
+    }
+
+    @Test
+    void checkedExceptionOfAViewIsAFailureOfTheStateMachine() throws Exception {
+        save(1, out -> {
+            throw new IOException("the state cannot be read");
+        });
+
+        String failure = heard.next();
+        assertTrue(
+                failure.startsWith("state machine failed: ") && failure.contains("the state cannot be read"), failure);
     }
 
     @Test

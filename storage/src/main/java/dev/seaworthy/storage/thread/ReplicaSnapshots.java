@@ -1,50 +1,65 @@
-package dev.seaworthy.storage.group;
+package dev.seaworthy.storage.thread;
 
-import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.engine.group.StorageResult;
-import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.SnapshotView;
+import dev.seaworthy.engine.host.StorageResult;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
-import dev.seaworthy.storage.group.HostWorkers.Lane;
-import dev.seaworthy.storage.thread.SnapshotReceiver;
-import dev.seaworthy.storage.thread.SnapshotSaver;
+import dev.seaworthy.storage.thread.StorageWorkers.Lane;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * The snapshots of one replica, as jobs for the host's workers. Its transfers and drops run one at a time, in order. A
- * snapshot that cannot be read halts this replica; one that cannot be written fails the storage of all. Used on the
- * host's thread, except {@link #open}.
+ * The snapshots of one replica, as {@link SnapshotJobs}. Its transfers and drops run one at a time, in order. A
+ * snapshot that cannot be read halts this replica; one that cannot be written fails the storage of all. Only
+ * {@link #open} may be called by any thread. Not part of the supported API.
  */
-final class ReplicaSnapshots implements SnapshotStore {
-    /** The snapshot of a state on disk is smaller than this. The replica restores it on the host's thread. */
+public final class ReplicaSnapshots implements SnapshotStore {
+    /** Gets the results, in turn with the scheduler's calls. */
+    public interface Listener {
+        void onResult(StorageResult result);
+
+        /** The size of the received chunks that wait for the disk has changed by so much. */
+        void onPendingBytes(long bytes);
+
+        /** A snapshot of so many bytes from the leader does not fit. Called by a worker. */
+        default void onTooLarge(long bytes) {}
+
+        /** A received chunk was stored, or dropped for lack of space or file descriptors. */
+        default void onChunk(SnapshotMeta snapshot, boolean stored) {}
+
+        /** An attempt to save has lacked space or a file descriptor. */
+        default void onSavePostponed() {}
+    }
+
+    /** The snapshot of a state on disk is smaller than this. The replica restores it on its own thread. */
     private static final int KEPT_BYTES_MAX = 16;
 
     private record Kept(SnapshotMeta snapshot, byte[] content) {}
 
     private final SnapshotJobs jobs;
-    private final PrefixedBlobs blobs;
+
     private final SnapshotArchive archive;
     private final SnapshotReceiver receiver;
-    private final Consumer<Consumer<Replica>> inbox;
-    private final LongConsumer pendingBytes;
+    private final Listener listener;
 
-    /** The first one is in progress. Each returns what to do on the host's thread, or null to be repeated later. */
+    /** The first one is in progress. Each returns its completion, or null to be repeated later. */
     private final ArrayDeque<Supplier<Runnable>> transfers = new ArrayDeque<>(1);
 
-    private boolean saving;
-    private boolean removed;
+    /** The last entry of the snapshot that is being saved; null if none is. */
+    private EntryId saving;
+
+    /** Deletes all files; null unless the replica was removed. */
+    private Runnable removal;
+
     private volatile boolean saveCancelled;
     private volatile boolean lackedDescriptor;
 
@@ -54,26 +69,22 @@ final class ReplicaSnapshots implements SnapshotStore {
     /** The same for the snapshot that is being received, and has not been verified. */
     private Kept arriving;
 
-    /** @param pendingBytes gets each change in the size of the received chunks that wait for the disk */
-    ReplicaSnapshots(
-            SnapshotJobs jobs, PrefixedBlobs blobs, Consumer<Consumer<Replica>> inbox, LongConsumer pendingBytes) {
-        this.pendingBytes = pendingBytes;
+    /**
+     * Takes over an archive, which the caller still has to close.
+     *
+     * @param floorBytes the space that a snapshot from the leader has to leave free
+     */
+    public ReplicaSnapshots(SnapshotJobs jobs, SnapshotArchive archive, long floorBytes, Listener listener) {
         this.jobs = jobs;
-        this.blobs = blobs;
-        this.inbox = inbox;
-        archive = new SnapshotArchive(blobs);
-        receiver = new SnapshotReceiver(
-                archive,
-                jobs.space,
-                jobs.limits,
-                isCatalog() ? jobs.space.snapshotFloorBytes() : jobs.space.transferFloorBytes(),
-                bytes -> jobs.workers.onSnapshotTooLarge(blobs.owner(), bytes));
+        this.archive = archive;
+        this.listener = listener;
+        receiver = new SnapshotReceiver(archive, jobs.space, jobs.limits, floorBytes, listener::onTooLarge);
     }
 
     @Override
     public void save(
             EntryId last, long timeNanos, long configurationIndex, Configuration configuration, SnapshotView view) {
-        saving = true;
+        saving = last;
         saveCancelled = false;
         SnapshotSaver saver = new SnapshotSaver(archive, jobs.space, jobs.limits, () -> saveCancelled);
         Supplier<SnapshotSaver.Attempt> attempt = () -> {
@@ -86,10 +97,10 @@ final class ReplicaSnapshots implements SnapshotStore {
             }
         };
         // Behind the earlier drops, which may concern an equal snapshot.
-        transfer(() -> () -> attemptSave(attempt, 0));
+        afterTransfers(() -> attemptSave(attempt, 0));
     }
 
-    /** The disk fails with unchecked exceptions, so a checked one is the view's own and must not fail the host. */
+    /** The disk fails with unchecked exceptions, so a checked one is the view's own and must not fail the storage. */
     private static void write(SnapshotView view, OutputStream out) {
         try {
             view.writeTo(out);
@@ -106,9 +117,10 @@ final class ReplicaSnapshots implements SnapshotStore {
             return;
         }
         jobs.submit(Lane.SAVE, () -> {
-            SnapshotSaver.Attempt result = neededBytes > 0 && jobs.space.usableBytes() < neededBytes
-                    ? new SnapshotSaver.Postponed(neededBytes)
-                    : attempt.get();
+            if (neededBytes > 0 && jobs.space.usableBytes() < neededBytes) {
+                return () -> jobs.later(() -> attemptSave(attempt, neededBytes));
+            }
+            SnapshotSaver.Attempt result = attempt.get();
             return () -> onAttempt(attempt, result);
         });
     }
@@ -117,16 +129,18 @@ final class ReplicaSnapshots implements SnapshotStore {
         if (result instanceof SnapshotSaver.Saved saved) {
             endSave(new StorageResult.SnapshotSaved(saved.snapshot()));
         } else if (result instanceof SnapshotSaver.ViewFailed failed) {
-            endSave(replica -> replica.stateMachineFailed("its state could not be written out: " + failed.cause()));
+            endSave(new StorageResult.StateMachineFailed(
+                    "the state after entry " + saving + " could not be written out", failed.cause()));
         } else if (result instanceof SnapshotSaver.Postponed postponed) {
+            listener.onSavePostponed();
             jobs.later(() -> attemptSave(attempt, postponed.neededBytes()));
         }
     }
 
-    private void endSave(Consumer<Replica> report) {
-        saving = false;
-        inbox.accept(report);
-        if (removed) {
+    private void endSave(StorageResult report) {
+        saving = null;
+        listener.onResult(report);
+        if (removal != null) {
             deleteAll();
         }
     }
@@ -144,19 +158,27 @@ final class ReplicaSnapshots implements SnapshotStore {
             return new ByteArrayInputStream(small.content());
         }
         try {
-            // An archive of its own, because transfers use the other one on another thread.
-            return new SnapshotArchive(blobs.reportingReadFailures(this::onReadFailure)).open(snapshot);
+            return new ObservedInput(archive.open(snapshot), this::observe);
         } catch (StoreException e) {
+            lackedDescriptor = ShortageException.isCauseOf(e);
             throw new IllegalStateException("snapshot " + snapshot + " cannot be read: " + e.getMessage(), e);
         }
     }
 
     /** The exception itself passes through the state machine, which may replace it. */
-    private void onReadFailure(StoreException failure) {
-        lackedDescriptor = ShortageException.isCauseOf(failure);
+    private int observe(ObservedInput.Read read) throws IOException {
+        try {
+            int count = read.run();
+            lackedDescriptor = false;
+            return count;
+        } catch (IOException e) {
+            lackedDescriptor = ShortageException.isCauseOf(e);
+            throw e;
+        }
     }
 
-    boolean lackedDescriptor() {
+    /** Whether the last read of an opened snapshot has failed for lack of a file descriptor. */
+    public boolean lackedDescriptor() {
         return lackedDescriptor;
     }
 
@@ -165,10 +187,12 @@ final class ReplicaSnapshots implements SnapshotStore {
         transfer(() -> {
             try {
                 byte[] chunk = archive.read(snapshot, offset, bytes);
-                return report(replica -> replica.chunkRead(chunk));
+                return report(new StorageResult.ChunkRead(chunk));
             } catch (StoreException e) {
-                String evidence = "a snapshot could not be read: " + e.getMessage();
-                return ShortageException.isCauseOf(e) ? null : report(replica -> replica.storageFailed(evidence));
+
+                return ShortageException.isCauseOf(e)
+                        ? null
+                        : report(new StorageResult.Failed("a snapshot could not be read", e));
             }
         });
     }
@@ -178,11 +202,14 @@ final class ReplicaSnapshots implements SnapshotStore {
         boolean isSmall = content.length == snapshot.bytes() && content.length <= KEPT_BYTES_MAX;
         arriving = isSmall ? new Kept(snapshot, content) : null;
         // The replica acknowledges a chunk at once. Only a busy disk keeps the leader from sending all of them.
-        pendingBytes.accept(content.length);
+        listener.onPendingBytes(content.length);
 
         transfer(() -> {
-            receiver.receive(snapshot, offset, content);
-            return () -> pendingBytes.accept(-content.length);
+            boolean stored = receiver.receive(snapshot, offset, content);
+            return () -> {
+                listener.onPendingBytes(-content.length);
+                listener.onChunk(snapshot, stored);
+            };
         });
     }
 
@@ -191,25 +218,20 @@ final class ReplicaSnapshots implements SnapshotStore {
         return receiver.lacksSpaceFor(snapshot, jobs.measured.usableBytes());
     }
 
-    /** The catalog must be able to catch up on a full disk, to learn of the deletions that free it. */
-    private boolean isCatalog() {
-        return blobs.owner().groupId() == GroupCatalog.GROUP_ID;
-    }
-
     @Override
     public void finish(SnapshotMeta snapshot) {
         Kept small = arriving;
         transfer(() -> {
             boolean sound = receiver.finish(snapshot);
             kept = sound && small != null ? small : kept;
-            return report(replica -> replica.snapshotReceived(snapshot, sound));
+            return report(new StorageResult.SnapshotReceived(snapshot, sound));
         });
     }
 
     /** The task runs again from its start if it has lacked a file descriptor, so that no thread waits for one. */
     @Override
     public boolean load(SnapshotMeta snapshot, Runnable task) {
-        if (removed) {
+        if (removal != null) {
             return true;
         }
         jobs.submit(Lane.LOAD, () -> {
@@ -217,11 +239,11 @@ final class ReplicaSnapshots implements SnapshotStore {
                 task.run();
                 return lackedDescriptor
                         ? () -> jobs.later(() -> load(snapshot, task))
-                        : report(Replica::snapshotLoaded);
+                        : report(new StorageResult.SnapshotLoaded());
             } catch (OutOfMemoryError e) {
                 throw e;
             } catch (Exception | Error e) {
-                return report(replica -> replica.stateMachineFailed("its state could not be restored: " + e));
+                return report(new StorageResult.StateMachineFailed("its state could not be restored", e));
             }
         });
         return true;
@@ -231,15 +253,16 @@ final class ReplicaSnapshots implements SnapshotStore {
     public void drop(SnapshotMeta snapshot) {
         transfer(() -> {
             receiver.drop(snapshot);
+            kept = kept != null && kept.snapshot().equals(snapshot) ? null : kept;
             return () -> {};
         });
     }
 
     /** The replica's log is gone: deletes its snapshots, once no job can add another. */
-    void remove() {
-        removed = true;
+    public void remove(Runnable deleteFiles) {
+        removal = deleteFiles;
         saveCancelled = true;
-        if (!saving) {
+        if (saving == null) {
             deleteAll();
         }
     }
@@ -247,13 +270,18 @@ final class ReplicaSnapshots implements SnapshotStore {
     private void deleteAll() {
         transfer(() -> {
             receiver.discard();
-            blobs.names().forEach(blobs::delete);
+            removal.run();
             return () -> {};
         });
     }
 
-    private Runnable report(Consumer<Replica> input) {
-        return () -> inbox.accept(input);
+    private Runnable report(StorageResult input) {
+        return () -> listener.onResult(input);
+    }
+
+    /** Runs a task when the transfers and drops that were requested so far have ended. */
+    void afterTransfers(Runnable task) {
+        transfer(() -> task);
     }
 
     private void transfer(Supplier<Runnable> work) {

@@ -1,0 +1,148 @@
+package dev.seaworthy.storage.thread;
+
+import dev.seaworthy.storage.concurrent.DaemonThreads;
+import dev.seaworthy.storage.concurrent.LaneThreads;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
+
+/**
+ * Runs the schedulers of a member on threads. Each call, completion and deadline takes one lock, and ends with a flush,
+ * so the next write starts without waiting for the replica's thread. Thread-safe.
+ */
+final class SchedulerThreads implements StorageWorkers {
+    /** How long closing waits for a job after a failure, when a write may never end. */
+    private static final long FAILED_CLOSE_NANOS = 1_000_000_000L;
+
+    private final LaneThreads<Lane> lanes = new LaneThreads<>(Lane.class, lane -> 1, lane -> "storage-" + lane);
+    private final Thread timer = DaemonThreads.daemon("storage-timer", this::runTimer);
+    private final long originNanos = System.nanoTime();
+    private final LongConsumer advance;
+    private final LongUnaryOperator flush;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+
+    // Guarded by the lock.
+    private long wakeNanos;
+    private int jobs;
+
+    private volatile boolean closing;
+    private volatile boolean stopped;
+
+    /**
+     * @param advance gets the time before each task
+     * @param flush gets it afterwards, and returns the next deadline
+     */
+    SchedulerThreads(LongConsumer advance, LongUnaryOperator flush) {
+        this.advance = advance;
+        this.flush = flush;
+    }
+
+    void start() {
+        run(() -> {});
+        timer.start();
+    }
+
+    /** Runs a request, unless closing has begun or the storage has failed. */
+    void request(Runnable task) {
+        if (!closing) {
+            run(task);
+        }
+    }
+
+    private void run(Runnable task) {
+        lock.lock();
+        try {
+            if (stopped) {
+                return;
+            }
+            long nowNanos = System.nanoTime() - originNanos;
+            advance.accept(nowNanos);
+            task.run();
+            long deadlineNanos = stopped ? Long.MAX_VALUE : flush.applyAsLong(nowNanos);
+            if (deadlineNanos < wakeNanos || closing) {
+                wakeNanos = deadlineNanos;
+                changed.signal();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    <T> T get(Supplier<T> state) {
+        lock.lock();
+        try {
+            return state.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void submit(Lane lane, Runnable work, Runnable done) {
+        jobs++;
+        lanes.execute(lane, () -> {
+            if (!stopped) {
+                work.run();
+                run(() -> {
+                    jobs--;
+                    done.run();
+                });
+            }
+        });
+    }
+
+    private void runTimer() {
+        lock.lock();
+        try {
+            while (!stopped && !(closing && jobs == 0)) {
+                long leftNanos = wakeNanos - (System.nanoTime() - originNanos);
+                if (leftNanos > 0) {
+                    await(leftNanos);
+                } else {
+                    wakeNanos = Long.MAX_VALUE;
+                    run(() -> {});
+                }
+            }
+            stop();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void await(long nanos) {
+        try {
+            long unused = changed.awaitNanos(nanos);
+        } catch (InterruptedException e) {
+            // This thread ends only with the storage.
+        }
+    }
+
+    /** Runs nothing more. Called with the lock held. */
+    void stop() {
+        stopped = true;
+        lanes.shutdown();
+        changed.signal();
+    }
+
+    boolean isStopped() {
+        return stopped;
+    }
+
+    boolean isClosing() {
+        return closing;
+    }
+
+    /** Runs a last task, and waits until no job is left. Returns false if the disk does not respond in time. */
+    boolean close(Runnable last, long patienceNanos) {
+        run(() -> {
+            closing = true;
+            last.run();
+        });
+        closing = true;
+        return DaemonThreads.join(timer, () -> patienceNanos)
+                && lanes.close(get(() -> jobs) == 0 ? patienceNanos : Math.min(patienceNanos, FAILED_CLOSE_NANOS));
+    }
+}
