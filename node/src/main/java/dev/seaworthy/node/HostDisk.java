@@ -46,7 +46,8 @@ final class HostDisk implements StorageWorkers {
         try {
             RuntimeMarker.claim(wanted.directory, wanted.runtime);
             log = SharedLog.open(
-                    directory.store(), directory.slots(), wanted.member, directory.verdict(), MarkSync.LATER);
+                            directory.store(), directory.slots(), wanted.member, directory.verdict(), MarkSync.LATER)
+                    .withPacks(directory.packBytesMax());
             SpaceBudget budget = new SpaceBudget(directory.space()::getAsLong, limits);
             wanted.budgetListener.accept(budget);
             storage = new GroupStorage(log, directory.blobs(), this, budget, limits);

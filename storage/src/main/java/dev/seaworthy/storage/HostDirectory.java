@@ -13,9 +13,16 @@ import java.util.function.LongSupplier;
  *
  * @param verdict the verdict on LevelDB's files
  * @param space how many bytes can be written before the store refuses a batch; thread safe
+ * @param packBytesMax the size of packs of entries; 0 if the directory must stay readable for releases without them
  */
 public record HostDirectory(
-        DirectoryLock lock, OrderedStore store, SlotStore slots, BlobStore blobs, Verdict verdict, LongSupplier space)
+        DirectoryLock lock,
+        OrderedStore store,
+        SlotStore slots,
+        BlobStore blobs,
+        Verdict verdict,
+        LongSupplier space,
+        int packBytesMax)
         implements AutoCloseable {
 
     /**
@@ -50,10 +57,12 @@ public record HostDirectory(
             deleteFormationState(path);
             slots = FileSlotStore.open(path);
             blobs = FileBlobStore.open(path.resolve(DataDirectory.SNAPSHOTS));
+            boolean packs = StoreIdentity.isOfPackedHost(DataDirectory.readIdentity(path));
             LogFolder folder = LogFolder.ofHost(path);
             LongSupplier space = folder.leftBytesOrUnlimited();
             LogFolder.OpenedStore log = folder.open(slots);
-            return new HostDirectory(lock, log.store(), slots, blobs, log.verdict(), space);
+            return new HostDirectory(
+                    lock, log.store(), slots, blobs, log.verdict(), space, packs ? PackedStore.PACK_BYTES_MAX : 0);
         } catch (RuntimeException | Error e) {
             if (slots != null) {
                 slots.close();

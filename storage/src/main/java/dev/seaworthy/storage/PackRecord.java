@@ -12,14 +12,16 @@ import java.util.List;
  *   1..     for each entry, the size of its record (4), and the record
  *   last 4  CRC32C over the key and all of the above
  * </pre>
+ *
+ * <p>Not part of the supported API.
  */
-final class PackRecord {
+public final class PackRecord {
     private static final byte VERSION = 2;
 
     private PackRecord() {}
 
     /** Whether a value begins like a pack, so that it cannot be stored as it is. */
-    static boolean resembles(byte[] value) {
+    public static boolean resembles(byte[] value) {
         return value.length > 0 && value[0] == VERSION;
     }
 
@@ -41,7 +43,7 @@ final class PackRecord {
     }
 
     /** The records in a value; none unless it is an intact pack. */
-    static List<byte[]> decode(byte[] key, byte[] value) {
+    public static List<byte[]> decode(byte[] key, byte[] value) {
         int end = value.length - RecordChecksum.BYTES;
         if (!resembles(value) || end < 1 || BigEndian.getInt(value, end) != RecordChecksum.checksum(key, value)) {
             return List.of();

@@ -22,11 +22,14 @@ public record StoreIdentity(long clusterId, Member member) {
     /** The format with a custom log store, whose name is in a further line. */
     private static final int CUSTOM_FORMAT = 3;
 
-    /** The format of a {@link HostDirectory}. */
+    /** The format of a {@link HostDirectory} with one record per entry, as 0.3.0 made. */
     private static final int HOST_FORMAT = 4;
 
     /** The format of a data directory whose log is a {@link PackedStore} on LevelDB. */
     static final int PACKED_FORMAT = 5;
+
+    /** The format of a {@link HostDirectory} in which each log is a {@link PackedStore}. */
+    private static final int PACKED_HOST_FORMAT = 6;
 
     private static final Pattern STORE = Pattern.compile("store (" + CustomLogFolder.NAME + ")\n\\z");
     private static final Pattern TEXT = Pattern.compile(
@@ -48,11 +51,15 @@ public record StoreIdentity(long clusterId, Member member) {
     }
 
     byte[] encodeHost() {
-        return encode(HOST_FORMAT, "");
+        return encode(PACKED_HOST_FORMAT, "");
     }
 
     static boolean isOfHost(byte[] content) {
-        return Integer.parseInt(verified(content).group(2)) == HOST_FORMAT;
+        return Integer.parseInt(verified(content).group(2)) == HOST_FORMAT || isOfPackedHost(content);
+    }
+
+    static boolean isOfPackedHost(byte[] content) {
+        return Integer.parseInt(verified(content).group(2)) == PACKED_HOST_FORMAT;
     }
 
     /** Whether the log is in LevelDB, and must stay readable for releases that know no packs. */
@@ -95,7 +102,7 @@ public record StoreIdentity(long clusterId, Member member) {
             }
         }
         throw new StoreException("the data directory has format " + format
-                + " while this release knows only 1 to 5: it was written by a newer release, run that one");
+                + " while this release knows only 1 to 6: it was written by a newer release, run that one");
     }
 
     /** The name of the custom log store, if there is one. */

@@ -320,9 +320,15 @@ final class Group implements Transport {
             limits = limits.withEntryBytesMax(Limits.DEFAULT.entryBytesMax())
                     .withCommitDelayNanos(limits.heartbeatNanos() / CATALOG_COMMIT_DELAY_DIVISOR);
         }
+        InternalLimits internal = INTERNAL_LIMITS;
+        if (Capabilities.have(application.capabilities(), Capabilities.CHECKPOINTS)) {
+            DurableLogLength length =
+                    DurableLogLength.of(limits, internal, host.groups.all().size());
+            limits = limits.withTrailingEntries(length.entries());
+            internal = internal.withTrailingBytesMax(length.bytes());
+        }
         int capabilities = Capabilities.ALL | Capabilities.FULL_DISK_NOTICES | application.capabilities();
-        CoreOptions core =
-                new CoreOptions(id.member(), limits, host.nextSeed(), 0, null, capabilities, INTERNAL_LIMITS);
+        CoreOptions core = new CoreOptions(id.member(), limits, host.nextSeed(), 0, null, capabilities, internal);
         // This also sizes the batches in which the log is replayed, which all groups do at once after a restart.
         long share = host.options.memoryPartBytes() / host.groups.all().size();
         long cacheBytesMax = Math.min(Math.max(share, limits.appendBytesMax()), 2 * limits.inflightBytesMax());

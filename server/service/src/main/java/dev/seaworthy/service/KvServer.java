@@ -3,6 +3,7 @@ package dev.seaworthy.service;
 import dev.seaworthy.client.GrpcProviders;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.durable.DurableApplication;
+import dev.seaworthy.engine.group.DurableLogLength;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.etcd.KVGrpc;
@@ -334,8 +335,8 @@ public final class KvServer implements AutoCloseable {
         if (!tuning.snapshotsByCost()) {
             builder.snapshotEntries(tuning.snapshotEntries());
         } else if (member.setup().machine() instanceof UserMachine.Durable) {
-            builder.limits(tuning.limits().withTrailingEntries(ServiceTuning.DURABLE_TRAILING_ENTRIES))
-                    .trailingBytesMax(ServiceTuning.DURABLE_TRAILING_BYTES);
+            builder.limits(tuning.limits().withTrailingEntries(DurableLogLength.FULL.entries()))
+                    .trailingBytesMax(DurableLogLength.FULL.bytes());
         }
         if (options.tls().isPresent()) {
             builder.tls(options.tls().get());

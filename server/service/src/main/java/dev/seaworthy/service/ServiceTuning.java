@@ -39,15 +39,6 @@ public record ServiceTuning(
     public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
 
     /**
-     * With a durable state machine, so many entries stay in the log after a sync. A member that has missed more, even
-     * in a restart, needs a checkpoint of the whole database.
-     */
-    static final int DURABLE_TRAILING_ENTRIES = 250_000;
-
-    /** The most payload bytes of those entries. */
-    static final long DURABLE_TRAILING_BYTES = 256L << 20;
-
-    /**
      * The largest request that any member accepts, plus what the most operations add to it as a command. The options of
      * a member apply earlier, when it admits a request.
      */

@@ -14,6 +14,7 @@ import dev.seaworthy.storage.HardStateCopies;
 import dev.seaworthy.storage.HardStateRecord;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.PackedStore;
 import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
@@ -62,6 +63,7 @@ public final class SharedLog implements LogScheduler.Store {
     private final Journal journal;
     private final Map<ReplicaId, DurableLogStore> logs = new LinkedHashMap<>();
     private HostRecord counters;
+    private int packBytesMax;
 
     private SharedLog(OrderedStore store, Member self, Journal journal, HostRecord counters) {
         this.store = store;
@@ -93,6 +95,12 @@ public final class SharedLog implements LogScheduler.Store {
     public static SharedLog open(OrderedStore store, SlotStore slots, Member self, Verdict below, MarkSync markSync) {
         Journal journal = new Journal(store, slots, below, markSync);
         return new SharedLog(store, self, journal, HostRecord.decode(store.get(HOST_RECORD)));
+    }
+
+    /** Stores entries as a {@link PackedStore} does, unless the size is 0. To be called before a replica is opened. */
+    public SharedLog withPacks(int bytesMax) {
+        packBytesMax = bytesMax;
+        return this;
     }
 
     /**
@@ -162,8 +170,9 @@ public final class SharedLog implements LogScheduler.Store {
     }
 
     private Stored openLog(ReplicaId id, OrderedStore keys, OrderedStore slots, long loadedBytesMax, boolean lost) {
-        DurableLogStore log =
-                DurableLogStore.open(keys, new KeyedSlots(slots), new Verdict.Clean(), MarkSync.LATER, loadedBytesMax);
+        OrderedStore entries = packBytesMax == 0 ? keys : new PackedStore(keys, packBytesMax);
+        DurableLogStore log = DurableLogStore.open(
+                entries, new KeyedSlots(slots), new Verdict.Clean(), MarkSync.LATER, loadedBytesMax);
         logs.put(id, log);
         Verdict verdict = log.verdict();
         if (lost && !(verdict instanceof Verdict.Damaged)) {
