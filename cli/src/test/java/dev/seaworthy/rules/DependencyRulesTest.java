@@ -74,6 +74,7 @@ class DependencyRulesTest {
             entry("durable", Set.of("core", "entry", "host", "session", "machine", "application")),
             entry("catalog", Set.of("core", "entry", "host")),
             entry("group", Set.of("core", "entry", "wire", "host", "catalog")),
+            entry("link", Set.of("wire", "host", "group")),
             entry("trace", Set.of("core", "entry", "host")));
 
     /** What each package of the command may use of the command; the entry point uses all, and none uses it. */

@@ -101,7 +101,7 @@ public final class RaftHost implements AutoCloseable {
         // More than the host's own budget, so that it is the host that refuses a request.
         requests = new HostRequests(inbox, runtime.callbacks(), 2 * wanted.options.memoryPartBytes());
         disk = new HostDisk(wanted, inbox);
-        PeerNetwork opened = null;
+        NettyTransport opened = null;
         try {
             opened = listen(wanted);
             transport = opened;
@@ -110,7 +110,7 @@ public final class RaftHost implements AutoCloseable {
                     self.nodeId(),
                     wanted.applications.apply(this::execute),
                     wanted.options.limits().heartbeatNanos());
-            HostPorts ports = new HostPorts(disk.storage(), transport, applications, events);
+            HostPorts ports = new HostPorts(disk.storage(), opened.bundles(), applications, events);
             driver = new HostDriver(new GroupHost(self, new SecureRandom().nextLong(), wanted.options, ports), events);
             runtime.start(transport, driver, new Shutdown());
         } catch (IOException | RuntimeException | Error e) {
@@ -122,7 +122,7 @@ public final class RaftHost implements AutoCloseable {
         }
     }
 
-    private PeerNetwork listen(RaftHostBuilder wanted) throws IOException {
+    private NettyTransport listen(RaftHostBuilder wanted) throws IOException {
         long founders = disk.storage().founders();
         NettyTransport tcp = new NettyTransport(
                 new Identity(wanted.clusterId, self, Capabilities.NONE),

@@ -327,10 +327,6 @@ final class FaultInjector {
     }
 
     private static FaultEvent.Struck struck(Fault fault, int node) {
-        return new FaultEvent.Struck(
-                fault.id(),
-                fault.kind().name().toLowerCase(Locale.ROOT),
-                fault.shape() == null ? "" : fault.shape().name().toLowerCase(Locale.ROOT),
-                node);
+        return FaultEvent.Struck.of(fault.id(), fault.kind(), fault.shape(), node);
     }
 }

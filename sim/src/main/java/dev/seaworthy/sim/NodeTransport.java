@@ -4,20 +4,28 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.engine.link.OutboundFrame;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.MessageEvent;
-import dev.seaworthy.sim.event.MessageEvent.Fate;
-import dev.seaworthy.sim.event.MessageEvent.Routed;
+import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.narration.PacketFactory;
+import dev.seaworthy.sim.network.InFlightFrame;
+import dev.seaworthy.sim.network.SimLink;
 import dev.seaworthy.sim.network.SimNetwork;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** A replica's network, which carries real frames as bytes. Frames for a lost disk still reach the machine. */
-final class NodeTransport implements Transport {
+final class NodeTransport implements Transport, SimLink.Sender {
     /** The assumed size of an application's frames, whose real size depends on its files. */
     private static final int EXTENSION_FRAME_BYTES = 500;
 
+    private record Outgoing(ByteBuffer[] parts, int bytes, long number, long identity, boolean rare, boolean aboutRead)
+            implements OutboundFrame {}
+
+    private final Map<Integer, SimLink> links = new TreeMap<>();
     private final int node;
     private final World world;
     private final SimNetwork network;
@@ -34,7 +42,7 @@ final class NodeTransport implements Transport {
 
     @Override
     public void send(Member to, ByteBuffer[] frame) {
-        ByteBuffer whole = frame.length == 1 ? frame[0] : joined(frame);
+        ByteBuffer whole = frame.length == 1 ? frame[0] : InFlightFrame.joined(frame);
         if (to.nodeId() > world.scenario().nodes()) {
             // A server has added a member for which there is no machine.
             return;
@@ -46,16 +54,23 @@ final class NodeTransport implements Transport {
             long identity = world.application() == null
                     ? checksumOf(whole)
                     : PacketFactory.extensionType(whole).hashCode();
-            sendFrame((int) to.nodeId(), whole, identity, true);
+            int size = world.application() != null ? EXTENSION_FRAME_BYTES : whole.remaining();
+            enqueue(
+                    (int) to.nodeId(),
+                    new Outgoing(new ByteBuffer[] {whole}, size, world.nextFrame(), identity, true, false));
             if (!ExtensionMessage.DISK_NOTICE.isTypeOf(whole)) {
                 monitor.serviceFrameSent();
             }
         } else {
-            boolean arrives = sendFrame((int) to.nodeId(), whole, monitor.lastSentIdentity(), monitor.wasRare());
-            if (!arrives && monitor.wasAboutRead() && world.served() != null) {
-                // Unlike entries, a read is repeated only after an election timeout, so this loss is a fault.
-                world.served().disturb();
-            }
+            enqueue(
+                    (int) to.nodeId(),
+                    new Outgoing(
+                            new ByteBuffer[] {whole},
+                            whole.remaining(),
+                            world.nextFrame(),
+                            monitor.lastSentIdentity(),
+                            monitor.wasRare(),
+                            monitor.wasAboutRead()));
         }
     }
 
@@ -69,29 +84,46 @@ final class NodeTransport implements Transport {
         }
     }
 
-    private static ByteBuffer joined(ByteBuffer[] parts) {
-        int length = 0;
-        for (ByteBuffer part : parts) {
-            length += part.remaining();
+    private void enqueue(int to, Outgoing frame) {
+        if (world.scenario().network().queueBytesMax() == null) {
+            transmit(to, frame);
+            return;
         }
-        ByteBuffer whole = ByteBuffer.allocate(length);
-        for (ByteBuffer part : parts) {
-            whole.put(part.duplicate());
-        }
-        return whole.flip();
+        world.emit(() -> new MessageEvent.Queued(node, to, frame.number()));
+        links.computeIfAbsent(to, peer -> new SimLink(network, world.scenario(), node, peer, this))
+                .send(queue -> queue.add(frame));
     }
 
-    /** Hands a frame to the network; false if it is lost. */
-    private boolean sendFrame(int to, ByteBuffer frame, long identity, boolean rare) {
-        int size = world.application() != null && ServiceFrame.is(frame) ? EXTENSION_FRAME_BYTES : frame.remaining();
-        int copies = network.route(world.now(), node, to, identity, size, rare);
+    @Override
+    public long now() {
+        return world.now();
+    }
+
+    @Override
+    public void at(long nanos, Runnable task) {
+        Runnable unlessEnded = () -> {
+            if (world.node(node).process() == process) {
+                task.run();
+            }
+        };
+        world.queue().schedule(nanos, EventKind.SERVER_TASK, node, 0, unlessEnded);
+    }
+
+    @Override
+    public void found(Violated violated) {
+        world.found(violated);
+    }
+
+    @Override
+    public int transmit(int to, OutboundFrame queued) {
+        Outgoing outgoing = (Outgoing) queued;
+        ByteBuffer frame = outgoing.parts()[0];
+        long identity = outgoing.identity();
+        long number = outgoing.number();
+        int copies = network.route(world.now(), node, to, identity, outgoing.bytes(), outgoing.rare());
         world.calm().busyUntil(network.lastInOrderNanos(node, to));
-        long number = world.nextFrame();
         if (world.isTraced()) {
-            Fate fate = copies == 1 ? Fate.ARRIVES : copies > 1 ? Fate.REPEATED : lossTo(to);
-            long arrivesNanos = copies > 0 ? network.deliveryNanos(0) : -1;
-            long againNanos = copies > 1 ? network.deliveryNanos(1) : -1;
-            world.emit(new Routed(node, to, number, fate, arrivesNanos, againNanos));
+            world.emit(network.routed(node, to, number, copies));
         }
         long flight = InFlightFrame.of(node, network.connection(node, to), number);
         for (int i = 0; i < copies; i++) {
@@ -107,10 +139,10 @@ final class NodeTransport implements Transport {
                             damaged ? flight | InFlightFrame.DAMAGED : flight,
                             new FrameEnvelope(bytes, process.capabilities(), process.requiredCapabilities()));
         }
-        return copies > 0;
-    }
-
-    private Fate lossTo(int to) {
-        return network.isCut(node, to) ? Fate.CUT : Fate.LOST;
+        if (copies == 0 && outgoing.aboutRead() && world.served() != null) {
+            // Unlike entries, a read is repeated only after an election timeout, so this loss is a fault.
+            world.served().disturb();
+        }
+        return copies;
     }
 }

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim;
 
+import dev.seaworthy.sim.event.RunEnded;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -55,5 +56,10 @@ public record RunResult(
                 faults,
                 violation,
                 Collections.emptySortedMap());
+    }
+
+    /** The last event of the run. */
+    public RunEnded ended() {
+        return new RunEnded(hash, events, virtualNanos, elections, commits, operations, unknownOperations);
     }
 }

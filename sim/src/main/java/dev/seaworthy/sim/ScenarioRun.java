@@ -12,8 +12,8 @@ import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.disk.BackingStoreException;
 import dev.seaworthy.sim.disk.BackingStoreFactory;
 import dev.seaworthy.sim.event.MessageEvent;
-import dev.seaworthy.sim.event.RunEnded;
 import dev.seaworthy.sim.kernel.EventQueue;
+import dev.seaworthy.sim.network.InFlightFrame;
 import dev.seaworthy.sim.operator.OperatorReply;
 import dev.seaworthy.sim.operator.OperatorRequest;
 import dev.seaworthy.sim.oracle.LivenessOracle;
@@ -35,7 +35,7 @@ import java.util.function.LongConsumer;
  *
  * <p>Deterministic: the same scenario gives the same events, the same hash and the same result, on every JVM.
  */
-public final class ScenarioRun {
+public final class ScenarioRun implements Run {
     /** A run with more events than this is considered unable to come to rest. */
     private static final long EVENTS_MAX = 2_000_000;
 
@@ -66,6 +66,9 @@ public final class ScenarioRun {
 
     private ScenarioRun(
             Scenario scenario, Subject subject, RunSink listener, StepSink sink, BackingStoreFactory backingStores) {
+        if (scenario.hosts() != null) {
+            throw new IllegalArgumentException("a scenario with hosts needs a GroupRun");
+        }
         this.scenario = scenario;
         this.sink = sink;
         boolean isApplication = subject.application() != null || Boolean.TRUE.equals(scenario.durable());
@@ -133,6 +136,7 @@ public final class ScenarioRun {
      * @throws RuntimeException if code under test, a workload or a model throws, and the simulation does not report it
      *     as a violation
      */
+    @Override
     public RunResult run() {
         if (world.application() == null) {
             try {
@@ -191,6 +195,7 @@ public final class ScenarioRun {
     }
 
     /** The clients' history so far; available even after a run that ended with an exception. */
+    @Override
     public History history() {
         return world.history().history();
     }
@@ -363,14 +368,7 @@ public final class ScenarioRun {
                 world.faults().counts(),
                 Optional.ofNullable(world.violation()),
                 world.probes().hits());
-        world.emit(() -> new RunEnded(
-                result.hash(),
-                result.events(),
-                result.virtualNanos(),
-                result.elections(),
-                result.commits(),
-                result.operations(),
-                result.unknownOperations()));
+        world.emit(result::ended);
         return result;
     }
 }

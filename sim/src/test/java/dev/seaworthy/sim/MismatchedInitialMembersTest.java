@@ -9,6 +9,7 @@ import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.disk.BackingStoreFactory;
 import dev.seaworthy.sim.kernel.EventQueue;
+import dev.seaworthy.sim.network.InFlightFrame;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;

@@ -136,16 +136,16 @@ public final class CoverageCommand implements Callable<Integer> {
         if (!run.runFormation(seed)) {
             failed.put(seed, "run FormationSimulationTest with -Dseaworthy.formation.seeds=" + seed);
         }
-        if (!run.runGroups(seed)) {
+        if (fails(run.runs(), seed, Portfolio.GROUPS)) {
             failed.put(seed, "./seaworthy replay --groups " + seed);
         }
-        if (fails(run.runs(), seed)) {
+        if (fails(run.runs(), seed, Portfolio.DEFAULT)) {
             failed.put(seed, "./seaworthy replay " + seed);
         }
     }
 
-    private boolean fails(Runs runs, long seed) {
-        Scenario scenario = commandContext.simulator().scenario(seed, Portfolio.DEFAULT);
+    private boolean fails(Runs runs, long seed, Portfolio portfolio) {
+        Scenario scenario = commandContext.simulator().scenario(seed, portfolio);
         try {
             return RunWatchdog.DEFAULT.run(() -> runs.run(scenario, null)).isPresent();
         } catch (EndlessRunException endless) {

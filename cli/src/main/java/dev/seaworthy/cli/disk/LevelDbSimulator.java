@@ -3,10 +3,10 @@ package dev.seaworthy.cli.disk;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.ScenarioRun;
+import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
-import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,11 +40,14 @@ public final class LevelDbSimulator implements Simulator, AutoCloseable {
 
     @Override
     public Scenario scenario(long seed, Portfolio portfolio) {
-        return ScenarioGenerator.generate(seed, portfolio);
+        return new RaftSimulator().scenario(seed, portfolio);
     }
 
     @Override
     public RunResult run(Scenario scenario, RunSink trace) {
+        if (scenario.hosts() != null) {
+            return new RaftSimulator().run(scenario, trace);
+        }
         boolean clean = false;
         Path directory = directories.begin(scenario.seed());
         try (LevelDbBackingStoreFactory backingStores = new LevelDbBackingStoreFactory(directory, tally)) {

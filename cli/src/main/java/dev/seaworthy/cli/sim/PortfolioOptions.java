@@ -23,9 +23,12 @@ public final class PortfolioOptions {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "The kind of scenarios: calm, everything, swarm, triggered, slow, durable, corpus, or"
-                    + " default, a mixture.")
+            description = "The kind of scenarios: calm, everything, swarm, triggered, slow, durable, groups,"
+                    + " corpus, or default, a mixture.")
     private String profile;
+
+    @Option(names = "--groups", description = "Simulate only hosts with many Raft groups: the profile groups.")
+    private boolean groups;
 
     @Option(
             names = "--recipe",
@@ -54,11 +57,15 @@ public final class PortfolioOptions {
      * @throws ParameterException if a number is out of range, a name unknown, or nothing is left that could go wrong
      */
     public Portfolio portfolio(CommandLine command) {
+        if (groups && !asArguments().equals(" --groups")) {
+            throw new ParameterException(
+                    command, "--groups cannot be combined with " + asArguments().split(" ")[1]);
+        }
         if (nodes != null && (nodes < 1 || nodes > NODES_MAX)) {
             throw new ParameterException(command, "--nodes must be 1 to " + NODES_MAX + ", not " + nodes);
         }
         try {
-            Profile chosen = profile == null ? null : Portfolio.profile(profile);
+            Profile chosen = groups ? Profile.GROUPS : profile == null ? null : Portfolio.profile(profile);
             return new Portfolio(
                     nodes == null ? 0 : nodes,
                     chosen,
@@ -82,21 +89,14 @@ public final class PortfolioOptions {
         }
     }
 
-    /** The same for the multi-group simulation, in which the seed alone decides the run. */
-    void requireNoneWithGroups(CommandLine command) {
-        if (!asArguments().isEmpty()) {
-            throw new ParameterException(
-                    command, "--groups cannot be combined with " + asArguments().split(" ")[1]);
-        }
-    }
-
     /** How they were given, with a space before the first; empty if none was. */
     public String asArguments() {
         return argument("--nodes", nodes)
                 + argument("--profile", profile)
                 + argument("--recipe", recipe)
                 + argument("--only", only.isEmpty() ? null : String.join(",", only))
-                + argument("--without", without.isEmpty() ? null : String.join(",", without));
+                + argument("--without", without.isEmpty() ? null : String.join(",", without))
+                + (groups ? " --groups" : "");
     }
 
     /** Names may have been given with spaces around them, which would make them several arguments. */

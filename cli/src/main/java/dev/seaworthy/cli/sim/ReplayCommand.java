@@ -56,9 +56,6 @@ public final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private StorageOption storage;
 
-    @Option(names = "--groups", description = "The seed is one of 'sim --groups'.")
-    private boolean groups;
-
     @Option(names = "--trace", description = "Print the timeline of the run.")
     private boolean trace;
 
@@ -83,9 +80,7 @@ public final class ReplayCommand implements Callable<Integer> {
         if (json && trace) {
             throw new ParameterException(spec.commandLine(), "--trace and --json cannot be combined");
         }
-        if (groups) {
-            return replayGroups();
-        }
+
         if (zoo.bug() != null && !storage.asArguments().isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--zoo works only with simulated disks: omit --storage");
         }
@@ -98,18 +93,12 @@ public final class ReplayCommand implements Callable<Integer> {
                     .replay(schedule.get(), trace, json);
         }
         Scenario scenario = what.scenario(commandContext, spec.commandLine());
+        if (scenario.hosts() != null && storage.isGiven()) {
+            spec.commandLine().getErr().println("seaworthy: hosts run on simulated disks, whatever --storage says");
+        }
         try (RunStorage disks = storage.open(commandContext, spec.commandLine())) {
             return run(scenario, disks);
         }
-    }
-
-    private int replayGroups() {
-        if (html != null || storage.isGiven()) {
-            throw new ParameterException(
-                    spec.commandLine(), "--groups cannot be combined with --html, --storage or --data");
-        }
-        long seed = what.groupSeed(spec.commandLine());
-        return new GroupReplay(commandContext, spec.commandLine().getOut(), zoo).replay(seed, trace, json);
     }
 
     private int run(Scenario scenario, RunStorage disks) {

@@ -68,19 +68,6 @@ final class ScenarioArgument {
         }
     }
 
-    /**
-     * The seed of a multi-group run.
-     *
-     * @throws ParameterException if the argument is no seed, or has a portfolio
-     */
-    long groupSeed(CommandLine command) {
-        options.requireNoneWithGroups(command);
-        if (!isSeed()) {
-            throw new ParameterException(command, "--groups takes a seed, not '" + what + "'");
-        }
-        return Long.parseLong(what);
-    }
-
     private boolean isSeed() {
         return what.matches("\\d{1,18}");
     }

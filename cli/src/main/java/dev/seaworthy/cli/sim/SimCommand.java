@@ -22,7 +22,7 @@ import dev.seaworthy.sim.campaign.CampaignPlan;
 import dev.seaworthy.sim.campaign.CampaignProgress;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Simulator;
-import dev.seaworthy.sim.group.GroupSimulator;
+import dev.seaworthy.sim.scenario.Profile;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,9 +70,6 @@ public final class SimCommand implements Callable<Integer> {
 
     @Mixin
     private PortfolioOptions options;
-
-    @Option(names = "--groups", description = "Simulate hosts with many Raft groups instead of one group.")
-    private boolean groups;
 
     @Option(names = "--jobs", paramLabel = "J", description = "Number of threads; default: one per core.")
     private Integer jobs;
@@ -134,8 +131,9 @@ public final class SimCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         CampaignPlan plan = plan();
-        if (groups) {
-            return runGroups(plan);
+
+        if (plan.portfolio().profile() == Profile.GROUPS && storage.isGiven()) {
+            throw new ParameterException(spec.commandLine(), "--groups cannot be combined with --storage or --data");
         }
         if (shard != null) {
             return runShard(plan);
@@ -200,31 +198,6 @@ public final class SimCommand implements Callable<Integer> {
 
     private String replay(long seed) {
         return "./seaworthy replay " + seed + options.asArguments() + storage.asArguments();
-    }
-
-    private int runGroups(CampaignPlan plan) throws InterruptedException {
-        options.requireNoneWithGroups(spec.commandLine());
-        if (out != null || save != null || shard != null || storage.isGiven() || profileCost) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--groups cannot be combined with --out, --save, --shard, --storage, --data or --profile-cost");
-        }
-        CampaignResult result = run(
-                plan,
-                progress -> new Campaign(
-                        new GroupSimulator()::run,
-                        plan,
-                        commandContext.nanoTime(),
-                        commandContext.threadNanos(),
-                        progress));
-        LongFunction<String> replay = seed -> "./seaworthy replay --groups " + seed;
-        List<String> missing = missing(plan, result);
-        if (json) {
-            Json.print(spec.commandLine().getOut(), CampaignJson.of(result, missing, replay));
-        } else {
-            print(plan, result, Optional.empty(), replay);
-        }
-        return violationCode.exitCode(result, missing);
     }
 
     private int runShard(CampaignPlan plan) throws InterruptedException {

@@ -7,10 +7,10 @@ import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.scenario.Hazards;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Profile;
+import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.zoo.PatchableSimulator;
 import dev.seaworthy.zoo.PatchedBuild;
 import dev.seaworthy.zoo.PatchedRunner;
-import dev.seaworthy.zoo.Reproducer;
 import dev.seaworthy.zoo.SteeredScenarios;
 import dev.seaworthy.zoo.ZooCorpus;
 import dev.seaworthy.zoo.ZooPatch;
@@ -28,6 +28,7 @@ final class BugSearch {
 
     private final Options options;
     private final ZooSearch inPortfolio;
+    private final ZooSearch inGroups;
     private final ZooSearch atRandom;
     private final ZooSearch steered;
 
@@ -52,37 +53,33 @@ final class BugSearch {
         Runs judge = (scenario, trace) -> CrashViolation.orViolation(good, scenario, trace);
         long from = options.from();
         inPortfolio = new ZooSearch(nth -> good.scenario(from + nth - 1, Portfolio.DEFAULT), judge, options.seeds());
+        inGroups = new ZooSearch(nth -> good.scenario(from + nth - 1, Portfolio.GROUPS), judge, options.seeds());
         atRandom = new ZooSearch(nth -> good.scenario(from + nth - 1, RANDOM), judge, options.seeds());
         steered = new ZooSearch(new SteeredScenarios(from)::get, judge, options.seeds());
     }
 
     ZooRow run(PatchedBuild build, PatchableSimulator simulator) throws ZooPatchException {
         ZooPatch patch = build.patch();
-        Optional<Reproducer> previous =
-                options.keepsProperty() ? options.output().read(patch) : Optional.empty();
-        ZooSearch search =
-                previous.map(old -> inPortfolio.expecting(old.expect())).orElse(inPortfolio);
-        // The multi-group simulation has no other portfolios, and no scenarios to shrink.
-        ZooRow row = patch.needsGroups()
-                ? new ZooRow(search.huntInGroups(build, options.from()), null, null, null)
-                : inOneGroup(build, search, simulator.with(build));
+        Optional<Scenario> previous = options.keepsProperty() ? options.output().read(patch) : Optional.empty();
+        ZooSearch all = patch.needsGroups() ? inGroups : inPortfolio;
+        ZooRow row =
+                hunt(build, previous.map(old -> all.expecting(old.expect())).orElse(all), simulator.with(build));
         ZooResult found = row.found();
         if (found.isFound() && options.output() != null) {
-            Reproducer reproducer = patch.needsGroups()
-                    ? new Reproducer.OfGroupSeed(found.seed(), found.violation().signature())
-                    : new Reproducer.OfScenario(row.shrink().shrunk().scenario());
-            options.output().write(patch, reproducer);
+            options.output().write(patch, row.shrink().shrunk().scenario());
         }
         return row;
     }
 
-    private ZooRow inOneGroup(PatchedBuild build, ZooSearch search, Runs reused) throws ZooPatchException {
+    private ZooRow hunt(PatchedBuild build, ZooSearch search, Runs reused) throws ZooPatchException {
         Runs fresh = new PatchedRunner(build);
         ZooResult found = search.hunt(build.patch(), reused, fresh);
+        // The other searches have no hosts.
+        boolean compares = !build.patch().needsGroups();
         return new ZooRow(
                 found,
-                options.random() ? atRandom.hunt(build.patch(), reused, fresh) : null,
-                options.steer() ? steered.hunt(build.patch(), reused, fresh) : null,
+                compares && options.random() ? atRandom.hunt(build.patch(), reused, fresh) : null,
+                compares && options.steer() ? steered.hunt(build.patch(), reused, fresh) : null,
                 found.isFound() && options.shrinkTriesMax() > 0
                         ? ZooShrink.of(found, reused, fresh, options.shrinkTriesMax())
                         : null);

@@ -92,8 +92,7 @@ public final class ZooCommand implements Callable<Integer> {
     @Option(
             names = "--corpus",
             paramLabel = "DIR",
-            description = "Shrink what was found, and write each small scenario to DIR/NNN-name.json; for many groups, "
-                    + "the seed to NNN-name.seed.")
+            description = "Shrink what was found, and write each small scenario to DIR/NNN-name.json.")
     private Path corpus;
 
     @Option(

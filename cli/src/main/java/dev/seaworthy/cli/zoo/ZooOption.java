@@ -3,10 +3,8 @@ package dev.seaworthy.cli.zoo;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.sim.campaign.CrashViolation;
-import dev.seaworthy.sim.campaign.GroupRunner;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.explore.CoreExplorer;
-import dev.seaworthy.sim.group.GroupSimulator;
 import dev.seaworthy.sim.schedule.Explorer;
 import dev.seaworthy.zoo.PatchedBuild;
 import dev.seaworthy.zoo.PatchedClassLoader;
@@ -61,17 +59,6 @@ public final class ZooOption {
                         .findFirst()
                         .orElseThrow())
                 .orElseGet(CoreExplorer::new);
-    }
-
-    /**
-     * Where multi-group seeds run.
-     *
-     * @throws BadInputException if there is no such bug, or its patch is of no use
-     */
-    public GroupRunner groupRunner(CommandContext context) {
-        return build(context)
-                .map(build -> new PatchedClassLoader(build.classes()).groupRunner())
-                .orElseGet(GroupSimulator::new);
     }
 
     /**

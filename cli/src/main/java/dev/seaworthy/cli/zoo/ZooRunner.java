@@ -6,7 +6,6 @@ import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.zoo.PatchCompiler;
 import dev.seaworthy.zoo.PatchableSimulator;
 import dev.seaworthy.zoo.PatchedBuild;
-import dev.seaworthy.zoo.Reproducer;
 import dev.seaworthy.zoo.ZooCorpus;
 import dev.seaworthy.zoo.ZooPatch;
 import dev.seaworthy.zoo.ZooPatchException;
@@ -55,7 +54,7 @@ final class ZooRunner implements AutoCloseable {
                 .toList();
         AtomicInteger done = new AtomicInteger();
         return inParallel(recorded, build -> {
-            Reproducer reproducer = corpus.read(build.patch()).orElseThrow();
+            Scenario reproducer = corpus.read(build.patch()).orElseThrow();
             ZooReplay replay = ZooReplay.of(build, reproducer, simulators.get().with(build));
             printProgress(done, recorded.size(), build.patch(), replay.problem().orElse("replayed"));
             return replay;

@@ -9,7 +9,8 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.campaign.RaftSimulator;
-import dev.seaworthy.zoo.Reproducer;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.zoo.ZooCorpus;
 import dev.seaworthy.zoo.ZooFolder;
 import dev.seaworthy.zoo.ZooPatch;
@@ -110,7 +111,7 @@ class ZooReplayTest {
     @Test
     void scenarioThatAlsoFailsWithoutThePatchReproducesNothing() {
         Violation violation = new Violation("Liveness", "stuck", 0);
-        Reproducer reproducer = new Reproducer.OfGroupSeed(1, violation.signature());
+        Scenario reproducer = ScenarioGenerator.generate(1, 0).expecting(violation.signature());
 
         assertTrue(new ZooReplay(patch(BUG), reproducer, violation, null, 0).isReproduced());
         assertFalse(new ZooReplay(patch(BUG), reproducer, violation, violation, 0).isReproduced());

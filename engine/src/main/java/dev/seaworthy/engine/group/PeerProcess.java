@@ -16,13 +16,13 @@ final class PeerProcess {
     final Member host;
     final long boot;
 
-    /** The items for the next bundle. */
+    /** The items of the current run. */
     final List<Bundle.Item> outbox = new ArrayList<>();
 
     /** The lost leaderships that it has not acknowledged: the newest term, by group. */
     final TreeMap<Long, Long> resignations = new TreeMap<>();
 
-    int outboxBytes;
+    BundleTransport.Bundler bundler;
     long heartbeatNanos;
     long contactNanos;
     boolean up;
@@ -50,7 +50,6 @@ final class PeerProcess {
 
     void add(Bundle.Item item) {
         outbox.add(item);
-        outboxBytes += item.bytes();
     }
 
     /** Queues unacknowledged resignations again. */

@@ -5,14 +5,13 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.wire.ServiceFrame;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
 /** The other hosts: bundles what is sent to them, and detects when they fall silent, return or restart. */
 final class Peers {
-    /** A larger bundle is sent at once, so that the receiver can start on it. */
-    private static final int BUNDLE_BYTES = 256 << 10;
 
     /** After this many maximum election timeouts, a silent host that is not in the cluster is forgotten. */
     private static final int FORGET_TIMEOUTS = 20;
@@ -78,6 +77,7 @@ final class Peers {
     }
 
     private void replace(PeerProcess next) {
+        next.bundler = items -> bundle(next, items);
         PeerProcess old = peers.put(next.nodeId(), next);
         if (old != null && old.up) {
             host.probe(HostProbe.PEER_RESTARTED);
@@ -164,9 +164,6 @@ final class Peers {
         PeerProcess peer = peers.get(nodeId);
         if (peer != null) {
             peer.add(item);
-            if (peer.outboxBytes >= BUNDLE_BYTES) {
-                transmit(peer);
-            }
         }
     }
 
@@ -189,18 +186,15 @@ final class Peers {
                 peer.repeatResignations();
             }
             if (heartbeat || !peer.outbox.isEmpty()) {
-                transmit(peer);
+                host.ports.transport().send(peer.host, peer.outbox, peer.bundler);
+                peer.outbox.clear();
             }
         }
     }
 
-    private void transmit(PeerProcess peer) {
-        Bundle bundle =
-                new Bundle(peer.boot, ++sequence, peer.suspicions, host.leaders, host.acceptsLeaders(), peer.outbox);
-        ServiceFrame frame = new ServiceFrame(host.self, peer.host, boot, bundle.encode());
-        peer.outbox.clear();
-        peer.outboxBytes = 0;
-        host.ports.transport().send(peer.host, frame.encode(Capabilities.NONE));
+    private ByteBuffer[] bundle(PeerProcess peer, List<Bundle.Item> items) {
+        Bundle bundle = new Bundle(peer.boot, ++sequence, peer.suspicions, host.leaders, host.acceptsLeaders(), items);
+        return new ServiceFrame(host.self, peer.host, boot, bundle.encode()).encode(Capabilities.NONE);
     }
 
     long nextDeadlineNanos() {

@@ -35,6 +35,13 @@ public enum ExtensionMessage {
         return ServiceFrame.isForExtension(frame) && ServiceFrame.firstByteOf(frame) == code();
     }
 
+    /** The same for the result of {@link ServiceFrame#encode}, or a whole frame in one buffer. */
+    public boolean isTypeOf(ByteBuffer[] parts) {
+        return parts.length == 1
+                ? isTypeOf(parts[0])
+                : ServiceFrame.isForExtension(parts[0]) && parts[1].get(parts[1].position()) == code();
+    }
+
     /** @throws IllegalArgumentException if no message begins with this byte */
     public static ExtensionMessage of(int code) {
         if (code < 0 || code >= BY_CODE.size()) {

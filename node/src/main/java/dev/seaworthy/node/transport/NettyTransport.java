@@ -2,8 +2,10 @@ package dev.seaworthy.node.transport;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.group.BundleTransport;
 import dev.seaworthy.engine.host.InitialMembersDigest;
 import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.engine.link.SendQueue;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -28,6 +30,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -252,9 +255,18 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
 
     @Override
     public void send(Member to, ByteBuffer[] frame) {
+        enqueue(to, queue -> queue.add(() -> frame));
+    }
+
+    /** The transport for a host of many groups that runs on {@link #thread}. Not part of the supported API. */
+    public BundleTransport bundles() {
+        return (to, items, bundler) -> enqueue(to, queue -> queue.add(items, bundler));
+    }
+
+    private void enqueue(Member to, Consumer<SendQueue> addition) {
         if (!closed) {
             links.computeIfAbsent(to, peer -> new PeerLink(transportContext, peer))
-                    .send(frame);
+                    .send(addition);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.seaworthy.node.transport;
 
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.link.OutboundFrame;
 import dev.seaworthy.node.transport.Handshake.Answer;
 import dev.seaworthy.node.transport.Handshake.Hello;
 import io.netty.buffer.ByteBuf;
@@ -30,7 +31,8 @@ final class OutboundConnection extends ByteToMessageDecoder {
     private final TransportContext transportContext;
     private final Member peer;
     private final PeerLink link;
-    private final ChunkInFlight inFlight = new ChunkInFlight();
+    private final SharedSendQueue queue;
+    private long answerBytes;
     private ChannelHandlerContext context;
     private boolean greeted;
     private boolean welcome;
@@ -39,7 +41,8 @@ final class OutboundConnection extends ByteToMessageDecoder {
     private long unsentBytes;
     private ScheduledFuture<?> timer;
 
-    OutboundConnection(TransportContext transportContext, Member peer, PeerLink link) {
+    OutboundConnection(TransportContext transportContext, Member peer, PeerLink link, SharedSendQueue queue) {
+        this.queue = queue;
         this.transportContext = transportContext;
         this.peer = peer;
         this.link = link;
@@ -61,12 +64,8 @@ final class OutboundConnection extends ByteToMessageDecoder {
         disconnect(context, missing + " within the handshake timeout");
     }
 
-    /** Writes a frame, without flushing, or drops it if it repeats a snapshot chunk that is still on its way. */
-    void write(SendQueue.Frame frame) {
-        if (inFlight.contains(frame)) {
-            transportContext.counters().framesDropped.increment();
-            return;
-        }
+    /** Writes a frame, without flushing. */
+    void write(OutboundFrame frame) {
         ByteBuf out = context.alloc().ioBuffer(frame.bytes());
         for (ByteBuffer part : frame.parts()) {
             out.writeBytes(part.duplicate());
@@ -74,13 +73,13 @@ final class OutboundConnection extends ByteToMessageDecoder {
         context.write(out, context.voidPromise());
         transportContext.counters().framesSent.increment();
         transportContext.counters().bytesSent.add(frame.bytes());
-        if (inFlight.onFrameWritten(frame)) {
+        if (queue.needsProbe()) {
             probe();
         }
     }
 
     private void probe() {
-        inFlight.onProbeSent();
+        queue.onProbeSent();
         context.write(Unpooled.wrappedBuffer(new byte[InboundConnection.SIGN_OF_LIFE_BYTES]));
     }
 
@@ -126,7 +125,8 @@ final class OutboundConnection extends ByteToMessageDecoder {
                 transportContext.counters().hostile.increment();
                 disconnect(ctx, "it sends what is no sign of life");
             }
-            inFlight.onProbeReplies(in.readableBytes());
+            answerBytes += in.readableBytes();
+            queue.onProbesAnswered(answerBytes / InboundConnection.SIGN_OF_LIFE_BYTES);
             in.skipBytes(in.readableBytes());
         } else if (in.readableBytes() >= 2 && Diagnosis.isTls(in)) {
             in.skipBytes(in.readableBytes());

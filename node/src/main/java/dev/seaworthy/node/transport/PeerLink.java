@@ -1,6 +1,8 @@
 package dev.seaworthy.node.transport;
 
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.link.OutboundFrame;
+import dev.seaworthy.engine.link.SendQueue;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -11,13 +13,13 @@ import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +63,7 @@ final class PeerLink {
 
     private final TransportContext transportContext;
     private final Member peer;
-    private final SendQueue queue;
+    private final SharedSendQueue queue;
 
     private volatile State state = State.IDLE;
     private volatile String trouble = "";
@@ -98,15 +100,12 @@ final class PeerLink {
     PeerLink(TransportContext transportContext, Member peer) {
         this.transportContext = transportContext;
         this.peer = peer;
-        queue = new SendQueue(
-                transportContext.options().queuedFramesMax(),
-                transportContext.options().queuedBytesMax(),
-                transportContext.counters().framesDropped);
+        queue = new SharedSendQueue(transportContext.options(), transportContext.counters().framesDropped);
     }
 
-    /** Sends a frame or drops it. May be called from any thread; never blocks. */
-    void send(ByteBuffer[] parts) {
-        if (queue.add(SendQueue.Frame.of(parts))) {
+    /** Adds to the queue. May be called from any thread; never blocks. */
+    void send(Consumer<SendQueue> addition) {
+        if (queue.add(addition)) {
             transportContext.onLoop(this::advance);
         }
     }
@@ -201,7 +200,7 @@ final class PeerLink {
     private void writeQueued() {
         boolean wrote = false;
         while (channel.isWritable()) {
-            SendQueue.Frame frame = queue.poll();
+            OutboundFrame frame = queue.poll();
             if (frame == null) {
                 break;
             }
@@ -344,7 +343,7 @@ final class PeerLink {
                         if (transportContext.security() != null) {
                             same.pipeline().addLast(transportContext.security().client(same.alloc(), address));
                         }
-                        same.pipeline().addLast(new OutboundConnection(transportContext, peer, PeerLink.this));
+                        same.pipeline().addLast(new OutboundConnection(transportContext, peer, PeerLink.this, queue));
                     }
                 })
                 .connect(tried)

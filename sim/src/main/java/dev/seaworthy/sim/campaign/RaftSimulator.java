@@ -1,27 +1,52 @@
 package dev.seaworthy.sim.campaign;
 
+import dev.seaworthy.sim.Run;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.StepSink;
+import dev.seaworthy.sim.client.StoreSubject;
+import dev.seaworthy.sim.client.Subject;
+import dev.seaworthy.sim.group.GroupRun;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 
 /** The simulator of this module, running the engine that this class is linked against. */
 public final class RaftSimulator implements Simulator {
+    /** One of so many consecutive seeds of the default mixture has hosts. */
+    private static final int SEEDS_PER_HOSTS = 20;
+
+    /**
+     * Prepares the run of a scenario.
+     *
+     * @param listener receives its events; null for none
+     */
+    public static Run prepare(Scenario scenario, Subject subject, RunSink listener) {
+        return scenario.hosts() == null
+                ? new ScenarioRun(scenario, subject, listener)
+                : new GroupRun(scenario, subject, listener, null);
+    }
+
     @Override
     public Scenario scenario(long seed, Portfolio portfolio) {
-        return ScenarioGenerator.generate(seed, portfolio);
+        boolean mixed = portfolio.nodes() == 0
+                && portfolio.profile() == null
+                && portfolio.recipe() == null
+                && portfolio.hazards().areAll();
+        boolean hasHosts = mixed && Math.floorMod(seed + 1, SEEDS_PER_HOSTS) == 0;
+        return ScenarioGenerator.generate(seed, hasHosts ? Portfolio.GROUPS : portfolio);
     }
 
     @Override
     public RunResult run(Scenario scenario, RunSink listener) {
-        return ScenarioRun.run(scenario, listener);
+        return run(scenario, listener, null);
     }
 
     @Override
     public RunResult run(Scenario scenario, RunSink listener, StepSink events) {
-        return ScenarioRun.run(scenario, listener, events);
+        return scenario.hosts() == null
+                ? ScenarioRun.run(scenario, listener, events)
+                : new GroupRun(scenario, new StoreSubject(), listener, events).run();
     }
 }

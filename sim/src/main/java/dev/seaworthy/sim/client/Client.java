@@ -364,7 +364,7 @@ public final class Client implements SimClient {
         think(now);
     }
 
-    static String describe(ClientOperation operation, Object answer) {
+    public static String describe(ClientOperation operation, Object answer) {
         try {
             Object output = operation.isAboutAll() ? null : operation.output(answer);
             return output == null ? "done" : output.toString();

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * One machine's disk: an ordered store, and slots next to it. Writes are readable at once, and durable once a sync has
@@ -32,7 +34,7 @@ public final class SimDisk {
     private final TreeMap<byte[], byte[]> pairs = new TreeMap<>(new KeyOrder());
     private final EnumMap<Slot, byte[]> slots = new EnumMap<>(Slot.class);
     /** The unsynced writes, oldest first. */
-    private final List<Write> undoLog = new ArrayList<>();
+    private final List<UnsyncedWrite> undoLog = new ArrayList<>();
 
     /** Changes caused by damage that the backing store has not received yet. */
     private WriteBatch deferredChanges = new WriteBatch();
@@ -47,34 +49,7 @@ public final class SimDisk {
     private long requestedSyncs;
 
     /** The newest write of a mark; null if there is none. */
-    private Write lastMark;
-
-    /** An unsynced write, and what it replaced. */
-    private static final class Write {
-        private final long number;
-        /** For a batch, what each change replaced, in the order of the changes; null for a slot. */
-        private final List<WriteBatch.Change> replaced;
-        /** The slot; null for a batch. */
-        private final Slot slot;
-
-        private final byte[] before;
-        /**
-         * Whether a sync that covers the write was ever requested, and whether the process that requested it still
-         * waits.
-         */
-        private boolean asked;
-
-        private boolean awaited;
-        /** Whether a sync of the write failed, so that no later one covers it. */
-        private boolean doomed;
-
-        private Write(long number, List<WriteBatch.Change> replaced, Slot slot, byte[] before) {
-            this.number = number;
-            this.replaced = replaced;
-            this.slot = slot;
-            this.before = before;
-        }
-    }
+    private UnsyncedWrite lastMark;
 
     private SimDisk(boolean defersSyncs, BackingStore backingStore) {
         this.defersSyncs = defersSyncs;
@@ -193,10 +168,10 @@ public final class SimDisk {
             throw new IllegalArgumentException("cannot keep " + keep + " of " + undoLog.size() + " unsynced writes");
         }
         version++;
-        Write first = keep < undoLog.size() ? undoLog.get(keep) : null;
+        UnsyncedWrite first = keep < undoLog.size() ? undoLog.get(keep) : null;
         int lostBatches = 0;
         for (int i = undoLog.size() - 1; i >= 0; i--) {
-            Write write = undoLog.get(i);
+            UnsyncedWrite write = undoLog.get(i);
             if (i >= keep || write.slot != null && !write.asked) {
                 undo(write);
                 lostBatches += write.slot == null ? 1 : 0;
@@ -217,7 +192,7 @@ public final class SimDisk {
         }
     }
 
-    private void undo(Write write) {
+    private void undo(UnsyncedWrite write) {
         if (write.slot != null) {
             slots.put(write.slot, write.before);
             return;
@@ -280,8 +255,8 @@ public final class SimDisk {
             last--;
         }
         for (int i = 0; i < last; i++) {
-            Write write = undoLog.get(i);
-            if (write.slot == null && find(write, untouched) < 0) {
+            UnsyncedWrite write = undoLog.get(i);
+            if (write.slot == null && write.find(untouched) < 0) {
                 places.add(i);
             }
         }
@@ -296,11 +271,11 @@ public final class SimDisk {
     public List<byte[]> loseUnsynced(int place) {
         version++;
         List<byte[]> changed = new ArrayList<>();
-        Write lost = undoLog.remove(place);
+        UnsyncedWrite lost = undoLog.remove(place);
         for (int i = lost.replaced.size() - 1; i >= 0; i--) {
             WriteBatch.Change before = lost.replaced.get(i);
             int later = place;
-            while (later < undoLog.size() && find(undoLog.get(later), before.key()) < 0) {
+            while (later < undoLog.size() && undoLog.get(later).find(before.key()) < 0) {
                 later++;
             }
             if (later == undoLog.size()) {
@@ -310,20 +285,10 @@ public final class SimDisk {
                 deferToBackingStore(before);
             } else {
                 List<WriteBatch.Change> replaced = undoLog.get(later).replaced;
-                replaced.set(find(undoLog.get(later), before.key()), before);
+                replaced.set(undoLog.get(later).find(before.key()), before);
             }
         }
         return changed;
-    }
-
-    /** The first change of a key in a write; -1 if there is none. */
-    private static int find(Write write, byte[] key) {
-        for (int i = 0; write.slot == null && i < write.replaced.size(); i++) {
-            if (Arrays.equals(write.replaced.get(i).key(), key)) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     private void requireAtRest() {
@@ -370,12 +335,29 @@ public final class SimDisk {
                 : pairs.subMap(from, to).lastKey().clone();
     }
 
+    /** The smallest key from one (inclusive) to another that has a {@link #durableValue}; null if there is none. */
+    public byte[] firstDurableKey(byte[] from, byte[] to) {
+        SortedSet<byte[]> keys = pairs.navigableKeySet().subSet(from, to);
+        for (UnsyncedWrite write : undoLog) {
+            if (write.slot == null) {
+                keys = new TreeSet<>(keys);
+                keys.addAll(write.replaced.stream().map(WriteBatch.Change::key).toList());
+            }
+        }
+        for (byte[] key : keys.subSet(from, to)) {
+            if (durableValue(key) != null) {
+                return key;
+            }
+        }
+        return null;
+    }
+
     /**
      * The value that a key would have after a crash that keeps nothing unsynced; null if there would be none. The
      * caller must not modify the array, which stays the same one as long as the value does not change.
      */
     public byte[] durableValue(byte[] key) {
-        for (Write write : undoLog) {
+        for (UnsyncedWrite write : undoLog) {
             List<WriteBatch.Change> replaced = write.slot == null ? write.replaced : List.of();
             for (int i = 0; i < replaced.size(); i++) {
                 WriteBatch.Change change = replaced.get(i);
@@ -392,7 +374,7 @@ public final class SimDisk {
      * stays the same one as long as the content does not change.
      */
     public byte[] durableValue(Slot slot) {
-        for (Write write : undoLog) {
+        for (UnsyncedWrite write : undoLog) {
             if (write.slot == slot) {
                 return write.before;
             }
@@ -415,7 +397,7 @@ public final class SimDisk {
             replaced.add(new WriteBatch.Change(
                     key, set(new WriteBatch.Change(key, copy(changes.get(i).value())))));
         }
-        undoLog.add(new Write(++written, replaced, null, null));
+        undoLog.add(new UnsyncedWrite(++written, replaced, null, null));
     }
 
     void write(Slot slot, byte[] content) {
@@ -427,7 +409,7 @@ public final class SimDisk {
         byte[] after = before.clone();
         System.arraycopy(content, 0, after, 0, content.length);
         slots.put(slot, after);
-        Write write = new Write(++written, null, slot, before);
+        UnsyncedWrite write = new UnsyncedWrite(++written, null, slot, before);
         undoLog.add(write);
         lastMark = slot == Slot.MARK_A || slot == Slot.MARK_B ? write : lastMark;
     }
@@ -445,7 +427,7 @@ public final class SimDisk {
             undoLog.forEach(write -> write.doomed |= write.slot == slot);
             throw new InjectedErrorException("the disk cannot sync: input/output error");
         }
-        for (Write write : undoLog) {
+        for (UnsyncedWrite write : undoLog) {
             if (write.slot == slot && !write.doomed) {
                 write.asked = true;
                 write.awaited = true;

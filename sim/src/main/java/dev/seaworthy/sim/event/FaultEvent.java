@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.event;
 
+import java.util.Locale;
+
 /** A fault of the scenario begins or ends. */
 public sealed interface FaultEvent extends RunEvent {
     @Override
@@ -40,6 +42,15 @@ public sealed interface FaultEvent extends RunEvent {
      * @param node the node that it strikes; 0 if it strikes all of them, or none in particular
      */
     record Struck(int id, String kind, String shape, int node) {
+        /** Names the constants of a scenario, of which the shape may be null. */
+        public static Struck of(int id, Enum<?> kind, Enum<?> shape, int node) {
+            return new Struck(
+                    id,
+                    kind.name().toLowerCase(Locale.ROOT),
+                    shape == null ? "" : shape.name().toLowerCase(Locale.ROOT),
+                    node);
+        }
+
         /** The target of the fault, such as {@code n2} or {@code every node}; empty if it has no specific target. */
         public String victim() {
             return node > 0 ? "n" + node : kind.equals("slow_disk") ? "every node" : "";

@@ -100,6 +100,19 @@ public sealed interface MessageEvent extends RunEvent {
         }
     }
 
+    /** The message that was just sent waits for its link. A {@link Routed} follows, unless the queue drops it. */
+    record Queued(int from, int to, long frame) implements MessageEvent {
+        @Override
+        public String place() {
+            return "n" + from;
+        }
+
+        @Override
+        public String line() {
+            return null;
+        }
+    }
+
     /** A frame is lost with the connection that it was sent over. */
     record LostWithConnection(int from, int to) implements MessageEvent {
         @Override

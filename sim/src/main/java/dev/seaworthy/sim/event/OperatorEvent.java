@@ -36,4 +36,7 @@ public sealed interface OperatorEvent extends RunEvent {
             return "gives up action " + action;
         }
     }
+
+    /** A step of a scenario with hosts, or its result. */
+    record HostsStep(String line) implements OperatorEvent {}
 }

@@ -2,7 +2,15 @@ package dev.seaworthy.sim.event;
 
 /** Something that happened in a run. */
 public sealed interface RunEvent
-        permits ClientEvent, FaultEvent, MessageEvent, NodeEvent, OperatorEvent, RunEnded, Violated, WatchEvent {
+        permits ClientEvent,
+                FaultEvent,
+                GroupEvent,
+                MessageEvent,
+                NodeEvent,
+                OperatorEvent,
+                RunEnded,
+                Violated,
+                WatchEvent {
     /** Where it happened: {@code n2} for a node, {@code c1} for a client, {@code net}, {@code fault}, {@code op}. */
     String place();
 

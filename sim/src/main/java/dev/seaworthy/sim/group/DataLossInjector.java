@@ -1,7 +1,8 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.sim.group.scenario.HostStep;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.WriteBatch;
 import java.util.ArrayList;
@@ -20,12 +21,12 @@ final class DataLossInjector {
         this.world = world;
     }
 
-    void inject(HostStep step, SimHost host, DrawSequence draws) {
-        if (step.kind() == HostStep.Kind.LOST_COMMITS) {
+    void inject(Fault fault, SimHost host, DrawSequence draws) {
+        if (fault.kind() == FaultKind.LOSE_SUFFIX) {
             SharedDisk disk = host.disk;
             WriteBatch image = disk.image();
             byte[][] marks = marksOf(disk);
-            world.after(step.forNanos(), () -> {
+            world.after(world.untilHeal(fault.forNanos()), () -> {
                 // Without a new mark, no commit has been acknowledged, and the loss of another one is no damage.
                 if (host.disk == disk && !Arrays.deepEquals(marks, marksOf(disk))) {
                     loseCommits(host, image, draws);
@@ -34,12 +35,12 @@ final class DataLossInjector {
             return;
         }
         host.failPower();
-        if (step.kind() == HostStep.Kind.LOST_DISK) {
+        if (fault.kind() == FaultKind.WIPE) {
             host.replaceDisk();
         } else {
-            flipBit(host, step.groupId(), draws);
+            flipBit(host, HostFaults.groupOf(fault), draws);
         }
-        host.startAfter(step.forNanos());
+        host.startAfter(world.untilHeal(fault.forNanos()));
     }
 
     private static byte[][] marksOf(SharedDisk disk) {

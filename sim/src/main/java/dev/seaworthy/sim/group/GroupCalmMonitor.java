@@ -16,7 +16,9 @@ final class GroupCalmMonitor {
     GroupCalmMonitor(GroupWorld world, GroupGhost group) {
         this.world = world;
         this.group = group;
-        long delayNanos = world.spec.wakeNanos() + world.spec.frameNanos() + world.spec.jobNanos();
+        long delayNanos = world.spec.hosts().wakeNanos()
+                + world.spec.frameNanos()
+                + world.spec.hosts().jobNanos();
         oracle = new CalmOracle(group.nodes(), world.spec.limits(), delayNanos, group);
     }
 

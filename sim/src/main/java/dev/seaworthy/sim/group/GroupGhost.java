@@ -89,7 +89,7 @@ final class GroupGhost implements DurableView, ViolationSink {
     GroupGhost(GroupWorld world, long id, Configuration founders) {
         this.world = world;
         this.id = id;
-        replicas = new StoredReplica[world.scenario.hosts() + 1];
+        replicas = new StoredReplica[world.scenario.nodes() + 1];
         targets.add(founders.voters());
         oracles = new Oracles(this, founders, world.timeoutNanos, this);
         ApplicationCode code = isCatalog() ? null : codeOf(world, id);
@@ -116,7 +116,8 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     private static ApplicationCode codeOf(GroupWorld world, long id) {
-        boolean onDisk = world.subject instanceof StoreSubject && world.scenario.durable() && id == 1;
+        boolean onDisk =
+                world.subject instanceof StoreSubject && Boolean.TRUE.equals(world.scenario.durable()) && id == 1;
         return onDisk ? JournaledStore.code(false) : world.subject.application();
     }
 

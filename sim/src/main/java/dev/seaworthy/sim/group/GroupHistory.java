@@ -9,8 +9,10 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.sim.client.Client;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.Specification;
+import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** The calls to one group. Checks that outcomes are exact, that answers are as specified, and linearizability. */
 final class GroupHistory {
@@ -61,6 +64,7 @@ final class GroupHistory {
     /** Draws the operations of the group's clients. */
     final KeyedRandom random;
 
+    private final GroupWorld world;
     private final GroupGhost group;
     private final Specification specification;
     private final History.Builder history = History.builder();
@@ -70,6 +74,7 @@ final class GroupHistory {
     private int clients;
 
     GroupHistory(GroupWorld world, GroupGhost group) {
+        this.world = world;
         this.group = group;
         specification = world.subject.specification(group);
         random = new KeyedRandom(world.random.bits(RandomStream.WORKLOAD, group.id, 0, 0));
@@ -90,6 +95,10 @@ final class GroupHistory {
                     history.invoke(operation.client(), operation.function(), operation.key(), operation.input());
             recorded.add(invocation);
         }
+        world.emit(
+                group.id,
+                () -> new ClientEvent.OperationBegun(
+                        operation.client(), operation.number(), invocation.number, operation.describe()));
         return invocation;
     }
 
@@ -181,6 +190,7 @@ final class GroupHistory {
     }
 
     private void complete(Invocation invocation, Object answer) {
+        emitEnd(invocation, () -> Client.describe(invocation.operation, answer), invocation.position / 2);
         if (invocation.number != NOT_RECORDED) {
             history.ok(invocation.number, invocation.operation.output(answer));
         }
@@ -188,9 +198,18 @@ final class GroupHistory {
 
     /** The operation certainly had no effect. */
     void onFailed(Invocation invocation) {
+        emitEnd(invocation, () -> "refused", 0);
         if (invocation.number != NOT_RECORDED) {
             history.fail(invocation.number);
         }
+    }
+
+    private void emitEnd(Invocation invocation, Supplier<String> outcome, long index) {
+        ClientOperation operation = invocation.operation;
+        world.emit(
+                group.id,
+                () -> new ClientEvent.OperationEnded(
+                        operation.client(), operation.number(), operation.describe(), outcome.get(), index));
     }
 
     History history() {

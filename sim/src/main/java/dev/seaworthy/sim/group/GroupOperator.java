@@ -57,7 +57,7 @@ final class GroupOperator {
         repairs = world.draws(RandomStream.OPERATOR, 0, 0);
         hosts = new HostOperator(world, wanted);
         calls = new OperatorCalls(world.clients);
-        LongStream.rangeClosed(1, world.scenario.founders()).forEach(wanted::add);
+        LongStream.rangeClosed(1, world.scenario.voters()).forEach(wanted::add);
     }
 
     void create(long groupId, SimHost via, DrawSequence draws) {
@@ -91,7 +91,7 @@ final class GroupOperator {
 
     /** Two operators add or remove a member at once. With a fragile host, not every placement would be safe. */
     void changeMembers(long groupId, DrawSequence draws) {
-        for (int left = world.scenario.fragileHost() == 0 ? 2 : 0; left > 0; left--) {
+        for (int left = world.scenario.hosts().fragileHost() == 0 ? 2 : 0; left > 0; left--) {
             Verb verb = draws.percent(50) ? Verb.ADD_MEMBER : Verb.REMOVE_MEMBER;
             CatalogChange change = new CatalogChange(verb, groupId, List.of(draws.oneOf(List.copyOf(wanted))));
             submit(change, anyHost(), DEADLINE_TIMEOUTS, outcome -> {});
@@ -114,7 +114,8 @@ final class GroupOperator {
     }
 
     private boolean survivesLoss(Collection<Long> nodeIds) {
-        return nodeIds.size() >= SAFE_REPLICAS || !nodeIds.contains((long) world.scenario.fragileHost());
+        return nodeIds.size() >= SAFE_REPLICAS
+                || !nodeIds.contains((long) world.scenario.hosts().fragileHost());
     }
 
     private void submit(CatalogChange change, SimHost via, int timeouts, Consumer<RequestOutcome> then) {
@@ -175,14 +176,14 @@ final class GroupOperator {
 
     void addHost() {
         SimHost spare = world.host(world.hosts.size());
-        if (spare.id > world.scenario.founders() && !spare.wasCommissioned()) {
+        if (spare.id > world.scenario.voters() && !spare.wasCommissioned()) {
             wanted.add((long) spare.id);
             spare.commission();
         }
     }
 
     void removeHost(SimHost host) {
-        if (wanted.size() > SAFE_REPLICAS && host.id != world.scenario.fragileHost()) {
+        if (wanted.size() > SAFE_REPLICAS && host.id != world.scenario.hosts().fragileHost()) {
             wanted.remove((long) host.id);
         }
     }
@@ -221,9 +222,9 @@ final class GroupOperator {
             return true;
         }
         if (target.isEmpty() || !survivesLoss(target)) {
-            target.remove((long) world.scenario.fragileHost());
+            target.remove((long) world.scenario.hosts().fragileHost());
             target.add(repairs.oneOf(wanted.stream()
-                    .filter(node -> node != world.scenario.fragileHost())
+                    .filter(node -> node != world.scenario.hosts().fragileHost())
                     .toList()));
         }
         if (world.now() >= nextRepairNanos.getOrDefault(group.id, 0L)) {

@@ -2,23 +2,26 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Operation;
+import dev.seaworthy.sim.Run;
 import dev.seaworthy.sim.RunResult;
+import dev.seaworthy.sim.RunSink;
+import dev.seaworthy.sim.StepSink;
 import dev.seaworthy.sim.client.Subject;
+import dev.seaworthy.sim.event.FaultEvent;
 import dev.seaworthy.sim.group.ConvergenceOracle.Defect;
-import dev.seaworthy.sim.group.scenario.GroupScenario;
 import dev.seaworthy.sim.oracle.LivenessOracle;
+import dev.seaworthy.sim.scenario.Scenario;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * One run of a scenario. After its steps, the cluster must come to rest without any request. Then a client calls every
  * group, the cluster must come to rest again, and the histories are checked. Not thread safe.
  */
-public final class GroupRun {
+public final class GroupRun implements Run {
     /** A transfer that has failed keeps the leader of its group for 30 of these. */
     private static final int CONVERGENCE_TIMEOUTS_MAX = 120;
 
@@ -32,14 +35,17 @@ public final class GroupRun {
     private final StepRunner steps;
     private final ConvergenceOracle convergence;
     private final TreeSet<Long> unanswered = new TreeSet<>();
+    private final StepSink sink;
     private boolean repaired;
 
-    /** Prepares a run in which every group runs the subject's state machine. */
-    public GroupRun(GroupScenario scenario, Subject subject) {
-        this(scenario, subject, null);
-    }
-
-    GroupRun(GroupScenario scenario, Subject subject, Consumer<TraceLine> trace) {
+    /**
+     * Prepares a run in which every group runs the subject's state machine.
+     *
+     * @param trace receives the events; null for none
+     * @param sink receives every step; null for none
+     */
+    public GroupRun(Scenario scenario, Subject subject, RunSink trace, StepSink sink) {
+        this.sink = sink;
         world = new GroupWorld(scenario, subject, trace);
         operator = new GroupOperator(world);
         steps = new StepRunner(world, operator);
@@ -47,32 +53,50 @@ public final class GroupRun {
     }
 
     /** Runs the scenario to its end, or to its first violation. Exceptions of the code under test pass through. */
+    @Override
     public RunResult run() {
         try {
-            world.hosts.subList(0, world.scenario.founders()).forEach(SimHost::commission);
-            world.scenario.steps().forEach(step -> world.after(step.atNanos(), () -> steps.run(step)));
+            world.hosts.subList(0, world.scenario.voters()).forEach(SimHost::commission);
+            schedule();
             inspect();
             runUntil(world.scenario.healNanos());
+            if (world.violation() == null) {
+                world.emit(GroupWorld.NO_GROUP, FaultEvent.Healed::new);
+            }
             awaitRest();
             callEveryGroup();
             awaitRest();
-            runUntil(world.now() + world.scenario.restNanos());
+            runUntil(world.now() + world.scenario.hosts().restNanos());
             RemovedHostOracle.check(world, this::runUntil);
             histories().filter(history -> world.violation() == null).forEach(GroupHistory::checkLinearizability);
-            return result();
+            RunResult result = result();
+            world.emit(GroupWorld.NO_GROUP, result::ended);
+            return result;
         } finally {
             close();
         }
     }
 
     /** The calls to the group that the violation concerns; empty if it concerns none. */
-    public History violatedHistory() {
+    @Override
+    public History history() {
         GroupGhost group = world.groups.get(world.violatedGroupId());
         return group == null || group.isCatalog() ? History.builder().build() : group.history.history();
     }
 
     GroupWorld world() {
         return world;
+    }
+
+    private void schedule() {
+        long healNanos = world.scenario.healNanos();
+        HostFaults faults = new HostFaults(world);
+        world.scenario.faults().stream()
+                .filter(fault -> fault.atNanos() < healNanos)
+                .forEach(fault -> world.after(fault.atNanos(), () -> faults.inject(fault)));
+        world.scenario.hosts().steps().stream()
+                .filter(step -> step.atNanos() < healNanos)
+                .forEach(step -> world.after(step.atNanos(), () -> steps.run(step)));
     }
 
     private void inspect() {
@@ -83,6 +107,9 @@ public final class GroupRun {
     private void runUntil(long nanos) {
         while (world.now() < nanos && world.violation() == null) {
             world.step();
+            if (sink != null) {
+                sink.onStep(world.events(), world.now(), "task", 0, 0, world.hash.hex());
+            }
             if (world.events() > EVENTS_MAX) {
                 world.report(LivenessOracle.LIVENESS, "ENDLESS", "the run has not ended after ", EVENTS_MAX, " events");
             }

@@ -5,12 +5,15 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.group.HostProbe;
 import dev.seaworthy.sim.ProbeHits;
+import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
+import dev.seaworthy.sim.event.GroupEvent;
+import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.event.OperatorEvent;
+import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Violated;
-import dev.seaworthy.sim.group.scenario.GroupScenario;
-import dev.seaworthy.sim.group.scenario.HostSpec;
 import dev.seaworthy.sim.group.served.AttemptMonitor;
 import dev.seaworthy.sim.group.served.ClientNetwork;
 import dev.seaworthy.sim.group.served.ClientPort;
@@ -20,12 +23,15 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.EventQueue;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.network.SimNetwork;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.HostStep;
+import dev.seaworthy.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -34,8 +40,8 @@ final class GroupWorld implements ServedWorld {
     /** The group of a line or a violation that concerns a whole host. */
     static final long NO_GROUP = -1;
 
-    final GroupScenario scenario;
-    final HostSpec spec;
+    final Scenario scenario;
+    final HostSettings spec;
     final Subject subject;
     final KeyedRandom random;
     final ProbeHits probes;
@@ -48,7 +54,7 @@ final class GroupWorld implements ServedWorld {
     final TreeMap<String, Long> faults = new TreeMap<>();
     final Digest hash = new Digest();
     final Disturbances disturbances = new Disturbances(this);
-    final HostNetwork network;
+    final SimNetwork network;
     final CatalogOracle catalog = new CatalogOracle(this);
     final TimingOracle timing;
     final OutcomeOracle outcomes;
@@ -60,36 +66,36 @@ final class GroupWorld implements ServedWorld {
     private final EventQueue queue = new EventQueue();
 
     /** Null if nobody reads the timeline. */
-    private final Consumer<TraceLine> trace;
+    private final RunSink trace;
 
     private Violation violation;
     private long violatedGroupId = NO_GROUP;
     private long events;
 
-    GroupWorld(GroupScenario scenario, Subject subject, Consumer<TraceLine> trace) {
+    GroupWorld(Scenario scenario, Subject subject, RunSink trace) {
         this.scenario = scenario;
         this.subject = subject;
         this.trace = trace;
-        spec = scenario.spec();
+        spec = HostSettings.of(scenario);
         random = new KeyedRandom(scenario.seed());
         timeoutNanos = spec.limits().electionTimeoutMaxNanos();
         probes = new ProbeHits(List.of(HostProbe.class));
-        network = new HostNetwork(this);
+        network = new SimNetwork(scenario, random);
         timing = new TimingOracle(this);
-        outcomes = new OutcomeOracle(scenario.hosts(), timeoutNanos, this);
-        Configuration founders = Configuration.ofVoters(IntStream.rangeClosed(1, scenario.founders())
+        outcomes = new OutcomeOracle(scenario.nodes(), timeoutNanos, this);
+        Configuration founders = Configuration.ofVoters(IntStream.rangeClosed(1, scenario.voters())
                 .mapToObj(MemberName::first)
                 .toList());
         groups.put(GroupCatalog.GROUP_ID, new GroupGhost(this, GroupCatalog.GROUP_ID, founders));
         clients = new ClientNetwork(this, groups.get(GroupCatalog.GROUP_ID).oracles::committedConfiguration);
         sharedClient = new SimGroupClient(clients, 0);
-        for (int node = 1; node <= scenario.hosts(); node++) {
-            hosts.add(new SimHost(this, node, node <= scenario.founders() ? founders : Configuration.NONE));
+        for (int node = 1; node <= scenario.nodes(); node++) {
+            hosts.add(new SimHost(this, node, node <= scenario.voters() ? founders : Configuration.NONE));
         }
     }
 
     @Override
-    public GroupScenario scenario() {
+    public Scenario scenario() {
         return scenario;
     }
 
@@ -100,12 +106,12 @@ final class GroupWorld implements ServedWorld {
 
     @Override
     public boolean losesFrames() {
-        return network.losses > 0;
+        return network.has(FaultKind.LOSS);
     }
 
     @Override
     public boolean delaysFrames() {
-        return network.delays > 0;
+        return network.has(FaultKind.DELAY);
     }
 
     @Override
@@ -134,6 +140,18 @@ final class GroupWorld implements ServedWorld {
         return hosts.get((int) node - 1);
     }
 
+    /** The host that a fault or a step means: this node, or else the leader of the group, or else any founder. */
+    SimHost target(long node, long groupId, DrawSequence draws) {
+        GroupGhost group = groups.get(groupId);
+        long chosen = node == HostStep.LEADER && group != null ? group.oracles.leader() : node;
+        return host(chosen == 0 ? 1 + draws.below(scenario.voters()) : chosen);
+    }
+
+    /** So long, or until the heal if that is sooner. */
+    long untilHeal(long nanos) {
+        return Math.min(nanos, scenario.healNanos() - now());
+    }
+
     @Override
     public DrawSequence draws(RandomStream stream, long first, long second) {
         return new DrawSequence(random, stream, first, second);
@@ -153,14 +171,24 @@ final class GroupWorld implements ServedWorld {
     }
 
     boolean isTraced() {
-        return trace != null && violation == null;
+        return trace != null;
     }
 
     /** @param node 0 for the operator, the network and the oracles */
     @Override
     public void trace(int node, long groupId, Supplier<String> what) {
         if (isTraced()) {
-            trace.accept(new TraceLine(now(), node, groupId, what.get()));
+            emit(
+                    groupId,
+                    () -> node == 0
+                            ? new OperatorEvent.HostsStep(what.get())
+                            : new MachineEvent.ApplicationStep(node, what.get()));
+        }
+    }
+
+    void emit(long groupId, Supplier<RunEvent> event) {
+        if (isTraced()) {
+            trace.event(now(), groupId == NO_GROUP ? event.get() : new GroupEvent(groupId, event.get()));
         }
     }
 
@@ -180,7 +208,7 @@ final class GroupWorld implements ServedWorld {
 
     void found(long groupId, Violated violated) {
         if (violation == null) {
-            trace(0, groupId, violated::line);
+            emit(groupId, () -> violated);
             violation = new Violation(violated, now());
             violatedGroupId = groupId;
         }

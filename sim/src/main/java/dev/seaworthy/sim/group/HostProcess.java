@@ -14,8 +14,8 @@ import dev.seaworthy.engine.group.TurnObserver;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
-import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.server.group.RunningApplications;
+import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.group.served.ClientPort;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -78,12 +78,12 @@ final class HostProcess implements HostObserver {
     void open() {
         storage = machine.disk.open(world.spec, workers);
         machine.lifeCycle.onDiskChanged();
-        Transport transport = (to, frame) -> world.network.send(machine.id, to, frame);
+
         host = new GroupHost(
                 machine.member(),
                 world.random.bits(RandomStream.CORE, machine.id, number, 0),
                 world.spec.options(),
-                new HostPorts(storage, transport, machine.applications, this));
+                new HostPorts(storage, new HostNetwork(world, this), machine.applications, this));
         Oracles catalog = world.groups.get(GroupCatalog.GROUP_ID).oracles;
         port = new ClientPort(
                 world.clients,
@@ -118,16 +118,18 @@ final class HostProcess implements HostObserver {
     /** Runs a task on the host's thread, and the host after it. It is dropped if the process ends first. */
     void execute(Consumer<GroupHost> task) {
         inbox.add(task);
-        runAt(world.now() + world.spec.wakeNanos());
+        runAt(world.now() + world.spec.hosts().wakeNanos());
     }
 
     void pause() {
         pauses++;
+        machine.emit(() -> new MachineEvent.Paused(machine.id));
     }
 
     /** @param timersFirst whether the host runs once before it gets what has arrived in the meantime */
     void resume(boolean timersFirst) {
         if (--pauses == 0 && !ended) {
+            machine.emit(() -> new MachineEvent.Resumed(machine.id));
             world.outcomes.resumed(machine.id, world.now());
             run(!timersFirst);
         }

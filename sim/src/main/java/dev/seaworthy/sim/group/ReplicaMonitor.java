@@ -26,13 +26,18 @@ import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.durable.DurableNode;
+import dev.seaworthy.sim.event.MessageEvent;
+import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.narration.EventEmitter;
+import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Observes one replica in one process, and informs the oracles of its group. */
 final class ReplicaMonitor implements ReplicaObserver {
@@ -106,6 +111,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     void onOpening(Restored restored) {
         running = true;
         group.onChange();
+        emit(() -> StoredEntries.started(node, stored.withAllPayloads(restored), command -> Optional.empty()));
         group.onOpening(node, stored, restored);
     }
 
@@ -143,6 +149,10 @@ final class ReplicaMonitor implements ReplicaObserver {
             awaitsDisk = !stored.hardState().equals(ghost.hardState(node))
                     || !ghost.holds(node, last, ghost.tree().term(ghost.logs().newest(node)));
         }
+    }
+
+    void onPersisted(long ioSeq) {
+        emit(() -> StoredEntries.synced(node, ioSeq, stored.hardState()));
     }
 
     @Override
@@ -247,6 +257,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     public void onSent(Message message) {
         if (emitter != null) {
             trace(emitter.sent(message));
+            trace(new MessageEvent.Queued(node, (int) message.to().nodeId(), HostNetwork.numberOf(message)));
         }
         oracles.onSent(node, message);
         if (message instanceof Message.InstallSnapshot chunk) {
@@ -274,6 +285,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     public void onReceived(Message message) {
         if (running) {
             if (emitter != null) {
+                trace(new MessageEvent.Arrived(node, HostNetwork.numberOf(message)));
                 trace(emitter.received(message, replica.core()));
             }
             oracles.onReceived(node, message);
@@ -321,6 +333,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     @Override
     public void onApplied(LogEntry entry, byte[] result) {
         appliedIndex = entry.index();
+        emit(() -> new ProtocolEvent.Applied(node, entry.index()));
         group.onActivity();
         turns.onApplied(entry);
         reportSessions();
@@ -340,8 +353,12 @@ final class ReplicaMonitor implements ReplicaObserver {
     }
 
     private void trace(RunEvent event) {
-        if (event != null && event.line() != null) {
-            group.trace(node, event::line);
+        if (event != null) {
+            emit(() -> event);
         }
+    }
+
+    void emit(Supplier<RunEvent> event) {
+        world.emit(group.id, event);
     }
 }

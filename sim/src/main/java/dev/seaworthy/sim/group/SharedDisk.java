@@ -6,7 +6,6 @@ import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.disk.SimDisk;
 import dev.seaworthy.sim.disk.SimStore;
-import dev.seaworthy.sim.group.scenario.HostSpec;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.storage.BlobStore;
 import dev.seaworthy.storage.MarkSync;
@@ -75,13 +74,14 @@ final class SharedDisk {
     }
 
     /** @throws StoreException if the storage refuses the data, or an injected error interrupts it */
-    GroupStorage open(HostSpec spec, StorageWorkers workers) {
+    GroupStorage open(HostSettings spec, StorageWorkers workers) {
         // Opening needs little space, which a full disk keeps in reserve.
         keys.setFull(false);
         store = keys.open();
         blobStore = blobs.open();
         try {
-            log = SharedLog.open(store, keys.slots(), member, store.verdict(), spec.markSync());
+            log = SharedLog.open(store, keys.slots(), member, store.verdict(), spec.markSync())
+                    .withPacks(spec.hosts().packBytesMax());
             budget = new SpaceBudget(() -> usableBytes, spec.storage());
             return new GroupStorage(log, blobStore, workers, budget, spec.storage());
         } finally {
@@ -134,7 +134,7 @@ final class SharedDisk {
     }
 
     /** Marks that are synced later rely on a disk that writes whole sectors, so only exact ones meet torn slots. */
-    void failPower(HostSpec spec, DrawSequence draws) {
+    void failPower(HostSettings spec, DrawSequence draws) {
         keys.crash(draws.below(keys.unsynced() + 1), draws.percent(50) && spec.markSync() != MarkSync.LATER);
         blobs.crash((bound, what) -> draws.between(0, bound - 1));
         close();

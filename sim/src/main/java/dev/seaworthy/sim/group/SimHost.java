@@ -2,23 +2,27 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.group.served.JoinRequests;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.LocalClock;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.StoreException;
 import java.nio.ByteBuffer;
+import java.util.function.Supplier;
 
 /** One machine, through all its processes and disks. */
 final class SimHost {
-    private static final int DRIFT_MAX_PPM = 20_000;
+
     private static final int INTERRUPTED_START_PERCENT = 10;
     private static final int WRITES_OF_START_MAX = 16;
 
     final int id;
-    final LocalClock clock;
+    LocalClock clock;
 
     /** Decides what crashes leave behind. */
     final DrawSequence draws;
@@ -52,7 +56,8 @@ final class SimHost {
         this.world = world;
         this.id = id;
         draws = world.draws(RandomStream.CRASH, id, 0);
-        clock = new LocalClock(draws.between(0, 1L << 40), (int) draws.between(-DRIFT_MAX_PPM, DRIFT_MAX_PPM));
+        MachineSpec spec = world.scenario.machines().get(id - 1);
+        clock = new LocalClock(spec.offsetNanos(), spec.driftPpm());
         format(MemberName.first(id), hosts);
     }
 
@@ -157,21 +162,22 @@ final class SimHost {
 
     /** The machine, which is down, gets an empty disk and is another member from now on. */
     void replaceDisk() {
-        trace("gets an empty disk");
+
         world.disturbances.occur();
         format(new Member(id, member().diskId() + 1), Configuration.NONE);
+        emit(() -> new MachineEvent.DiskReplaced(id, MemberName.in(member())));
     }
 
     void kill() {
         if (process != null) {
-            trace("is killed");
+            emit(() -> new MachineEvent.Killed(id, 0));
             end(false);
             disk.close();
         }
     }
 
     void failPower() {
-        trace("loses power");
+        emit(() -> new MachineEvent.Crashed(id, 0, 0, 0));
         if (process != null) {
             end(true);
         }
@@ -189,5 +195,9 @@ final class SimHost {
 
     void trace(String what) {
         world.trace(id, GroupWorld.NO_GROUP, () -> what);
+    }
+
+    void emit(Supplier<RunEvent> event) {
+        world.emit(GroupWorld.NO_GROUP, event);
     }
 }

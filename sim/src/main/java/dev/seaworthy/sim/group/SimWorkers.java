@@ -59,7 +59,9 @@ final class SimWorkers implements StorageWorkers {
 
     /** Runs an action after half the duration of a job, unless the process ends first. */
     void later(Runnable action) {
-        long nanosMax = machine.slowDisks > 0 ? world.timeoutNanos / 2 : world.spec.jobNanos() / 2;
+        long nanosMax = machine.slowDisks > 0
+                ? world.timeoutNanos / 2
+                : world.spec.hosts().jobNanos() / 2;
         world.after(draws.between(nanosMax / 8, nanosMax), () -> runUnlessStalled(action));
     }
 

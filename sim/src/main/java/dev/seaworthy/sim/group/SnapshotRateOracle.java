@@ -6,6 +6,7 @@ import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.network.InFlightFrame;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -58,7 +59,7 @@ final class SnapshotRateOracle {
             return;
         }
         try {
-            ServiceFrame frame = ServiceFrame.decode(HostNetwork.joined(parts));
+            ServiceFrame frame = ServiceFrame.decode(InFlightFrame.joined(parts));
             byte[] body = new byte[frame.body().remaining()];
             frame.body().get(body);
             ExtensionMessage type = ExtensionMessage.of(body[0]);
@@ -76,9 +77,14 @@ final class SnapshotRateOracle {
 
     /** A fault has failed the read of a chunk. It is repeated after a pause, and the chunks behind it wait. */
     void onReadFailed() {
-        long pauseNanos = world.spec.storage().pollNanos() + world.spec.jobNanos();
+        long pauseNanos = world.spec.storage().pollNanos() + world.spec.hosts().jobNanos();
         heldNanos = recentlyHeldNanos() + pauseNanos;
         heldUntilNanos = world.now() + heldNanos + burstNanos;
+    }
+
+    /** The rate is per second of the host's clock. */
+    void onClockJumped(long nanos) {
+        sentNanos -= nanos;
     }
 
     private long recentlyHeldNanos() {

@@ -2,15 +2,12 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.group.FairShare;
-import dev.seaworthy.sim.group.scenario.HostStep;
 import dev.seaworthy.sim.group.served.InvalidCalls;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.IntConsumer;
+import dev.seaworthy.sim.scenario.HostStep;
 
-/** Carries out the steps of a scenario. Each fault ends by itself. */
+/** Carries out the steps of a scenario. */
 final class StepRunner {
     private static final int DRAIN_TIMEOUTS_MAX = 2;
     private static final int CALLS_MAX = 16;
@@ -25,14 +22,13 @@ final class StepRunner {
 
     private final GroupWorld world;
     private final GroupOperator operator;
-    private final DataLossInjector losses;
+
     private int clients;
     private boolean flooding;
 
     StepRunner(GroupWorld world, GroupOperator operator) {
         this.world = world;
         this.operator = operator;
-        losses = new DataLossInjector(world);
     }
 
     /** Whether a client has not ended. */
@@ -43,11 +39,9 @@ final class StepRunner {
     void run(HostStep step) {
         DrawSequence draws = world.draws(RandomStream.STORM, step.choice(), 0);
         GroupGhost group = world.groups.get(step.groupId());
-        int node = step.host() == HostStep.LEADER && group != null ? group.oracles.leader() : step.host();
-        SimHost host = world.host(node == 0 ? 1 + draws.below(world.scenario.founders()) : node);
+        SimHost host = world.target(step.host(), step.groupId(), draws);
         world.faults.merge(step.kind().word(), 1L, Long::sum);
-        world.trace(
-                0, GroupWorld.NO_GROUP, () -> "step " + step + (step.host() == HostStep.LEADER ? ", n" + host.id : ""));
+        world.trace(0, GroupWorld.NO_GROUP, () -> step + ", at n" + host.id);
         switch (step.kind()) {
             case CREATE -> operator.create(step.groupId(), host, draws);
             case MOVE -> operator.move(step.groupId(), host, draws);
@@ -60,70 +54,24 @@ final class StepRunner {
             case TRIGGERED_CRASH -> crashOnChange(step, host, draws);
             case ADD_HOST -> operator.addHost();
             case REMOVE_HOST -> operator.removeHost(host);
-            case BIT_FLIP, LOST_COMMITS, LOST_DISK -> losses.inject(step, host, draws);
-            case PARTITION, ONE_WAY_PARTITION -> partition(step, host, draws);
-            case LOSS -> during(step, change -> world.network.losses += change);
-            case DUPLICATION -> during(step, change -> world.network.duplications += change);
-            case DELAY -> during(step, change -> world.network.delays += change);
-            case SLOW_DISK -> during(step, change -> host.slowDisks += change);
-            case STALLED_DISK -> during(step, change -> host.stalledDisks += change);
-            case FULL_DISK ->
-                fillDisk(
-                        step, host, draws.percent(50) ? 0 : world.spec.storage().fullBytes() - 1);
+
             case CALLS, TRIGGERED_MOVE, FLOOD, SLOW_GROUP, THROWING_MACHINE, TRANSFER, SNAPSHOT -> {
                 if (group != null) {
                     onGroup(step, group, host, draws);
                 }
             }
-            default -> {
+            case DRAIN -> {
                 if (host.process != null) {
-                    onProcess(step, host.process, draws);
+                    drain(step, host.process);
                 }
             }
         }
     }
 
-    /** @param fault gets 1 now, and -1 at the end of the step */
-    private void during(HostStep step, IntConsumer fault) {
-        world.disturbances.begin();
-        fault.accept(1);
-        world.after(step.forNanos(), () -> {
-            world.trace(0, GroupWorld.NO_GROUP, () -> "end of the step " + step);
-            world.disturbances.end();
-            fault.accept(-1);
-        });
-    }
-
-    private void partition(HostStep step, SimHost host, DrawSequence draws) {
-        boolean symmetric = step.kind() == HostStep.Kind.PARTITION;
-        int outgoingPercent = symmetric ? 100 : draws.oneOf(List.of(0, 50, 100));
-        int incomingPercent = symmetric ? 100 : 100 - outgoingPercent;
-        List<IntConsumer> cuts = new ArrayList<>();
-        for (SimHost other : world.hosts) {
-            if (draws.percent(outgoingPercent)) {
-                cuts.add(change -> world.network.cut(host.id, other.id, change));
-            }
-            if (draws.percent(incomingPercent)) {
-                cuts.add(change -> world.network.cut(other.id, host.id, change));
-            }
-        }
-        during(step, change -> cuts.forEach(cut -> cut.accept(change)));
-        if (outgoingPercent == 100) {
-            world.timing.onHostLost(host.id);
-        }
-    }
-
-    private void fillDisk(HostStep step, SimHost host, long usableBytes) {
-        during(step, change -> {
-            host.fullDisks += change;
-            host.disk.setUsableBytes(host.fullDisks > 0 ? usableBytes : Long.MAX_VALUE);
-        });
-    }
-
     private void crashOnChange(HostStep step, SimHost host, DrawSequence draws) {
         long endNanos = world.now() + step.forNanos();
-        host.lifeCycle.onNextChange(() ->
-                world.after(draws.percent(50) ? 0 : draws.between(0, world.spec.jobNanos()), () -> {
+        host.lifeCycle.onNextChange(() -> world.after(
+                draws.percent(50) ? 0 : draws.between(0, world.spec.hosts().jobNanos()), () -> {
                     if (world.now() < endNanos && host.process != null) {
                         if (draws.percent(50)) {
                             host.kill();
@@ -133,50 +81,6 @@ final class StepRunner {
                         host.startAfter(draws.between(0, endNanos - world.now()));
                     }
                 }));
-    }
-
-    private void onProcess(HostStep step, HostProcess process, DrawSequence draws) {
-        SimHost host = process.machine;
-        switch (step.kind()) {
-            case PAUSE -> pause(step, process, draws.percent(50));
-            case DRAIN -> drain(step, process);
-            case WRITE_ERROR -> {
-                process.expectsWriteError = true;
-                arm(step, process, change -> host.disk.failAfter(change > 0 ? draws.below(8) : -1));
-            }
-            case READ_ERROR -> {
-                process.expectsReadError = true;
-                host.hadReadError = true;
-                arm(step, process, change -> host.disk.failNextRead(change > 0));
-            }
-            case KILL -> {
-                host.kill();
-                host.startAfter(step.forNanos());
-            }
-            default -> {
-                host.failPower();
-                host.startAfter(step.forNanos());
-            }
-        }
-    }
-
-    private void arm(HostStep step, HostProcess process, IntConsumer error) {
-        during(step, change -> {
-            if (!process.hasEnded()) {
-                error.accept(change);
-            }
-        });
-    }
-
-    private void pause(HostStep step, HostProcess process, boolean timersFirst) {
-        during(step, change -> {
-            if (change > 0) {
-                process.pause();
-            } else {
-                process.resume(timersFirst);
-            }
-        });
-        world.timing.onHostLost(process.machine.id);
     }
 
     private void drain(HostStep step, HostProcess process) {

@@ -12,6 +12,7 @@ import dev.seaworthy.storage.HardStateCopies;
 import dev.seaworthy.storage.HardStateRecord;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.LogStartRecord;
+import dev.seaworthy.storage.PackRecord;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
@@ -33,6 +34,7 @@ final class StoredReplica {
     private final byte[] registryKey;
     private final byte[] logPrefix;
     private final byte[] startKey;
+    private final byte[] entriesEnd;
     private final byte[] firstCopyKey;
     private final byte[] secondCopyKey;
 
@@ -43,12 +45,15 @@ final class StoredReplica {
     private byte[] startRecord;
     private HardState hardState = HardState.INITIAL;
     private LogStart start;
+    private byte[] lastValue;
+    private List<byte[]> records;
 
     StoredReplica(SharedDisk disk, ReplicaId id) {
         this.disk = disk;
         this.id = id;
         registryKey = prefix(REGISTRY, id);
         logPrefix = prefix(LOG, id);
+        entriesEnd = join(logPrefix, KeyLayout.entryKey(Long.MAX_VALUE));
         startKey = join(logPrefix, KeyLayout.logStartKey());
         firstCopyKey = join(prefix(SLOTS, id), new byte[] {'H'});
         secondCopyKey = join(prefix(SLOTS, id), new byte[] {'h'});
@@ -96,8 +101,25 @@ final class StoredReplica {
 
     /** 0 if the log has no such entry. */
     long termAt(long index) {
-        byte[] value = index <= baseIndex() ? null : disk.keys.durableValue(join(logPrefix, KeyLayout.entryKey(index)));
+        byte[] value = index <= baseIndex() ? null : recordAt(index);
         return value == null ? 0 : EntryRecord.termOf(value);
+    }
+
+    /** Null if there is none, or if its pack is damaged. A pack has the key of its last entry. */
+    @SuppressWarnings("ReferenceEquality") // the disk never modifies an array in place
+    private byte[] recordAt(long index) {
+        byte[] stored = disk.keys.firstDurableKey(join(logPrefix, KeyLayout.entryKey(index)), entriesEnd);
+        if (stored == null) {
+            return null;
+        }
+        byte[] key = Arrays.copyOfRange(stored, PREFIX_BYTES, stored.length);
+        byte[] value = disk.keys.durableValue(stored);
+        if (value != lastValue) {
+            lastValue = value;
+            records = PackRecord.resembles(value) ? PackRecord.decode(key, value) : List.of(value);
+        }
+        long place = records.size() - 1 - (KeyLayout.indexOf(key) - index);
+        return place < 0 ? null : records.get((int) place);
     }
 
     long lastIndex() {
@@ -113,7 +135,7 @@ final class StoredReplica {
         List<LogEntry> entries = new ArrayList<>();
         for (int i = 1; i <= restored.unloaded().count(); i++) {
             long index = restored.base().index() + i;
-            entries.add(EntryRecord.decode(index, disk.keys.durableValue(join(logPrefix, KeyLayout.entryKey(index)))));
+            entries.add(EntryRecord.decode(index, recordAt(index)));
         }
         entries.addAll(restored.entries());
         return new Restored(restored.configuration(), restored.hardState(), restored.start(), entries);

@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.group.HostBudget;
-import dev.seaworthy.sim.group.scenario.HostSpec;
 import dev.seaworthy.sim.kernel.DrawSequence;
 
 /** Limits the runs of a host by counts, and by the time for which slow state machines have blocked its thread. */
@@ -9,11 +8,11 @@ final class TurnBudget implements HostBudget {
     /** Real turns are timed, so the replay of a log is sliced differently each time. */
     private static final int EARLY_END_PERCENT = 20;
 
-    private final HostSpec spec;
+    private final HostSettings spec;
     private final DrawSequence draws;
     private long spentNanos;
 
-    TurnBudget(HostSpec spec, DrawSequence draws) {
+    TurnBudget(HostSettings spec, DrawSequence draws) {
         this.spec = spec;
         this.draws = draws;
     }
@@ -31,16 +30,17 @@ final class TurnBudget implements HostBudget {
 
     @Override
     public boolean mayRunGroup(int done) {
-        return done == 0 || done < spec.groupsPerRunMax() && spentNanos == 0;
+        return done == 0 || done < spec.hosts().groupsPerRunMax() && spentNanos == 0;
     }
 
     @Override
     public boolean mayApply(int done) {
-        return done == 0 || done < spec.appliesPerTurnMax() && spentNanos == 0 && !draws.percent(EARLY_END_PERCENT);
+        return done == 0
+                || done < spec.hosts().appliesPerTurnMax() && spentNanos == 0 && !draws.percent(EARLY_END_PERCENT);
     }
 
     @Override
     public boolean mayAnswer(int done) {
-        return done < spec.appliesPerTurnMax();
+        return done < spec.hosts().appliesPerTurnMax();
     }
 }

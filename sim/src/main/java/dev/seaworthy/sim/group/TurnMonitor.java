@@ -12,12 +12,14 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.engine.host.StorageResult;
+import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.ForkOracle;
 import dev.seaworthy.sim.oracle.conformance.LogReadOracle;
 import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
 import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /** Shows the turns of one replica to the oracles that judge causes, and to the {@link ForkOracle}. */
@@ -64,6 +66,7 @@ final class TurnMonitor implements TurnObserver {
             public void submit(StorageBatch batch) {
                 writes.add(new Write(batch.ioSeq(), process.localNanos()));
                 reads.written(replica.core().configuration().members());
+                owner.emit(() -> StoredEntries.submitted(node, batch, command -> Optional.empty()));
                 log.submit(batch);
             }
 
@@ -86,6 +89,7 @@ final class TurnMonitor implements TurnObserver {
     @Override
     public void onStorageResult(StorageResult result) {
         if (result instanceof StorageResult.Persisted persisted) {
+            owner.onPersisted(persisted.ioSeq());
             while (!writes.isEmpty() && writes.peek().ioSeq() <= persisted.ioSeq()) {
                 conformance.onSynced(writes.remove().submittedNanos());
             }

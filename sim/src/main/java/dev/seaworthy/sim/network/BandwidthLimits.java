@@ -38,4 +38,14 @@ final class BandwidthLimits {
         }
         return at;
     }
+
+    long writableNanos(int from, int to, List<NetworkFaultBurst> storms) {
+        long limitedUntilNanos = 0;
+        for (NetworkFaultBurst storm : storms) {
+            if (storm.kind() == FaultKind.BANDWIDTH && storm.affects(from, to)) {
+                limitedUntilNanos = Math.max(limitedUntilNanos, storm.endNanos());
+            }
+        }
+        return Math.min(limitedUntilNanos, busyUntilNanos[from * (endpoints + 1) + to]);
+    }
 }

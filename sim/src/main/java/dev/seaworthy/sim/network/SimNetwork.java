@@ -1,6 +1,8 @@
 package dev.seaworthy.sim.network;
 
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.sim.event.MessageEvent.Fate;
+import dev.seaworthy.sim.event.MessageEvent.Routed;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.LongCounter;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -133,6 +135,16 @@ public final class SimNetwork {
         return cuts.isCut(from, to);
     }
 
+    /** Whether a fault of this kind, other than a partition, affects any link. */
+    public boolean has(FaultKind kind) {
+        return storms.stream().anyMatch(storm -> storm.kind() == kind);
+    }
+
+    /** When a link takes its next message without queuing it; may be in the past. */
+    long writableNanos(int from, int to) {
+        return bandwidthLimits.writableNanos(from, to, storms);
+    }
+
     /**
      * Decides the fate of a message.
      *
@@ -228,6 +240,14 @@ public final class SimNetwork {
         return deliveryNanos[i];
     }
 
+    /** The event for the last routed message, of which so many copies arrive. */
+    public Routed routed(int from, int to, long frame, int copies) {
+        Fate loss = isCut(from, to) ? Fate.CUT : Fate.LOST;
+        Fate fate = copies == 1 ? Fate.ARRIVES : copies > 1 ? Fate.REPEATED : loss;
+        return new Routed(
+                from, to, frame, fate, copies > 0 ? deliveryNanos[0] : -1, copies > 1 ? deliveryNanos[1] : -1);
+    }
+
     /** Before when no further message can arrive over a link, in virtual nanoseconds; 0 if links keep no order. */
     public long lastInOrderNanos(int from, int to) {
         return lastDeliveryNanos[link(from, to)];
@@ -258,6 +278,7 @@ public final class SimNetwork {
         long key = occurrence << OCCURRENCE_SHIFT | (long) copy << COPY_SHIFT;
         long delay = spec.delayMinNanos()
                 + draws.exponential(spec.delayMeanNanos(), RandomStream.NETWORK_DELAY, link, identity, key | BASE);
+        delay = spec.delayMaxNanos() == null ? delay : Math.min(delay, spec.delayMaxNanos());
         if (nowNanos < tailEndNanos
                 && draws.chance(spec.tailPpm(), RandomStream.NETWORK_DELAY, link, identity, key | TAIL)) {
             delay += spec.tailNanos();

@@ -60,12 +60,16 @@ final class ReportData {
         for (int node = 1; node <= subject.nodes(); node++) {
             numberOf("n" + node, places);
         }
-        for (int client = 1; client <= subject.clients(); client++) {
+        // The steps of hosts add clients as they go.
+        int clients = recording.operations().stream()
+                .mapToInt(RecordedOperation::client)
+                .reduce(subject.clients(), Math::max);
+        for (int client = 1; client <= clients; client++) {
             numberOf("c" + client, places);
         }
         json.beginObject();
         json.name("nodes").value(subject.nodes());
-        json.name("clients").value(subject.clients());
+        json.name("clients").value(clients);
         json.name("leases").value(subject.leases());
         json.name("heal").value(subject.healNanos());
         json.name("brokenAt").value(findings.violation().map(Violation::atNanos).orElse(-1L));

@@ -15,6 +15,7 @@ import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.report.Recording.Change;
 import dev.seaworthy.sim.report.Recording.Event;
 import dev.seaworthy.sim.report.Recording.MessageTransit;
+import dev.seaworthy.sim.story.GroupView;
 import dev.seaworthy.sim.story.TracedRun.Timed;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,10 @@ import java.util.Optional;
 /** Listens to one run and records what its report shows. Not thread safe. */
 public final class RunRecorder implements RunSink {
     private final RunSink reader;
+
+    /** Which group to show is known only at the end. */
+    private final List<Timed> received = new ArrayList<>();
+
     private final List<Timed> run = new ArrayList<>();
     private final List<Integer> numbers = new ArrayList<>();
     private final List<Event> events = new ArrayList<>();
@@ -57,6 +62,10 @@ public final class RunRecorder implements RunSink {
         if (reader != null) {
             reader.event(atNanos, event);
         }
+        received.add(new Timed(atNanos, event));
+    }
+
+    private void record(long atNanos, RunEvent event) {
         run.add(new Timed(atNanos, event));
         numbers.add(-1);
         if (event instanceof Violated violated) {
@@ -76,6 +85,8 @@ public final class RunRecorder implements RunSink {
 
     /** The recording of the run. */
     public Recording recording() {
+        GroupView.of(received).forEach(timed -> record(timed.atNanos(), timed.event()));
+        received.clear();
         showVerdicts();
         int[] deedNumbers = new int[recorded.length];
         for (int i = 0; i < recorded.length; i++) {

@@ -52,6 +52,8 @@ final class Corpus {
             throw new UncheckedIOException(
                     "cannot read the corpus", e instanceof IOException io ? io : new IOException(e));
         }
+        // The variations are those of one group.
+        entries.removeIf(entry -> entry.scenario().hosts() != null);
         if (entries.isEmpty()) {
             throw new IllegalStateException("the corpus is empty");
         }

@@ -38,6 +38,9 @@ public final class Departures {
     public static List<String> of(Scenario scenario) {
         Departures departures = new Departures();
         departures.limits(scenario.limits());
+        if (scenario.hosts() != null) {
+            return departures.words;
+        }
         departures.replica(scenario.replica());
         departures.network(scenario.network());
         departures.disk(scenario.disk());

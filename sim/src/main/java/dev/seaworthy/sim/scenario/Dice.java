@@ -18,6 +18,7 @@ final class Dice {
         NETWORK(4),
         DISK(5),
         LOG_QUEUE(40),
+        SEND_QUEUE(41),
         CLOCKS(6),
         WORKLOAD(7),
         DURATION(8),

@@ -10,9 +10,23 @@ package dev.seaworthy.sim.scenario;
  * @param atNanos when the fault strikes, in virtual nanoseconds; ignored if there is a trigger
  * @param trigger what makes the fault strike; null for a fault with a time
  * @param forNanos how long the fault lasts, in virtual nanoseconds; it ends at the heal time at the latest
+ * @param group with hosts, the group whose replica is damaged, and for whose leader node 0 stands; otherwise null
  */
 public record Fault(
-        int id, FaultKind kind, PartitionShape shape, long node, long atNanos, Trigger trigger, long forNanos) {
+        int id,
+        FaultKind kind,
+        PartitionShape shape,
+        long node,
+        long atNanos,
+        Trigger trigger,
+        long forNanos,
+        Long group) {
+    /** A fault that concerns no particular group. */
+    public Fault(
+            int id, FaultKind kind, PartitionShape shape, long node, long atNanos, Trigger trigger, long forNanos) {
+        this(id, kind, shape, node, atNanos, trigger, forNanos, null);
+    }
+
     public Fault {
         if (kind == null) {
             throw new IllegalArgumentException("fault " + id + " has no kind");

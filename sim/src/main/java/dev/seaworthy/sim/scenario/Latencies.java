@@ -19,13 +19,14 @@ record Latencies(NetworkSpec network, DiskSpec disk) {
         boolean slowNetwork = !slowDisks || dice.chance(30);
         return new Latencies(
                 new NetworkSpec(
-                        slowNetwork ? delayNanos : network.delayMinNanos(),
-                        network.delayMeanNanos(),
-                        network.tailPpm(),
-                        network.tailNanos(),
-                        network.lossPpm(),
-                        network.duplicationPpm(),
-                        network.inOrder()),
+                                slowNetwork ? delayNanos : network.delayMinNanos(),
+                                network.delayMeanNanos(),
+                                network.tailPpm(),
+                                network.tailNanos(),
+                                network.lossPpm(),
+                                network.duplicationPpm(),
+                                network.inOrder())
+                        .withQueueBytesMax(network.queueBytesMax()),
                 slowDisks ? slowed(syncNanos) : disk);
     }
 

@@ -11,6 +11,8 @@ package dev.seaworthy.sim.scenario;
  * @param lossPpm probability that a message is lost
  * @param duplicationPpm probability that a message arrives twice
  * @param inOrder whether each link preserves the order of its messages, as a TCP connection does
+ * @param delayMaxNanos the longest delay, apart from the tail; null for no limit
+ * @param queueBytesMax how much may wait for each peer in the queue of production; null if frames are sent at once
  */
 public record NetworkSpec(
         long delayMinNanos,
@@ -19,13 +21,33 @@ public record NetworkSpec(
         long tailNanos,
         int lossPpm,
         int duplicationPpm,
-        boolean inOrder) {
+        boolean inOrder,
+        Long delayMaxNanos,
+        Long queueBytesMax) {
     /** Every message takes exactly one millisecond; none is lost, duplicated or reordered. */
     public static final NetworkSpec PLAIN = new NetworkSpec(1_000_000, 0, 0, 0, 0, 0, true);
 
     private static final int CERTAIN_PPM = 1_000_000;
 
+    /** A network without queues, and with delays of any length. */
+    public NetworkSpec(
+            long delayMinNanos,
+            long delayMeanNanos,
+            int tailPpm,
+            long tailNanos,
+            int lossPpm,
+            int duplicationPpm,
+            boolean inOrder) {
+        this(delayMinNanos, delayMeanNanos, tailPpm, tailNanos, lossPpm, duplicationPpm, inOrder, null, null);
+    }
+
     public NetworkSpec {
+        if (delayMaxNanos != null && delayMaxNanos < Math.max(1, delayMinNanos)) {
+            throw new IllegalArgumentException("delayMaxNanos is at least 1 and delayMinNanos, not " + delayMaxNanos);
+        }
+        if (queueBytesMax != null && queueBytesMax < 1) {
+            throw new IllegalArgumentException("queueBytesMax is at least 1, not " + queueBytesMax);
+        }
         if (delayMinNanos < 0 || delayMeanNanos < 0 || tailNanos < 0) {
             throw new IllegalArgumentException("a network's delays are not negative");
         }
@@ -40,5 +62,19 @@ public record NetworkSpec(
     /** Whether no message is lost, duplicated or delayed beyond the usual. */
     public boolean hasNoNoise() {
         return tailPpm == 0 && lossPpm == 0 && duplicationPpm == 0;
+    }
+
+    /** This network with another {@code queueBytesMax}. */
+    public NetworkSpec withQueueBytesMax(Long bytes) {
+        return new NetworkSpec(
+                delayMinNanos,
+                delayMeanNanos,
+                tailPpm,
+                tailNanos,
+                lossPpm,
+                duplicationPpm,
+                inOrder,
+                delayMaxNanos,
+                bytes);
     }
 }

@@ -20,6 +20,9 @@ public record Portfolio(int nodes, Profile profile, Hazards hazards, Recipe reci
     /** All hazards, and the mixture of all profiles except {@link Profile#CALM} and {@link Profile#CORPUS}. */
     public static final Portfolio DEFAULT = ofNodes(0);
 
+    /** Only hosts of many groups. */
+    public static final Portfolio GROUPS = new Portfolio(0, Profile.GROUPS, Hazards.ALL);
+
     private static final int NODES_MAX = 9;
 
     public Portfolio {
@@ -33,6 +36,10 @@ public record Portfolio(int nodes, Profile profile, Hazards hazards, Recipe reci
         if (profile == Profile.CORPUS && nodes != 0) {
             throw new IllegalArgumentException(
                     "the scenarios of the corpus have the machines they have: leave their number out");
+        }
+        if (profile == Profile.GROUPS && (nodes != 0 || !hazards.areAll())) {
+            throw new IllegalArgumentException(
+                    "in the profile groups, the seed chooses machines and faults: leave them out");
         }
         if (recipe != null && (nodes != 0 || profile != null)) {
             throw new IllegalArgumentException("a recipe determines profile and machines: leave them out");

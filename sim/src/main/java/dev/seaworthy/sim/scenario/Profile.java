@@ -17,7 +17,9 @@ public enum Profile {
     /** Disks or a network that are permanently slower than the election timeout, with a few faults. */
     SLOW,
     /** The mixture of profiles, with the store as a durable state machine and faults aimed at its files. */
-    DURABLE;
+    DURABLE,
+    /** Hosts of many groups, which are created, moved and deleted. */
+    GROUPS;
 
     /** The name in command-line options. */
     public String word() {

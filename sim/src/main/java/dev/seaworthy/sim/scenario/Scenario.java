@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
 import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.session.SessionLimits;
 import java.util.List;
 import java.util.TreeSet;
@@ -33,6 +34,8 @@ import java.util.TreeSet;
  * @param transferAtRest true if the operator's last transfer of leadership waits until the healed cluster has come to
  *     rest; null or false if it follows the heal at once, and may then hide a stall under the old leader
  * @param durable true if the store runs as a durable state machine, in files; null or false if it is in memory
+ * @param hosts null if each process has one replica. Otherwise each is a host of many groups, {@code voters} of them
+ *     form the cluster, and its steps replace {@code workload}, {@code actions} and {@code operations}
  */
 public record Scenario(
         int format,
@@ -54,7 +57,8 @@ public record Scenario(
         FailureSignature expect,
         ServerSpec server,
         Boolean transferAtRest,
-        Boolean durable) {
+        Boolean durable,
+        HostSpec hosts) {
     /** The format that this code writes, and the newest one that it reads. */
     public static final int FORMAT = 3;
 
@@ -81,6 +85,16 @@ public record Scenario(
         if (Boolean.TRUE.equals(durable) && (server != null || workload.hasLeases() || workload.watcherCount() > 0)) {
             throw new IllegalArgumentException("a durable store has no server, leases or watchers: remove them");
         }
+        if (hosts != null) {
+            hosts.check(nodes, network, disk, faults);
+            HostOptions unused = hosts.options(limits, replica);
+            if (voters < 3 || server != null || !actions.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "hosts need three voters, and have steps in place of server and actions");
+            }
+        } else if (faults.stream().anyMatch(fault -> fault.group() != null)) {
+            throw new IllegalArgumentException("a fault has a group only if the scenario has hosts");
+        }
         machines = List.copyOf(machines);
         actions = List.copyOf(actions);
         faults = List.copyOf(faults);
@@ -105,6 +119,52 @@ public record Scenario(
             operations = List.copyOf(operations);
             check(operations, workload);
         }
+    }
+
+    /** A scenario with one replica per process. */
+    public Scenario(
+            int format,
+            long seed,
+            String profile,
+            int nodes,
+            int voters,
+            Limits limits,
+            ReplicaSpec replica,
+            NetworkSpec network,
+            DiskSpec disk,
+            List<MachineSpec> machines,
+            SessionLimits sessions,
+            WorkloadSpec workload,
+            List<MembershipAction> actions,
+            List<Fault> faults,
+            long healNanos,
+            List<ClientStep> operations,
+            FailureSignature expect,
+            ServerSpec server,
+            Boolean transferAtRest,
+            Boolean durable) {
+        this(
+                format,
+                seed,
+                profile,
+                nodes,
+                voters,
+                limits,
+                replica,
+                network,
+                disk,
+                machines,
+                sessions,
+                workload,
+                actions,
+                faults,
+                healNanos,
+                operations,
+                expect,
+                server,
+                transferAtRest,
+                durable,
+                null);
     }
 
     /** A scenario without a server. */
@@ -183,6 +243,14 @@ public record Scenario(
                 : Math.max(limits.electionTimeoutMaxNanos(), 8 * roundNanos);
     }
 
+    /** How many operations of clients, or steps of hosts, there are before the heal. */
+    public long operationCount() {
+        if (hosts != null) {
+            return hosts.steps().size();
+        }
+        return operations == null ? (long) workload.clients() * workload.operationsPerClient() : operations.size();
+    }
+
     /**
      * The server of a run of the key-value store. Leases and watchers need one, so a scenario that has them but names
      * none gets a {@linkplain ServerSpec#plain plain} one. Otherwise null.
@@ -214,7 +282,8 @@ public record Scenario(
                 expect,
                 by,
                 transferAtRest,
-                durable);
+                durable,
+                hosts);
     }
 
     /** This scenario with another expected failure; null for none. */
@@ -239,7 +308,8 @@ public record Scenario(
                 failure,
                 server,
                 transferAtRest,
-                durable);
+                durable,
+                hosts);
     }
 
     /** This scenario with exactly these client operations before the heal; null for the whole workload. */
@@ -264,7 +334,8 @@ public record Scenario(
                 expect,
                 server,
                 transferAtRest,
-                durable);
+                durable,
+                hosts);
     }
 
     private static void check(List<ClientStep> operations, WorkloadSpec workload) {
@@ -290,6 +361,7 @@ public record Scenario(
         }
         if (fault.trigger() == null
                 && fault.node() == 0
+                && fault.group() == null
                 && fault.shape() != null
                 && fault.shape().isAboutANode()) {
             throw new IllegalArgumentException(

@@ -107,6 +107,9 @@ public final class ScenarioGenerator {
 
     /** The scenario of a seed in a portfolio. Deterministic. */
     public static Scenario generate(long seed, Portfolio portfolio) {
+        if (portfolio.profile() == Profile.GROUPS) {
+            return GroupScenarioGenerator.generate(seed, GroupScenarioGenerator.GROUPS_MAX, Profile.GROUPS.word());
+        }
         ScenarioGenerator generator = new ScenarioGenerator(seed, portfolio);
         Scenario drawn = generateWithoutServer(seed, portfolio);
         boolean mayBeDurable =

@@ -108,6 +108,7 @@ public final class ScenarioJson {
                     || type == CompactionPolicy.class
                     || type == ApplicationSpec.class
                     || type == StressSpec.class
+                    || type == HostSpec.class
                     || type == Integer.class
                     || type == Long.class
                     || type == Boolean.class

@@ -167,6 +167,11 @@ final class SettingsGenerator {
      * up in reasonable time.
      */
     NetworkSpec network(Limits limits) {
+        Dice queue = randomFor(Dice.Part.SEND_QUEUE);
+        return links(limits).withQueueBytesMax(queue.chance(60) ? queue.logUniform(500L, 100_000L) : null);
+    }
+
+    private NetworkSpec links(Limits limits) {
         Dice random = randomFor(Dice.Part.NETWORK);
         boolean movesSlowly = movesSlowly(limits);
         if (profile != Profile.SWARM) {

@@ -10,7 +10,8 @@ import java.util.Optional;
 
 /**
  * The removable parts of a scenario as one list: its faults, then the operator's actions, then the client operations,
- * if they are listed individually. Because every draw is keyed, removing one part leaves the others unchanged.
+ * if they are listed individually, or the steps of hosts. Because every draw is keyed, removing one part leaves the
+ * others unchanged.
  */
 final class RemovableParts {
     private RemovableParts() {}
@@ -18,7 +19,10 @@ final class RemovableParts {
     static int count(Scenario scenario) {
         return scenario.faults().size()
                 + scenario.actions().size()
-                + operations(scenario).size();
+                + (scenario.hosts() == null
+                                ? operations(scenario)
+                                : scenario.hosts().steps())
+                        .size();
     }
 
     /** The scenario without the parts from {@code from}, inclusive, to {@code to}, exclusive. */
@@ -37,7 +41,9 @@ final class RemovableParts {
         List<MembershipAction> actions = scenario.actions();
         draft.actions = without(actions, from - begin, to - begin);
         begin += actions.size();
-        if (scenario.operations() != null) {
+        if (scenario.hosts() != null) {
+            draft.hosts = scenario.hosts().withSteps(without(scenario.hosts().steps(), from - begin, to - begin));
+        } else if (scenario.operations() != null) {
             draft.operations = without(scenario.operations(), from - begin, to - begin);
         }
         return draft.build();

@@ -6,6 +6,7 @@ import dev.seaworthy.sim.scenario.ClientStep;
 import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.scenario.HostSpec;
 import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.scenario.MembershipAction;
 import dev.seaworthy.sim.scenario.NetworkSpec;
@@ -37,6 +38,7 @@ final class ScenarioDraft {
     List<ClientStep> operations;
     FailureSignature expect;
     ServerSpec server;
+    HostSpec hosts;
 
     ScenarioDraft(Scenario origin) {
         this.origin = origin;
@@ -56,6 +58,7 @@ final class ScenarioDraft {
         operations = origin.operations();
         expect = origin.expect();
         server = origin.server();
+        hosts = origin.hosts();
     }
 
     /** The resulting scenario; empty if it is invalid or equal to the original. */
@@ -81,7 +84,8 @@ final class ScenarioDraft {
                     expect,
                     server,
                     origin.transferAtRest(),
-                    origin.durable());
+                    origin.durable(),
+                    hosts);
             return scenario.equals(origin) ? Optional.empty() : Optional.of(scenario);
         } catch (IllegalArgumentException impossible) {
             return Optional.empty();
@@ -97,6 +101,11 @@ final class ScenarioDraft {
         actions = actions.stream()
                 .filter(action -> action.trigger() != null || action.atNanos() < nanos)
                 .toList();
+        if (hosts != null) {
+            hosts = hosts.withSteps(hosts.steps().stream()
+                    .filter(step -> step.atNanos() < nanos)
+                    .toList());
+        }
         if (operations != null) {
             operations =
                     operations.stream().filter(step -> step.atNanos() < nanos).toList();

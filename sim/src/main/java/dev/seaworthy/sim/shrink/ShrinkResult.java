@@ -15,6 +15,6 @@ import dev.seaworthy.sim.scenario.Scenario;
 public record ShrinkResult(Scenario scenario, Violation violation, long tries, boolean minimal) {
     /** The number of client operations before the heal. */
     public int operations() {
-        return scenario.operations().size();
+        return (int) scenario.operationCount();
     }
 }

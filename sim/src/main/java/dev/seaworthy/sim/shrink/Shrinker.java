@@ -49,6 +49,9 @@ public final class Shrinker {
             ValueShrinker::actions,
             ValueShrinker::operations);
 
+    /** The other settings of hosts depend on each other, and their oracles' bounds on them. */
+    private static final List<Simplification> OF_HOSTS = List.of(ValueShrinker::faults);
+
     private final Runs runs;
     private final CandidateSearch probe;
     private final ShrinkProgress progress;
@@ -87,7 +90,7 @@ public final class Shrinker {
             before = smallest;
             cutTail();
             takeOut();
-            for (Simplification simplification : SIMPLIFICATIONS) {
+            for (Simplification simplification : scenario.hosts() == null ? SIMPLIFICATIONS : OF_HOSTS) {
                 simplify(simplification);
             }
         } while ((!smallest.equals(before) || takeOutWithOtherDraws()) && !isSpent());
@@ -98,7 +101,7 @@ public final class Shrinker {
     private Scenario spelledOut(Scenario scenario, TracedRun run) {
         ScenarioDraft draft = new ScenarioDraft(scenario);
         draft.expect = signature;
-        if (draft.operations == null) {
+        if (draft.operations == null && scenario.hosts() == null) {
             draft.operations = run.operations(scenario);
         }
         Scenario spelledOut = draft.build().orElse(scenario);
@@ -161,7 +164,7 @@ public final class Shrinker {
      */
     private boolean takeOutWithOtherDraws() {
         int count = RemovableParts.count(smallest);
-        if (count <= PARTS_FEW) {
+        if (count <= PARTS_FEW || smallest.hosts() != null) {
             return false;
         }
         for (int chunk = (count + 1) / 2; chunk >= 1; chunk /= 2) {

@@ -46,7 +46,8 @@ final class ValueShrinker {
     }
 
     private static Fault with(Fault fault, long atNanos, Trigger trigger, long forNanos) {
-        return new Fault(fault.id(), fault.kind(), fault.shape(), fault.node(), atNanos, trigger, forNanos);
+        return new Fault(
+                fault.id(), fault.kind(), fault.shape(), fault.node(), atNanos, trigger, forNanos, fault.group());
     }
 
     static List<Scenario> actions(Scenario scenario) {

@@ -35,6 +35,7 @@ final class EventFormatter {
     static {
         on(MachineEvent.Crashed.class, BLOW, EventFormatter::crashed);
         on(MachineEvent.StartRefused.class, BLOW, e -> sentence("refused to start: ", e.reason()));
+        on(OperatorEvent.HostsStep.class, TURN, e -> sentence(e.line()));
         on(MachineEvent.Killed.class, BLOW, e -> sentence("was killed"));
         on(MachineEvent.Paused.class, BLOW, e -> sentence("was paused"));
         on(MachineEvent.Suspended.class, BLOW, e -> sentence("was suspended, and its clock stopped"));

@@ -35,7 +35,7 @@ public record TracedRun(Optional<Violation> violation, List<Timed> events) {
     public static TracedRun of(Runs runs, Scenario scenario) {
         List<Timed> events = new ArrayList<>();
         Optional<Violation> violation = runs.run(scenario, (atNanos, event) -> events.add(new Timed(atNanos, event)));
-        return new TracedRun(violation.map(found -> timed(found, events)), events);
+        return new TracedRun(violation.map(found -> timed(found, events)), GroupView.of(events));
     }
 
     private static Violation timed(Violation violation, List<Timed> events) {

@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * @param seed the seed of its scenario
  * @param violation the property that was broken and, in one sentence, how
  * @param story what led to the violation, in one paragraph
- * @param scenario the run as data; {@link Simulation#replay} runs it again. Null for a {@link GroupSimulation}
+ * @param scenario the run as data; {@link Simulation#replay} runs it again
  * @param history the clients' calls and answers up to the violation
  */
 public record Failure(long seed, Violation violation, String story, Scenario scenario, History history) {
@@ -37,8 +37,7 @@ public record Failure(long seed, Violation violation, String story, Scenario sce
      */
     public void save(Path file) {
         if (scenario == null) {
-            throw new IllegalStateException(
-                    "a failure of a GroupSimulation has no scenario to save: keep its seed, " + seed);
+            throw new IllegalStateException("this failure has no scenario to save: keep its seed, " + seed);
         }
         ScenarioJson.write(scenario.expecting(violation.signature()), file);
     }
@@ -75,7 +74,9 @@ public record Failure(long seed, Violation violation, String story, Scenario sce
 
     /** An operation with its client named as in the story and the report. */
     private String describe(Operation operation) {
-        long client = operation.process() % scenario.workload().clients() + 1;
+        long client = scenario.hosts() != null
+                ? operation.process()
+                : operation.process() % scenario.workload().clients() + 1;
         StringBuilder describe =
                 new StringBuilder((operation.process() < 0 ? "timer" : "c" + client) + "  " + operation.function());
         describe.append(operation.key() == null ? "" : " " + operation.key());

@@ -7,12 +7,14 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.campaign.CampaignResult;
-import dev.seaworthy.sim.group.GroupFailureReport;
-import dev.seaworthy.sim.group.GroupRun;
-import dev.seaworthy.sim.group.scenario.GroupScenario;
+import dev.seaworthy.sim.campaign.RaftSimulator;
+import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
+import dev.seaworthy.sim.scenario.Profile;
+import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.shrink.UnrepeatableException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -28,8 +30,8 @@ import java.util.function.Supplier;
  * }</pre>
  *
  * <p>Every group has its own instances, clients and history, which the model judges separately. The other checks are
- * those of a {@link Simulation}, except that the model does not learn of timers and clients get no events. A
- * {@link Failure} has no scenario, and its story lists the steps that it needs. To repeat it, run its seed.
+ * those of a {@link Simulation}, except that the model does not learn of timers and clients get no events. The scenario
+ * of a {@link Failure} is shrunk already.
  *
  * <p>Immutable, and thread safe under the conditions of a {@link Simulation}.
  */
@@ -37,6 +39,8 @@ import java.util.function.Supplier;
 public final class GroupSimulation {
     /** Each replica of a durable state machine takes a real directory. */
     private static final int DURABLE_GROUPS_MAX = 3;
+
+    private static final int SHRINK_TRIES_MAX = 200;
 
     private final UserSubject subject;
     private final Settings settings;
@@ -52,7 +56,7 @@ public final class GroupSimulation {
     public static GroupSimulation of(Supplier<? extends StateMachine> machines) {
         Objects.requireNonNull(machines, "machines");
         UserMachine machine = UserMachine.inMemory(probes -> machines.get(), ReplicaProbe.class);
-        return new GroupSimulation(new UserSubject(machine), Settings.DEFAULT, GroupScenario.GROUPS_MAX);
+        return new GroupSimulation(new UserSubject(machine), Settings.DEFAULT, GroupScenarioGenerator.GROUPS_MAX);
     }
 
     /** Like {@link Simulation#ofDurable}. */
@@ -106,7 +110,8 @@ public final class GroupSimulation {
     /** Runs all seeds and blocks until they are done. Throws as {@link Simulation#run} does. */
     public SimulationResult run() {
         subject.requireWorkload();
-        LongFunction<RunResult> runs = seed -> new GroupRun(GroupScenario.of(seed, groupsMax), subject).run();
+        LongFunction<RunResult> runs =
+                seed -> RaftSimulator.prepare(scenario(seed), subject, null).run();
         CampaignResult result = settings.run(runs);
         List<Failure> failures = result.findings().stream()
                 .limit(Simulation.FAILURES_MAX)
@@ -116,17 +121,22 @@ public final class GroupSimulation {
                 result.totals(), result.violations(), failures, result.totals().hash());
     }
 
+    private Scenario scenario(long seed) {
+        return GroupScenarioGenerator.generate(seed, groupsMax, Simulation.OWN + Profile.GROUPS.word());
+    }
+
     private Failure explain(long seed) {
-        GroupScenario scenario = GroupScenario.of(seed, groupsMax);
-        try {
-            new GroupRun(scenario, subject).run();
-        } catch (InvalidTestException mistake) {
-            throw mistake;
-        } catch (RuntimeException | AssertionError | StackOverflowError crash) {
-            // The report has it as a violation.
-        }
-        GroupFailureReport report =
-                GroupFailureReport.of(scenario, subject).orElseThrow(() -> new UnrepeatableException(seed));
-        return new Failure(seed, report.violation(), report.text(), null, report.history());
+        Failure found = replay(scenario(seed)).orElseThrow(() -> new UnrepeatableException(seed));
+        return new Simulation(subject, settings).shrink(found, SHRINK_TRIES_MAX);
+    }
+
+    /** Like {@link Simulation#replay}, for the scenario of a {@link Failure}. */
+    public Optional<Failure> replay(Scenario scenario) {
+        return new Simulation(subject, settings).replay(scenario);
+    }
+
+    /** Like {@link Simulation#report}. The page shows the group in which the property was violated. */
+    public String report(Failure failure, String command) {
+        return new Simulation(subject, settings).report(failure, command);
     }
 }

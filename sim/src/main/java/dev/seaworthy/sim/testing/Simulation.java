@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.sim.Run;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.ScenarioRun;
@@ -16,6 +17,7 @@ import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.CrashViolation;
 import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.OutsideTheWorld;
+import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.client.StoreSubject;
@@ -24,6 +26,7 @@ import dev.seaworthy.sim.report.ReportPage;
 import dev.seaworthy.sim.report.RunFindings;
 import dev.seaworthy.sim.report.RunRecorder;
 import dev.seaworthy.sim.scenario.Portfolio;
+import dev.seaworthy.sim.scenario.Profile;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.sim.shrink.CandidateSearch;
@@ -84,7 +87,7 @@ public final class Simulation {
     private final Subject subject;
     private final Settings settings;
 
-    private Simulation(Subject subject, Settings settings) {
+    Simulation(Subject subject, Settings settings) {
         this.subject = subject;
         this.settings = settings;
     }
@@ -209,6 +212,9 @@ public final class Simulation {
 
     /** Sets the portfolio: the number of machines, the profile and the hazards of the scenarios. */
     public Simulation portfolio(Portfolio portfolio) {
+        if (portfolio != null && portfolio.profile() == Profile.GROUPS) {
+            throw new IllegalArgumentException("for many groups, use GroupSimulation");
+        }
         return with(settings.withPortfolio(Objects.requireNonNull(portfolio, "portfolio")));
     }
 
@@ -282,7 +288,7 @@ public final class Simulation {
      */
     public Optional<Failure> replay(Scenario scenario) {
         requireWorkload();
-        ScenarioRun[] last = new ScenarioRun[1];
+        Run[] last = new Run[1];
         Plain simulator = new Plain(started -> last[0] = started);
         TracedRun run =
                 TracedRun.of((again, listener) -> CrashViolation.orViolation(simulator, again, listener), scenario);
@@ -394,12 +400,12 @@ public final class Simulation {
 
     /** Runs scenarios individually. */
     private final class Plain implements Simulator {
-        private final Consumer<ScenarioRun> start;
+        private final Consumer<Run> start;
 
         /** Kept, because the callers turn every exception into a violation. */
         private InvalidTestException mistake;
 
-        private Plain(Consumer<ScenarioRun> start) {
+        private Plain(Consumer<Run> start) {
             this.start = start;
         }
 
@@ -410,7 +416,7 @@ public final class Simulation {
 
         @Override
         public RunResult run(Scenario scenario, RunSink listener) {
-            ScenarioRun run = new ScenarioRun(scenario, subject, listener);
+            Run run = RaftSimulator.prepare(scenario, subject, listener);
             start.accept(run);
             try {
                 return run.run();

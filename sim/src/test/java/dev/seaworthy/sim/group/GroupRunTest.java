@@ -7,59 +7,71 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostOptions;
+import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.campaign.CampaignResult;
+import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.client.StoreSubject;
-import dev.seaworthy.sim.group.scenario.GroupScenario;
-import dev.seaworthy.sim.group.scenario.HostSpec;
-import dev.seaworthy.sim.group.scenario.HostStep;
-import dev.seaworthy.sim.group.scenario.HostStep.Kind;
-import dev.seaworthy.storage.MarkSync;
+import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.scenario.DiskSpec;
+import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.HostSpec;
+import dev.seaworthy.sim.scenario.HostStep;
+import dev.seaworthy.sim.scenario.HostStep.Kind;
+import dev.seaworthy.sim.scenario.MachineSpec;
+import dev.seaworthy.sim.scenario.NetworkSpec;
+import dev.seaworthy.sim.scenario.Portfolio;
+import dev.seaworthy.sim.scenario.ReplicaSpec;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ScenarioGenerator;
+import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.sim.scenario.WorkloadSpec;
+import dev.seaworthy.sim.story.TracedRun;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class GroupRunTest {
     private static final long MILLIS = 1_000_000;
     private static final long SEEDS = 200;
 
-    private final GroupSimulator simulator = new GroupSimulator();
+    private final List<TracedRun.Timed> lines = new ArrayList<>();
 
     @Test
     void firstSeedsAreCleanAndReachEveryProbeAndEveryKindOfStep() {
         CampaignResult result = CampaignResult.sum(LongStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed -> CampaignResult.ofOne(simulator.run(seed), 0))
+                .mapToObj(seed -> CampaignResult.ofOne(run(seed), 0))
                 .toList());
 
         assertEquals(List.of(), result.findings());
         assertEquals(List.of(), result.totals().probesNeverHit());
-        assertEquals(Kind.values().length, result.totals().faults().size());
+        // There are 21 kinds of faults, and partitions are counted under two names.
+        assertEquals(Kind.values().length + 22, result.totals().faults().size());
     }
 
     @Test
     void sameSeedIsTheSameRunWithOrWithoutATimeline() {
         for (long seed = 1; seed <= 3; seed++) {
-            List<TraceLine> lines = new ArrayList<>();
-            GroupScenario scenario = GroupScenario.of(seed, GroupScenario.GROUPS_MAX);
-
-            assertEquals(simulator.run(seed), new GroupRun(scenario, new StoreSubject(), lines::add).run());
-            assertFalse(lines.isEmpty());
+            List<RunEvent> events = new ArrayList<>();
+            Scenario saved =
+                    ScenarioJson.read(ScenarioJson.write(ScenarioGenerator.generate(seed, Portfolio.GROUPS)), "saved");
+            assertEquals(run(seed), new RaftSimulator().run(saved, (at, event) -> events.add(event)));
+            assertFalse(events.isEmpty());
         }
-        assertNotEquals(simulator.run(1).hash(), simulator.run(2).hash());
+        assertNotEquals(run(1).hash(), run(2).hash());
     }
 
     /** Otherwise a restarted host that replays the catalog in smaller steps creates the replica, and runs it. */
     @Test
     void hostThatSkippedTheCreationOfADeletedGroupRecordsTheDeletion() {
-        GroupRun run = new GroupRun(
-                scenario(
-                        step(2_000, Kind.KILL, 3, 8_000),
-                        step(4_000, Kind.CREATE, 1, 0),
-                        step(6_000, Kind.DELETE, 1, 0)),
-                new StoreSubject());
+        GroupRun run = prepare(
+                3,
+                fault(2_000, FaultKind.KILL, 3, 8_000),
+                List.of(step(4_000, Kind.CREATE, 1), step(6_000, Kind.DELETE, 1)));
         assertEquals(Optional.empty(), run.run().violation());
         SimHost host = run.world().host(3);
         assertEquals(GroupStatus.State.DELETED, host.process.host().status(1).state());
@@ -73,13 +85,11 @@ class GroupRunTest {
     @Test
     void hostWhoseDiskIsReplacedWithinAnElectionTimeoutIsSentTheCatalog() {
         for (int host = 1; host <= 3; host++) {
-            GroupScenario plan = scenario(step(4_240, Kind.LOST_DISK, host, 1));
-            GroupScenario lost =
-                    new GroupScenario(1, 3, 3, host, false, plan.spec(), plan.steps(), plan.healNanos(), 0);
-
             assertEquals(
                     Optional.empty(),
-                    new GroupRun(lost, new StoreSubject()).run().violation());
+                    prepare(3, fault(4_240, FaultKind.WIPE, host, 1), List.of())
+                            .run()
+                            .violation());
         }
     }
 
@@ -89,14 +99,8 @@ class GroupRunTest {
         for (long group = 1; group <= 3; group++) {
             steps.add(new HostStep(3_000 * MILLIS, Kind.CREATE, 1, group, 0, group));
         }
-        steps.add(step(6_000, Kind.KILL, 4, 30_000));
-        steps.add(step(7_000, Kind.REMOVE_HOST, 4, 0));
-        GroupScenario plan = scenario(steps.toArray(HostStep[]::new));
-        List<TraceLine> lines = new ArrayList<>();
-        GroupRun run = new GroupRun(
-                new GroupScenario(1, 4, 4, 0, false, plan.spec(), steps, plan.healNanos(), 0),
-                new StoreSubject(),
-                lines::add);
+        steps.add(step(7_000, Kind.REMOVE_HOST, 4));
+        GroupRun run = prepare(4, fault(6_000, FaultKind.KILL, 4, 30_000), steps);
 
         assertEquals(Optional.empty(), run.run().violation());
         assertTrue(lines.stream().anyMatch(line -> line.toString().contains("has been removed from the cluster")));
@@ -110,13 +114,11 @@ class GroupRunTest {
             for (long group = 1; group <= 6; group++) {
                 steps.add(new HostStep(3_000 * MILLIS, Kind.CREATE, 1, group, 0, group));
             }
-            steps.add(step(9_000, Kind.KILL, 3, downMillis));
-            List<TraceLine> lines = new ArrayList<>();
-            new GroupRun(scenario(steps.toArray(HostStep[]::new)), new StoreSubject(), lines::add).run();
+            prepare(3, fault(9_000, FaultKind.KILL, 3, downMillis), steps).run();
 
             long requests = lines.stream()
-                    .filter(line -> line.node() == 3 && line.atNanos() > 9_000 * MILLIS)
-                    .filter(line -> line.what().matches("gets .* TimeoutNow .*"))
+                    .filter(line -> line.event().place().equals("n3") && line.atNanos() > 9_000 * MILLIS)
+                    .filter(line -> String.valueOf(line.event().line()).matches("g.: gets .* TimeoutNow .*"))
                     .count();
             assertEquals(2, requests, "its share of six groups, after " + downMillis + " ms");
         }
@@ -130,22 +132,66 @@ class GroupRunTest {
     @Test
     void seedsThatOnceFailedAreClean() {
         for (long seed : new long[] {3, 39, 874, 11_289, 201_270, 222_413, 224_610, 249_946}) {
-            assertEquals(Optional.empty(), simulator.run(seed).violation(), "seed " + seed);
+            assertEquals(Optional.empty(), run(seed).violation(), "seed " + seed);
         }
     }
 
-    private static HostStep step(long atMillis, Kind kind, int host, long forMillis) {
-        return new HostStep(atMillis * MILLIS, kind, host, 1, forMillis * MILLIS, atMillis);
+    private static RunResult run(long seed) {
+        return new RaftSimulator().run(ScenarioGenerator.generate(seed, Portfolio.GROUPS), null);
     }
 
-    private static GroupScenario scenario(HostStep... steps) {
+    private static HostStep step(long atMillis, Kind kind, int host) {
+        return new HostStep(atMillis * MILLIS, kind, host, 1, 0, atMillis);
+    }
+
+    private static Fault fault(long atMillis, FaultKind kind, int host, long forMillis) {
+        return new Fault(1, kind, null, host, atMillis * MILLIS, null, forMillis * MILLIS);
+    }
+
+    /** A run with the settings of production. */
+    private GroupRun prepare(int hosts, Fault fault, List<HostStep> steps) {
+        HostOptions usual = HostOptions.DEFAULT;
+        StorageLimits storage = StorageLimits.DEFAULT;
+        int fragileHost = fault.kind().losesData() ? (int) fault.node() : 0;
         HostSpec spec = new HostSpec(
-                HostOptions.DEFAULT, StorageLimits.DEFAULT, MarkSync.LATER, 64, 64, 0, MILLIS, MILLIS, true);
-        long healNanos = Stream.of(steps)
-                        .mapToLong(it -> it.atNanos() + it.forNanos())
-                        .max()
-                        .orElseThrow()
-                + 1;
-        return new GroupScenario(1, 3, 3, 0, false, spec, List.of(steps), healNanos, 0);
+                usual.memoryBytesMax(),
+                usual.snapshotBytesPerSecond(),
+                usual.groupsPerHostMax(),
+                true,
+                storage.stalledNanos(),
+                storage.pollNanos(),
+                1_024,
+                64,
+                64,
+                0,
+                MILLIS,
+                fragileHost,
+                0,
+                steps);
+        Scenario scenario = new Scenario(
+                Scenario.FORMAT,
+                1,
+                "test",
+                hosts,
+                hosts,
+                usual.limits(),
+                ReplicaSpec.PLAIN,
+                new NetworkSpec(MILLIS / 4, MILLIS / 2, 0, 0, 0, 0, true, MILLIS, 1L << 24),
+                new DiskSpec(0, 0, 0, 0, storage.mergeBytesMax(), null, null, storage.markNanos()),
+                Collections.nCopies(hosts, MachineSpec.PLAIN),
+                null,
+                new WorkloadSpec(1, 1, 1, 0, 0, 0, 1, 1, 1),
+                List.of(),
+                List.of(fault),
+                fault.atNanos() + fault.forNanos() + 1,
+                null,
+                null,
+                null,
+                null,
+                null,
+                spec);
+        lines.clear();
+        return new GroupRun(
+                scenario, new StoreSubject(), (at, event) -> lines.add(new TracedRun.Timed(at, event)), null);
     }
 }

@@ -57,6 +57,10 @@ class ScenarioSchemaTest {
             "internalLimits",
             "snapshotsNeedSpace",
             "markNanos",
+            "hosts",
+            "group",
+            "delayMaxNanos",
+            "queueBytesMax",
             "storeLimits",
             "compaction",
             "newCluster",
@@ -66,6 +70,8 @@ class ScenarioSchemaTest {
     /** The definitions of the schema and the records that they describe; "" is the scenario itself. */
     private static final Map<String, Class<?>> RECORDS = Map.ofEntries(
             Map.entry("", Scenario.class),
+            Map.entry("hosts", HostSpec.class),
+            Map.entry("hostStep", HostStep.class),
             Map.entry("limits", Limits.class),
             Map.entry("replica", ReplicaSpec.class),
             Map.entry("internalLimits", InternalLimits.class),
@@ -151,6 +157,7 @@ class ScenarioSchemaTest {
     void generatedScenariosAreValid() throws IOException {
         for (long seed = 1; seed <= 300; seed++) {
             assertValid(ScenarioGenerator.generate(seed, 0));
+            assertValid(ScenarioGenerator.generate(seed, Portfolio.GROUPS));
         }
     }
 

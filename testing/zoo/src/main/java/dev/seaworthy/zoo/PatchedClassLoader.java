@@ -1,11 +1,9 @@
 package dev.seaworthy.zoo;
 
 import dev.seaworthy.sim.RunSink;
-import dev.seaworthy.sim.campaign.GroupRunner;
 import dev.seaworthy.sim.campaign.ScenarioRunner;
 import dev.seaworthy.sim.campaign.ScenarioVerdict;
 import dev.seaworthy.sim.event.RunEvent;
-import dev.seaworthy.sim.group.GroupSimulator;
 import dev.seaworthy.sim.schedule.Explorer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,11 +25,9 @@ public final class PatchedClassLoader extends ClassLoader {
             "dev.seaworthy.server.",
             "dev.seaworthy.retry.",
             "dev.seaworthy.sim.");
-    private static final List<String> SHARED = List.of(
-            ScenarioRunner.class.getName(),
-            GroupRunner.class.getName(),
-            ScenarioVerdict.class.getName(),
-            RunSink.class.getName());
+    private static final List<String> SHARED =
+            List.of(ScenarioRunner.class.getName(), ScenarioVerdict.class.getName(), RunSink.class.getName());
+
     /** The package of the events, which are data that both simulators understand. */
     private static final String SHARED_PACKAGE = RunEvent.class.getPackageName() + ".";
 
@@ -56,11 +52,6 @@ public final class PatchedClassLoader extends ClassLoader {
             throw new IllegalStateException("there is no simulator on the class path");
         }
         return runners.next();
-    }
-
-    /** The multi-group simulator in this loader. */
-    public GroupRunner groupRunner() {
-        return instanceOf(GroupSimulator.class, GroupRunner.class);
     }
 
     /** Creates an instance of this loader's copy of a class, as a type that both loaders share. */

@@ -41,11 +41,6 @@ public final class PatchedRunner implements Runs {
         return broken.run(ScenarioJson.write(scenario), listener);
     }
 
-    /** Runs a seed of the multi-group simulation, and returns the property that it broke, if any. */
-    public Optional<Violation> runGroups(long seed) {
-        return violationOf(loader.groupRunner().verdict(seed, null));
-    }
-
     /** The violation of a verdict, if it has one. */
     public static Optional<Violation> violationOf(ScenarioVerdict verdict) {
         return verdict.isClean() ? Optional.empty() : Optional.of(new Violation(verdict.violated(), verdict.atNanos()));

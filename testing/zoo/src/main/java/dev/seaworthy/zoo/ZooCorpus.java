@@ -1,7 +1,6 @@
 package dev.seaworthy.zoo;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioFormatException;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import java.io.IOException;
@@ -10,13 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * A folder with a {@link Reproducer} for each patch: the scenario {@code NNN-name.json}, or {@code NNN-name.seed} for a
- * bug that needs many groups. Thread safe for different patches.
- */
+/** A folder with a {@link Scenario} for each patch, {@code NNN-name.json}. Thread safe for different patches. */
 public record ZooCorpus(Path folder) {
-    private static final ObjectMapper MAPPER =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
 
     /** The corpus of the checkout in {@code home}. */
     public static ZooCorpus of(Path home) {
@@ -26,7 +20,7 @@ public record ZooCorpus(Path folder) {
     /** The file for the reproducer of a patch, whether or not it exists. */
     public Path fileOf(ZooPatch patch) {
         String name = patch.file().getFileName().toString();
-        return folder.resolve(name.replaceFirst("patch$", patch.needsGroups() ? "seed" : "json"));
+        return folder.resolve(name.replaceFirst("patch$", "json"));
     }
 
     /**
@@ -34,24 +28,19 @@ public record ZooCorpus(Path folder) {
      *
      * @throws ZooPatchException if its file is malformed or cannot be read
      */
-    public Optional<Reproducer> read(ZooPatch patch) throws ZooPatchException {
+    public Optional<Scenario> read(ZooPatch patch) throws ZooPatchException {
         Path file = fileOf(patch);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
         String remedy = "; correct the file, or delete it and run ./seaworthy zoo --record";
-        Reproducer reproducer;
+        Scenario reproducer;
         try {
-            reproducer = patch.needsGroups()
-                    ? MAPPER.readValue(file.toFile(), Reproducer.OfGroupSeed.class)
-                    : new Reproducer.OfScenario(ScenarioJson.read(file));
+            reproducer = ScenarioJson.read(file);
         } catch (ScenarioFormatException | UncheckedIOException malformed) {
             throw new ZooPatchException(malformed.getMessage() + remedy, malformed);
-        } catch (IOException malformed) {
-            throw new ZooPatchException(
-                    file + ": cannot read a JSON object with 'seed' and 'expect'" + remedy, malformed);
         }
-        if (reproducer == null || reproducer.expect() == null) {
+        if (reproducer.expect() == null) {
             throw new ZooPatchException(file + ": the field 'expect' is missing" + remedy);
         }
         return Optional.of(reproducer);
@@ -62,13 +51,9 @@ public record ZooCorpus(Path folder) {
      *
      * @throws ZooPatchException if the file cannot be written
      */
-    public void write(ZooPatch patch, Reproducer reproducer) throws ZooPatchException {
+    public void write(ZooPatch patch, Scenario reproducer) throws ZooPatchException {
         try {
-            Files.writeString(
-                    fileOf(patch),
-                    reproducer instanceof Reproducer.OfScenario single
-                            ? ScenarioJson.write(single.scenario())
-                            : MAPPER.writeValueAsString(reproducer) + "\n");
+            Files.writeString(fileOf(patch), ScenarioJson.write(reproducer));
         } catch (IOException failure) {
             throw new ZooPatchException("cannot write to " + fileOf(patch) + ": " + failure, failure);
         }

@@ -1,7 +1,10 @@
 package dev.seaworthy.zoo;
 
 import dev.seaworthy.sim.Violation;
+import dev.seaworthy.sim.campaign.CrashViolation;
+import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.campaign.RunWatchdog;
+import dev.seaworthy.sim.scenario.Scenario;
 import java.util.Optional;
 
 /**
@@ -13,7 +16,7 @@ import java.util.Optional;
  * @param unpatched the violation without the patch; null if there was none
  * @param cpuNanos CPU time of the run with the patch
  */
-public record ZooReplay(ZooPatch patch, Reproducer reproducer, Violation patched, Violation unpatched, long cpuNanos) {
+public record ZooReplay(ZooPatch patch, Scenario reproducer, Violation patched, Violation unpatched, long cpuNanos) {
     /**
      * Replays a reproducer.
      *
@@ -21,16 +24,17 @@ public record ZooReplay(ZooPatch patch, Reproducer reproducer, Violation patched
      *     is checked in a new simulator.
      * @throws ZooPatchException if the patched modules do not fit those that were not compiled with them
      */
-    public static ZooReplay of(PatchedBuild build, Reproducer reproducer, PatchedRunner simulator)
+    public static ZooReplay of(PatchedBuild build, Scenario reproducer, PatchedRunner simulator)
             throws ZooPatchException {
         ZooPatch patch = build.patch();
-        TimedRun run = TimedRun.of(patch, RunWatchdog.DEFAULT, () -> reproducer.runOn(simulator));
+        TimedRun run = TimedRun.of(patch, RunWatchdog.DEFAULT, () -> simulator.run(reproducer, null));
         if (run.violation()
                 .filter(violation -> violation.isAs(reproducer.expect()))
                 .isEmpty()) {
-            run = TimedRun.of(patch, RunWatchdog.DEFAULT, () -> reproducer.runOn(new PatchedRunner(build)));
+            run = TimedRun.of(patch, RunWatchdog.DEFAULT, () -> new PatchedRunner(build).run(reproducer, null));
         }
-        TimedRun unpatched = TimedRun.of(patch, RunWatchdog.DEFAULT, reproducer::runUnpatched);
+        TimedRun unpatched = TimedRun.of(
+                patch, RunWatchdog.DEFAULT, () -> CrashViolation.orViolation(new RaftSimulator(), reproducer, null));
         return new ZooReplay(
                 patch,
                 reproducer,

@@ -8,7 +8,7 @@ import dev.seaworthy.sim.scenario.Scenario;
  *
  * @param patch the bug
  * @param seed the one that showed it; 0 if none did
- * @param scenario that of the seed; null if there is none, or if the bug needs many groups
+ * @param scenario that of the seed; null if there is none
  * @param violation what gave it away; null if nothing did
  * @param seeds how many seeds were run
  * @param cpuNanos CPU time of those runs; compiling is not in it

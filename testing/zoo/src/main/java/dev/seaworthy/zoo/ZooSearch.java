@@ -1,16 +1,12 @@
 package dev.seaworthy.zoo;
 
 import dev.seaworthy.sim.Violation;
-import dev.seaworthy.sim.campaign.GroupRunner;
 import dev.seaworthy.sim.campaign.RunWatchdog;
 import dev.seaworthy.sim.campaign.Runs;
-import dev.seaworthy.sim.group.GroupSimulator;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.Scenario;
-import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Runs the scenarios of seeds in a broken simulator until one of them shows that it is broken. A scenario that the good
@@ -26,10 +22,6 @@ public final class ZooSearch {
     private final long seedsMax;
     private final RunWatchdog limit;
     private final Predicate<Violation> wanted;
-
-    /** One seed, with and without the bug. A seed of the multi-group simulation has no scenario. */
-    private record Trial(
-            long seed, Scenario scenario, Supplier<Optional<Violation>> broken, Supplier<Optional<Violation>> good) {}
 
     /**
      * A hunt.
@@ -75,25 +67,24 @@ public final class ZooSearch {
      * @throws ZooPatchException if the broken modules do not fit those that were not compiled with them
      */
     public ZooResult hunt(ZooPatch patch, Runs broken) throws ZooPatchException {
-        return search(patch, nth -> {
-            Scenario scenario = ofSeed.apply(nth);
-            return new Trial(
-                    scenario.seed(), scenario, () -> broken.run(scenario, null), () -> good.run(scenario, null));
-        });
-    }
-
-    /** Hunts one bug in the multi-group simulation, whose seeds stand for themselves. Throws as the other hunts do. */
-    public ZooResult huntInGroups(PatchedBuild build, long firstSeed) throws ZooPatchException {
-        PatchedRunner broken = new PatchedRunner(build);
-        GroupRunner sound = new GroupSimulator();
-        return search(build.patch(), nth -> {
-            long seed = firstSeed + nth - 1;
-            return new Trial(
-                    seed,
-                    null,
-                    () -> broken.runGroups(seed),
-                    () -> PatchedRunner.violationOf(sound.verdict(seed, null)));
-        });
+        long cpuNanos = 0;
+        long spoilt = 0;
+        long tried = 0;
+        while (tried < seedsMax && !Thread.currentThread().isInterrupted()) {
+            tried++;
+            Scenario scenario = ofSeed.apply(tried);
+            TimedRun run = TimedRun.of(patch, limit, () -> broken.run(scenario, null));
+            cpuNanos += run.cpuNanos();
+            if (run.violation().filter(wanted).isEmpty()) {
+                continue;
+            }
+            if (good.run(scenario, null).isEmpty()) {
+                return new ZooResult(
+                        patch, scenario.seed(), scenario, run.violation().get(), tried, cpuNanos, spoilt);
+            }
+            spoilt++;
+        }
+        return new ZooResult(patch, 0, null, null, tried, cpuNanos, spoilt);
     }
 
     /**
@@ -115,26 +106,5 @@ public final class ZooSearch {
         ZooResult again =
                 new ZooSearch(ofSeed, good, Math.min(seedsMax, CONFIRMING_SEEDS), limit, wanted).hunt(patch, fresh);
         return again.isFound() ? again : result;
-    }
-
-    private ZooResult search(ZooPatch patch, LongFunction<Trial> trials) throws ZooPatchException {
-        long cpuNanos = 0;
-        long spoilt = 0;
-        long tried = 0;
-        while (tried < seedsMax && !Thread.currentThread().isInterrupted()) {
-            tried++;
-            Trial trial = trials.apply(tried);
-            TimedRun run = TimedRun.of(patch, limit, trial.broken());
-            cpuNanos += run.cpuNanos();
-            if (run.violation().filter(wanted).isEmpty()) {
-                continue;
-            }
-            if (trial.good().get().isEmpty()) {
-                return new ZooResult(
-                        patch, trial.seed(), trial.scenario(), run.violation().get(), tried, cpuNanos, spoilt);
-            }
-            spoilt++;
-        }
-        return new ZooResult(patch, 0, null, null, tried, cpuNanos, spoilt);
     }
 }

@@ -1,5 +1,7 @@
 package dev.seaworthy.zoo;
 
+import dev.seaworthy.sim.campaign.CrashViolation;
+import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.shrink.CandidateSearch;
@@ -31,8 +33,8 @@ public record ZooShrink(Scenario before, ShrinkResult shrunk, long cpuNanos) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long start = threads.getCurrentThreadCpuTime();
         Runs confirmed = (scenario, listener) -> fresh.run(scenario, listener)
-                .filter(violation ->
-                        new Reproducer.OfScenario(scenario).runUnpatched().isEmpty());
+                .filter(violation -> CrashViolation.orViolation(new RaftSimulator(), scenario, null)
+                        .isEmpty());
         // Confirming every candidate is slow, and rarely necessary.
         ShrinkResult shrunk = shrink(found, reused, triesMax)
                 .filter(result -> confirmed
@@ -59,8 +61,6 @@ public record ZooShrink(Scenario before, ShrinkResult shrunk, long cpuNanos) {
 
     /** How many operations clients do in a scenario before the heal. */
     public static long operations(Scenario scenario) {
-        return scenario.operations() == null
-                ? (long) scenario.workload().clients() * scenario.workload().operationsPerClient()
-                : scenario.operations().size();
+        return scenario.operationCount();
     }
 }

@@ -78,7 +78,7 @@ public final class ClientNetwork {
         if (world.losesFrames() && draws.percent(LOSS_PERCENT)) {
             return;
         }
-        long frameNanos = world.scenario().spec().frameNanos();
+        long frameNanos = world.scenario().network().delayMaxNanos();
         long nanos = mayBeLate && world.delaysFrames() && draws.percent(LATE_PERCENT)
                 ? draws.logUniform(frameNanos, LATE_TIMEOUTS_MAX * world.timeoutNanos())
                 : draws.between(frameNanos / 4, frameNanos);

@@ -182,7 +182,7 @@ public final class ClientPort {
         int bytes = size.applyAsInt(done.value());
         GroupReply<T> charged = responses.charge(groupId, writes, done.value(), bytes);
         if (charged instanceof GroupReply.Done) {
-            world.after(world.scenario().spec().frameNanos(), () -> responses.release(groupId, bytes));
+            world.after(world.scenario().network().delayMaxNanos(), () -> responses.release(groupId, bytes));
         }
         return charged;
     }

@@ -56,7 +56,7 @@ public final class JoinRequests {
         if (ended) {
             return;
         }
-        for (int node = 1; node <= world.scenario().hosts(); node++) {
+        for (int node = 1; node <= world.scenario().nodes(); node++) {
             ClientPort port = world.port(node);
             if (port != null) {
                 port.execute(() -> port.core().hosts().onJoinRequest(applicant).ifPresent(id -> onAdmission(port, id)));
@@ -77,7 +77,7 @@ public final class JoinRequests {
                     nodeId,
                     ", which the catalog has not committed");
         }
-        world.after(world.scenario().spec().frameNanos(), () -> {
+        world.after(world.scenario().network().delayMaxNanos(), () -> {
             if (!ended) {
                 end();
                 onAdmitted.run();

@@ -1,9 +1,9 @@
 package dev.seaworthy.sim.group.served;
 
-import dev.seaworthy.sim.group.scenario.GroupScenario;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.scenario.Scenario;
 import java.util.function.Supplier;
 
 /** What clients and client ports need of a run. */
@@ -12,7 +12,7 @@ public interface ServedWorld extends ViolationSink {
     String REPLY = "Reply";
 
     /** The hosts and their bounds. */
-    GroupScenario scenario();
+    Scenario scenario();
 
     /** The true time, in nanoseconds. */
     long now();
@@ -43,6 +43,6 @@ public interface ServedWorld extends ViolationSink {
 
     /** The longest election timeout, in nanoseconds. */
     default long timeoutNanos() {
-        return scenario().spec().limits().electionTimeoutMaxNanos();
+        return scenario().limits().electionTimeoutMaxNanos();
     }
 }

@@ -42,7 +42,7 @@ public final class SimGroupClient {
         world = network.world;
         DrawSequence draws = network.drawsOfNewClient();
         List<Integer> nodes = new ArrayList<>();
-        for (int node = 1; node <= world.scenario().hosts(); node++) {
+        for (int node = 1; node <= world.scenario().nodes(); node++) {
             nodes.add(draws.below(node), node);
         }
         Collections.rotate(nodes, -Math.max(0, nodes.indexOf(nearest)));

@@ -1,6 +1,5 @@
 package dev.seaworthy.zoo.coverage;
 
-import dev.seaworthy.sim.campaign.GroupRunner;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.formation.FormationSimulator;
 import dev.seaworthy.zoo.PatchedClassLoader;
@@ -31,7 +30,6 @@ public final class CoverageRun implements AutoCloseable {
 
     private final Runs runs;
     private final LongPredicate formation;
-    private final GroupRunner groups;
 
     public CoverageRun() throws IOException {
         Instrumenter instrumenter = new Instrumenter(runtime);
@@ -50,17 +48,11 @@ public final class CoverageRun implements AutoCloseable {
         PatchedClassLoader loader = new PatchedClassLoader(instrumented);
         runs = new PatchedRunner(loader);
         formation = loader.instanceOf(FormationSimulator.class, LongPredicate.class);
-        groups = loader.groupRunner();
     }
 
     /** Simulates the formation of a cluster on the instrumented classes. Returns whether it is clean. Thread-safe. */
     public boolean runFormation(long seed) {
         return formation.test(seed);
-    }
-
-    /** The same for hosts with many groups. */
-    public boolean runGroups(long seed) {
-        return groups.verdict(seed, null).isClean();
     }
 
     /** Runs scenarios on the instrumented classes. Thread-safe. */

@@ -1,10 +1,10 @@
-package dev.seaworthy.sim.group.scenario;
+package dev.seaworthy.sim.scenario;
 
 import java.util.Locale;
 
 /**
- * One fault, operator action or burst of calls. A step that makes no sense when its time comes does nothing, so any
- * step can be dropped from a scenario.
+ * An operator action, a burst of calls, or a fault that only hosts of many groups have. A step that makes no sense when
+ * its time comes does nothing, so any step can be dropped from a scenario.
  *
  * @param host the host that it strikes, or that the operator asks; {@link #LEADER} for the one that leads the group at
  *     that time
@@ -15,34 +15,21 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
     /** Stands for the host that leads the group. */
     public static final int LEADER = 0;
 
+    public HostStep {
+        if (atNanos < 0 || host < 0 || groupId < 1 || forNanos < 0) {
+            throw new IllegalArgumentException("a step needs groupId >= 1, and no negative time or host");
+        }
+    }
+
     /** What a step does. */
     public enum Kind {
-        POWER_FAILURE,
-        KILL,
+
         /** The host crashes just after it next creates, stops or removes a replica, or reports a deletion. */
         TRIGGERED_CRASH,
-        PAUSE,
+
         /** The host transfers its leaderships, and stops in an orderly way. */
         DRAIN,
-        /** Cuts the host off from all others. */
-        PARTITION,
-        /** Cuts some links, each in one direction. */
-        ONE_WAY_PARTITION,
-        LOSS,
-        DUPLICATION,
-        /** Reorders frames, and delivers some of them many election timeouts late. */
-        DELAY,
-        SLOW_DISK,
-        STALLED_DISK,
-        FULL_DISK,
-        WRITE_ERROR,
-        READ_ERROR,
-        /** Flips a bit in the keys or the snapshot of one replica, or in the host's own records. */
-        BIT_FLIP,
-        /** At its end the power fails, and the shared log loses everything that it has committed since its start. */
-        LOST_COMMITS,
-        /** The host gets an empty disk, and joins again. */
-        LOST_DISK,
+
         /** The group's state machine throws on one host. That replica stays halted until the host restarts. */
         THROWING_MACHINE,
         /** More clients call the group than the memory of a host admits. */
@@ -75,13 +62,6 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
 
     @Override
     public String toString() {
-        return String.format(
-                Locale.ROOT,
-                "at %,d ms for %,d ms: %s (g%d, %s)",
-                atNanos / 1_000_000,
-                forNanos / 1_000_000,
-                kind.word().replace('_', ' '),
-                groupId,
-                host == LEADER ? "its leader" : "n" + host);
+        return kind.word().replace('_', ' ') + ", group " + groupId;
     }
 }

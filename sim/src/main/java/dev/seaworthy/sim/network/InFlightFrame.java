@@ -1,16 +1,17 @@
-package dev.seaworthy.sim;
+package dev.seaworthy.sim.network;
 
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * What the simulated world knows about a frame in flight, packed into one number: its sender, its connection, and
  * whether it was damaged. The receiver sees none of this.
  */
-final class InFlightFrame {
+public final class InFlightFrame {
     /** Set if bits of the frame were flipped. */
-    static final long DAMAGED = 1L << 62;
+    public static final long DAMAGED = 1L << 62;
 
     private static final int CONNECTION_SHIFT = 16;
     private static final int NUMBER_SHIFT = 36;
@@ -21,28 +22,28 @@ final class InFlightFrame {
     private InFlightFrame() {}
 
     /** @param number the frame's number in the run, which only recorders of the run use */
-    static long of(int from, int connection, long number) {
+    public static long of(int from, int connection, long number) {
         return number << NUMBER_SHIFT | (long) connection << CONNECTION_SHIFT | from;
     }
 
-    static int from(long flight) {
+    public static int from(long flight) {
         return (int) flight & FROM_MASK;
     }
 
-    static int connection(long flight) {
+    public static int connection(long flight) {
         return (int) (flight >>> CONNECTION_SHIFT) & CONNECTION_MASK;
     }
 
-    static long number(long flight) {
+    public static long number(long flight) {
         return (flight & ~DAMAGED) >>> NUMBER_SHIFT;
     }
 
-    static boolean isDamaged(long flight) {
+    public static boolean isDamaged(long flight) {
         return (flight & DAMAGED) != 0;
     }
 
     /** A copy with one to three distinct bits flipped, which a 32-bit checksum must detect. */
-    static ByteBuffer damaged(ByteBuffer frame, KeyedRandom draws, long identity, long when) {
+    public static ByteBuffer damaged(ByteBuffer frame, KeyedRandom draws, long identity, long when) {
         byte[] bytes = new byte[frame.remaining()];
         frame.duplicate().get(bytes);
         long bits = (long) bytes.length * Byte.SIZE;
@@ -54,5 +55,15 @@ final class InFlightFrame {
             bytes[(int) (bit / Byte.SIZE)] ^= (byte) (1 << bit % Byte.SIZE);
         }
         return ByteBuffer.wrap(bytes);
+    }
+
+    /** The parts of a frame in one buffer. */
+    public static ByteBuffer joined(ByteBuffer[] parts) {
+        ByteBuffer whole = ByteBuffer.allocate(
+                Arrays.stream(parts).mapToInt(ByteBuffer::remaining).sum());
+        for (ByteBuffer part : parts) {
+            whole.put(part.duplicate());
+        }
+        return whole.flip();
     }
 }

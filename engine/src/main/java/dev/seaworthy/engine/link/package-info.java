@@ -1,0 +1,6 @@
+/**
+ * What waits for the connection to a peer, for members and hosts alike. {@link dev.seaworthy.engine.link.SendQueue}
+ * decides on order, loss and bundling; the TCP transport and the simulator only write what it returns. Not part of the
+ * supported API.
+ */
+package dev.seaworthy.engine.link;

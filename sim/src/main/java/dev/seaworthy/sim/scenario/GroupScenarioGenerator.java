@@ -1,0 +1,347 @@
+package dev.seaworthy.sim.scenario;
+
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.KeyedRandom;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.scenario.HostStep.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Draws a scenario in the style of swarm testing: each seed enables its own subset of the kinds of steps. Steps come in
+ * episodes. An episode is a storm of many steps or a single one, and may follow a pause in which all groups go quiet.
+ */
+public final class GroupScenarioGenerator {
+    /** The most groups that a seed has unless its caller says otherwise. */
+    public static final int GROUPS_MAX = 36;
+
+    /** A fault or a step. Its kind is a {@link FaultKind}, the shape of a partition, or a {@link Kind}. */
+    private record Planned(long atNanos, Enum<?> kind, int host, long groupId, long forNanos, long choice) {}
+
+    private static final List<Enum<?>> KINDS = List.of(
+            FaultKind.CRASH,
+            FaultKind.KILL,
+            Kind.TRIGGERED_CRASH,
+            FaultKind.PAUSE,
+            Kind.DRAIN,
+            PartitionShape.ISOLATE_FROM_PEERS,
+            FaultKind.PARTITION,
+            FaultKind.LOSS,
+            FaultKind.DUPLICATION,
+            FaultKind.DELAY,
+            FaultKind.SLOW_DISK,
+            FaultKind.STALL_DISK,
+            FaultKind.FULL_DISK,
+            FaultKind.WRITE_ERROR,
+            FaultKind.READ_ERROR,
+            FaultKind.BIT_ROT,
+            FaultKind.LOSE_SUFFIX,
+            FaultKind.WIPE,
+            Kind.THROWING_MACHINE,
+            Kind.FLOOD,
+            Kind.SLOW_GROUP,
+            Kind.CREATE,
+            Kind.MOVE,
+            Kind.TRIGGERED_MOVE,
+            Kind.DELETE,
+            Kind.TRANSFER,
+            Kind.SNAPSHOT,
+            Kind.ADD_HOST,
+            Kind.REMOVE_HOST,
+            Kind.CALLS);
+
+    /** These matter only while something else is going on. */
+    private static final List<FaultKind> ACCOMPANYING_FAULTS = List.of(
+            FaultKind.BANDWIDTH,
+            FaultKind.CLOG,
+            FaultKind.RESET,
+            FaultKind.STALE,
+            FaultKind.BIT_FLIP,
+            FaultKind.CLOCK_JUMP);
+
+    private static final List<PartitionShape> PARTIAL_SHAPES =
+            List.of(PartitionShape.MUTE, PartitionShape.DEAF, PartitionShape.SPLIT, PartitionShape.BRIDGE);
+
+    private static final Set<FaultKind> OF_ALL_LINKS =
+            EnumSet.of(FaultKind.LOSS, FaultKind.DUPLICATION, FaultKind.DELAY, FaultKind.STALE);
+
+    /** The steps take its place. */
+    private static final WorkloadSpec NO_WORKLOAD = new WorkloadSpec(1, 1, 1, 0, 0, 0, 1, 1, 1);
+
+    /** Long enough for the oracles to regard the cluster as settled, in longest election timeouts. */
+    private static final int PAUSE_TIMEOUTS = 5;
+
+    /** Long enough for a removed host to be forgotten. */
+    private static final int FORGET_TIMEOUTS = 22;
+
+    /** Long enough for a request to the catalog to time out. */
+    private static final int OUTAGE_TIMEOUTS = 13;
+
+    private static final List<Enum<?>> LOSES_DATA = List.of(FaultKind.BIT_ROT, FaultKind.LOSE_SUFFIX, FaultKind.WIPE);
+    private static final List<Enum<?>> OF_CATALOG = List.of(Kind.CREATE, Kind.MOVE, Kind.DELETE);
+
+    /** Steps that follow another one closely, so that they meet its effects and leave the pauses intact. */
+    private static final List<Enum<?>> ACCOMPANYING = List.of(Kind.CHANGE_MEMBERS, Kind.INSPECT, Kind.INVALID_CALL);
+
+    /** Steps that matter only while clients call. */
+    private static final List<Enum<?>> NEED_CALLS =
+            List.of(Kind.FLOOD, Kind.SLOW_GROUP, Kind.THROWING_MACHINE, FaultKind.LOSS);
+
+    private static final List<Enum<?>> CRASHES = List.of(FaultKind.CRASH, FaultKind.KILL);
+
+    private final long seed;
+    private final DrawSequence draws;
+    private final DrawSequence details;
+    private final int hosts;
+    private final int founders;
+    private final int groups;
+    private final int fragileHost;
+    private final List<Enum<?>> kinds = new ArrayList<>();
+    private final List<Planned> steps = new ArrayList<>();
+    private final HostSettingsGenerator settings;
+    private final long timeoutNanos;
+
+    private GroupScenarioGenerator(long seed, int groupsMax) {
+        this.seed = seed;
+        draws = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 0, 0);
+        hosts = draws.oneOf(List.of(3, 3, 3, 4, 4, 5));
+        founders = hosts > 3 && draws.percent(25) ? hosts - 1 : hosts;
+        groups = (int) draws.logUniform(Math.min(2, groupsMax), draws.percent(8) ? groupsMax : Math.min(7, groupsMax));
+        fragileHost = draws.percent(30) ? 1 + draws.below(founders) : 0;
+        drawKinds();
+        details = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 2, 0);
+        settings = new HostSettingsGenerator(draws, details, hosts, groups, kinds.contains(FaultKind.LOSE_SUFFIX));
+        timeoutNanos = settings.limits.electionTimeoutMaxNanos();
+    }
+
+    private void drawKinds() {
+        int percent = draws.oneOf(List.of(15, 30, 60));
+        for (Enum<?> kind : KINDS) {
+            if (LOSES_DATA.contains(kind) ? fragileHost != 0 && draws.percent(60) : draws.percent(percent)) {
+                kinds.add(kind);
+            }
+        }
+        kinds.add(draws.oneOf(CRASHES));
+        if (draws.percent(60)) {
+            kinds.addAll(Collections.nCopies(1 + kinds.size() / 3, Kind.MOVE));
+        }
+        if (founders < hosts) {
+            kinds.add(Kind.ADD_HOST);
+        }
+    }
+
+    /** The scenario of a seed, with up to so many groups at its start. Not part of the supported API. */
+    public static Scenario generate(long seed, int groupsMax, String profile) {
+        return new GroupScenarioGenerator(seed, groupsMax).generate(profile);
+    }
+
+    private Scenario generate(String profile) {
+        for (long groupId = 1; groupId <= groups; groupId++) {
+            add(timeoutNanos + draws.between(0, timeoutNanos / 4), Kind.CREATE, groupId);
+        }
+        long nowNanos = 3 * timeoutNanos;
+        addCalls(nowNanos, timeoutNanos, 1 + draws.below(4));
+        for (int episodes = 1 + draws.below(3); episodes > 0; episodes--) {
+            boolean pauses = draws.percent(45);
+            nowNanos += pauses ? (PAUSE_TIMEOUTS + 1) * timeoutNanos : 0;
+            nowNanos = pauses && draws.percent(75) ? settled(nowNanos) : storm(nowNanos);
+        }
+        accompany();
+        steps.sort(Comparator.comparingLong(Planned::atNanos));
+        boolean removes = steps.stream().anyMatch(step -> step.kind() == Kind.REMOVE_HOST);
+        int restTimeouts = removes && draws.percent(20) ? FORGET_TIMEOUTS : draws.percent(20) ? PAUSE_TIMEOUTS : 0;
+        return scenario(profile, draws.percent(2), restTimeouts * timeoutNanos);
+    }
+
+    private Scenario scenario(String profile, boolean durable, long restNanos) {
+        List<Fault> faults = new ArrayList<>();
+        List<HostStep> others = new ArrayList<>();
+        for (Planned it : steps) {
+            if (it.kind() instanceof Kind kind) {
+                others.add(new HostStep(it.atNanos(), kind, it.host(), it.groupId(), it.forNanos(), it.choice()));
+            } else {
+                faults.add(fault(faults.size() + 1, it));
+            }
+        }
+        return new Scenario(
+                Scenario.FORMAT,
+                seed,
+                profile,
+                hosts,
+                founders,
+                settings.limits,
+                settings.replica,
+                settings.network,
+                settings.disk,
+                settings.machines,
+                null,
+                NO_WORKLOAD,
+                List.of(),
+                faults,
+                end(),
+                null,
+                null,
+                null,
+                null,
+                durable,
+                settings.hosts(fragileHost, restNanos, others));
+    }
+
+    private Fault fault(int id, Planned it) {
+        FaultKind kind = it.kind() instanceof FaultKind given ? given : FaultKind.PARTITION;
+        if (OF_ALL_LINKS.contains(kind)) {
+            return new Fault(id, kind, null, 0, it.atNanos(), null, it.forNanos());
+        }
+        PartitionShape shape = it.kind() instanceof PartitionShape given
+                ? given
+                : kind == FaultKind.PARTITION ? details.oneOf(PARTIAL_SHAPES) : null;
+        return new Fault(id, kind, shape, it.host(), it.atNanos(), null, it.forNanos(), it.groupId());
+    }
+
+    private void accompany() {
+        DrawSequence own = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 1, 0);
+        List<Planned> others = List.copyOf(steps);
+        for (Enum<?> kind : ACCOMPANYING) {
+            int most = kind == Kind.CHANGE_MEMBERS ? 2 : 8;
+            for (int left = own.percent(35) ? 1 + own.below(most) : 0; left > 0; left--) {
+                Planned other = own.oneOf(others);
+                long atNanos = other.atNanos()
+                        + (own.percent(30) ? other.forNanos() : 0)
+                        + own.logUniform(settings.network.delayMaxNanos(), timeoutNanos);
+                int host = own.percent(30) ? other.host() : 1 + own.below(hosts);
+                steps.add(new Planned(atNanos, kind, host, other.groupId(), 0, own.between(0, 1L << 60)));
+            }
+        }
+        for (FaultKind kind : ACCOMPANYING_FAULTS) {
+            if (details.percent(kind == FaultKind.BANDWIDTH ? 25 : 10)) {
+                Planned other = details.oneOf(others);
+                long forNanos = details.logUniform(timeoutNanos / 2, 4 * timeoutNanos);
+                long atNanos = other.atNanos() + (details.percent(50) ? other.forNanos() : 0);
+                steps.add(new Planned(atNanos, kind, other.host(), other.groupId(), forNanos, 0));
+            }
+        }
+    }
+
+    /** One step that strikes a settled cluster, so that the bounds on failover and latency apply. */
+    private long settled(long atNanos) {
+        Planned step = add(atNanos, draws.oneOf(draws.percent(30) ? NEED_CALLS : kinds), anyGroup());
+        if (NEED_CALLS.contains(step.kind()) || draws.percent(50)) {
+            addCalls(atNanos, step.forNanos() / 2, 4);
+        }
+        return Math.max(end(), atNanos + 3 * timeoutNanos);
+    }
+
+    private long storm(long fromNanos) {
+        long lengthNanos = draws.logUniform(timeoutNanos, 5 * timeoutNanos);
+        long favorite = anyGroup();
+        for (int left = (int) draws.logUniform(2, 14); left > 0; left--) {
+            long atNanos = fromNanos + draws.between(0, lengthNanos);
+            Planned step = add(atNanos, draws.oneOf(kinds), draws.percent(50) ? favorite : anyGroup());
+            if (OF_CATALOG.contains(step.kind()) && draws.percent(50)) {
+                interrupt(step);
+            } else if (step.kind() == FaultKind.LOSE_SUFFIX) {
+                add(atNanos + step.forNanos() / 8, Kind.CREATE, groups + anyGroup());
+            } else if (step.forNanos() > timeoutNanos && draws.percent(isOutage(step) ? 100 : 30)) {
+                changeCatalogDuring(step);
+            }
+        }
+        add(fromNanos + draws.between(0, lengthNanos), Kind.CALLS, favorite);
+        addCalls(fromNanos, lengthNanos, draws.below(5));
+        return fromNanos + lengthNanos;
+    }
+
+    /** Hits the short time in which the hosts carry a command out. */
+    private void interrupt(Planned command) {
+        if (command.kind() == Kind.MOVE && draws.percent(40)) {
+            add(command.atNanos(), Kind.TRIGGERED_MOVE, command.groupId());
+        }
+        if (draws.percent(30)) {
+            add(command.atNanos(), Kind.TRIGGERED_CRASH, command.groupId());
+        }
+        for (int left = 1 + draws.below(2); left > 0; left--) {
+            Enum<?> next = draws.oneOf(draws.percent(60) ? kinds : CRASHES);
+            add(
+                    command.atNanos() + draws.logUniform(settings.network.delayMaxNanos(), timeoutNanos),
+                    next,
+                    command.groupId());
+        }
+    }
+
+    /** The host that is down or cut off finds the catalog changed when it returns, and may soon lead or crash. */
+    private void changeCatalogDuring(Planned fault) {
+        long endNanos = fault.atNanos() + fault.forNanos();
+        boolean creates = draws.percent(25);
+        long groupId = creates ? groups + anyGroup() : fault.groupId();
+        long heartbeatNanos = settings.limits.heartbeatNanos();
+        // A move that begins just before the fault leaves the host with an outdated target.
+        long firstNanos = fault.atNanos() + (creates || draws.percent(40) ? heartbeatNanos : -heartbeatNanos);
+        add(firstNanos, creates ? Kind.CREATE : Kind.MOVE, groupId, fault.host());
+        add(draws.between(fault.atNanos(), endNanos), Kind.MOVE, groupId);
+        add(draws.between(fault.atNanos(), endNanos), creates || draws.percent(20) ? Kind.DELETE : Kind.MOVE, groupId);
+        if (creates || draws.percent(50)) {
+            Enum<?> crash = draws.percent(50) ? Kind.TRIGGERED_CRASH : draws.oneOf(CRASHES);
+            add(endNanos + (draws.percent(50) ? 0 : draws.between(0, timeoutNanos)), crash, groupId, fault.host());
+        } else {
+            add(endNanos + draws.between(heartbeatNanos, timeoutNanos), Kind.TRANSFER, groupId, fault.host());
+        }
+    }
+
+    private boolean isOutage(Planned step) {
+        return step.forNanos() == OUTAGE_TIMEOUTS * timeoutNanos;
+    }
+
+    private void addCalls(long fromNanos, long withinNanos, int count) {
+        for (int i = 0; i < count; i++) {
+            add(fromNanos + draws.between(0, withinNanos), Kind.CALLS, anyGroup());
+        }
+    }
+
+    private long anyGroup() {
+        return draws.between(1, groups);
+    }
+
+    private Planned add(long atNanos, Enum<?> kind, long groupId) {
+        return add(atNanos, kind, groupId, draws.percent(50) ? HostStep.LEADER : 1 + draws.below(hosts));
+    }
+
+    private Planned add(long atNanos, Enum<?> kind, long groupId, int wantedHost) {
+        // Some creations take a new id, and the others one that exists or was deleted.
+        long id = kind == Kind.CREATE && steps.size() >= groups && draws.percent(50) ? groupId + groups : groupId;
+        int host = LOSES_DATA.contains(kind) ? fragileHost : wantedHost;
+        Planned step = new Planned(atNanos, kind, host, id, duration(kind), draws.between(0, 1L << 60));
+        steps.add(step);
+        return step;
+    }
+
+    private long duration(Enum<?> planned) {
+        if (!(planned instanceof Kind kind)) {
+            return faultNanos(planned instanceof PartitionShape ? 25 : 3);
+        }
+        return switch (kind) {
+            case TRIGGERED_CRASH, DRAIN, THROWING_MACHINE -> faultNanos(3);
+            case CALLS, FLOOD, SLOW_GROUP -> draws.logUniform(timeoutNanos / 4, 2 * timeoutNanos);
+            default -> 0;
+        };
+    }
+
+    private long faultNanos(int outagePercent) {
+        if (draws.percent(35)) {
+            return draws.logUniform(timeoutNanos / 200, timeoutNanos / 2);
+        }
+        return draws.percent(outagePercent)
+                ? OUTAGE_TIMEOUTS * timeoutNanos
+                : draws.logUniform(timeoutNanos / 2, 4 * timeoutNanos);
+    }
+
+    private long end() {
+        return steps.stream()
+                        .mapToLong(step -> step.atNanos() + step.forNanos())
+                        .max()
+                        .orElseThrow()
+                + 1;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.seaworthy.sim.story;
+
+import dev.seaworthy.sim.event.GroupEvent;
+import dev.seaworthy.sim.event.MessageEvent;
+import dev.seaworthy.sim.event.OperatorEvent;
+import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.event.Violated;
+import dev.seaworthy.sim.story.TracedRun.Timed;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Presents the events of a run as those of one group whose messages are routed when they are sent. */
+public final class GroupView {
+    private GroupView() {}
+
+    /** The events of the hosts, and of the group that was violated or else was active last. */
+    public static List<Timed> of(List<Timed> run) {
+        long shown = shownGroup(run);
+        List<Timed> view = new ArrayList<>();
+        if (shown >= 0) {
+            view.add(new Timed(
+                    0,
+                    new OperatorEvent.HostsStep(
+                            "of all groups, only " + (shown == 0 ? "the catalog" : "group " + shown) + " is shown")));
+        }
+        // Equal messages of hosts have the same number.
+        Map<Long, ArrayDeque<Integer>> queued = new TreeMap<>();
+        for (Timed timed : run) {
+            if (timed.event() instanceof GroupEvent other && other.groupId() != shown) {
+                continue;
+            }
+            RunEvent event = timed.event() instanceof GroupEvent own ? own.event() : timed.event();
+            if (event instanceof MessageEvent.Queued it) {
+                queued.computeIfAbsent(it.frame(), frame -> new ArrayDeque<>()).add(view.size());
+                view.add(new Timed(
+                        timed.atNanos(),
+                        new MessageEvent.Routed(it.from(), it.to(), it.frame(), MessageEvent.Fate.LOST, -1, -1)));
+            } else if (event instanceof MessageEvent.Routed it && queued.containsKey(it.frame())) {
+                int place = queued.get(it.frame()).removeLast();
+                view.set(place, new Timed(view.get(place).atNanos(), it));
+            } else {
+                view.add(new Timed(timed.atNanos(), event));
+            }
+        }
+        return view;
+    }
+
+    private static long shownGroup(List<Timed> run) {
+        long last = -1;
+        for (Timed timed : run) {
+            if (timed.event() instanceof GroupEvent it) {
+                last = it.groupId();
+            }
+            if (timed.event() instanceof Violated
+                    || timed.event() instanceof GroupEvent it && it.event() instanceof Violated) {
+                break;
+            }
+        }
+        return last;
+    }
+}
