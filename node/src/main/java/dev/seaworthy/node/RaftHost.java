@@ -20,6 +20,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.node.PendingRequests.FailureOutcomes;
 import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.node.runtime.NodeRuntime;
+import dev.seaworthy.node.runtime.ServerDrain;
 import dev.seaworthy.node.transport.Founding;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.Identity;
@@ -336,7 +337,7 @@ public final class RaftHost implements AutoCloseable {
     /** Stops the host in an orderly way, as {@link RaftNode#close} does. It transfers all its leaderships first. */
     @Override
     public void close() {
-        runtime.close();
+        runtime.close(ServerDrain.NONE);
     }
 
     /** Stops the host immediately, as a crash would. Returns when it has stopped. */

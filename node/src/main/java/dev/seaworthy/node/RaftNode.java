@@ -17,6 +17,7 @@ import dev.seaworthy.engine.host.TransferOutcome;
 import dev.seaworthy.node.runtime.ApplyTimeSlice;
 import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.node.runtime.NodeRuntime;
+import dev.seaworthy.node.runtime.ServerDrain;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PeerNetwork;
 import dev.seaworthy.storage.LogMigration;
@@ -409,7 +410,12 @@ public final class RaftNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        runtime.close();
+        close(ServerDrain.NONE);
+    }
+
+    /** The same for a node in a server. Not part of the supported API. */
+    public void close(ServerDrain server) {
+        runtime.close(server);
     }
 
     /** Stops the node immediately, as a crash would. Returns when it has stopped. */

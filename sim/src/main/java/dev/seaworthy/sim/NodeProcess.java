@@ -7,6 +7,7 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.engine.host.ShutdownSequence;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.host.WorkBudget;
 import dev.seaworthy.engine.session.Digested;
@@ -26,7 +27,7 @@ import java.util.List;
  * One process of a machine, from its start to its end: the same replica and state machine as in production, and the
  * loop that runs them when frames arrive and timers fire. Not thread safe.
  */
-final class NodeProcess {
+final class NodeProcess implements SimShutdown.Target {
     private static final int ORDERLY_EXIT_PPM = 500_000;
     /** Of the orderly exits, those that let calls finish first. */
     private static final int DRAINING_EXIT_PPM = 600_000;
@@ -108,9 +109,7 @@ final class NodeProcess {
     }
 
     /**
-     * May begin to shut down as a member in production does: the server goes on serving calls for a while, then waits
-     * for the outcomes of its proposals, and transfers leadership. Then the process exits, at the latest after two
-     * progress units.
+     * May begin to shut down as a member in production does. The process then exits within three progress units.
      *
      * @return false if the process is to exit at once
      */
@@ -121,25 +120,45 @@ final class NodeProcess {
             return false;
         }
         draining = true;
-        long unitNanos = world.scenario().progressUnitNanos();
+
         world.emit(() -> new MachineEvent.ShutdownBegun(id));
-        server.core().beginShutdown();
-        after(world.draws().below(unitNanos, RandomStream.SERVER, -id, incarnation, 2), () -> {
-            server.core().whenDrained(() -> after(0, this::transferLeadership));
-            after(unitNanos, node::kill);
-            run();
-        });
-        run();
+        SimShutdown.begin(this, world.scenario().progressUnitNanos());
         return true;
     }
 
-    private void transferLeadership() {
-        // A replica that does not lead fails at once.
-        replica.transferLeadership(0, outcome -> after(0, node::kill));
-        run();
+    @Override
+    public void perform(ShutdownSequence.Phase phase, Runnable done) {
+        switch (phase) {
+            case CALLS -> {
+                server.core().beginShutdown();
+                run();
+                after(
+                        world.draws()
+                                .below(world.scenario().progressUnitNanos(), RandomStream.SERVER, -id, incarnation, 2),
+                        done);
+            }
+            case FORWARDED_WRITES -> {
+                server.core().whenDrained(done);
+                run();
+            }
+            // All proposals come through the server.
+            case PROPOSALS -> done.run();
+            case LEADERSHIP -> {
+                // A replica that does not lead fails at once.
+                replica.transferLeadership(0, outcome -> done.run());
+                run();
+            }
+            case STOP -> node.kill();
+        }
     }
 
-    private void after(long nanos, Runnable action) {
+    @Override
+    public long now() {
+        return world.now();
+    }
+
+    @Override
+    public void after(long nanos, Runnable action) {
         world.served().schedule(world.now() + nanos, id, () -> {
             if (node.process() == this) {
                 action.run();

@@ -1,5 +1,6 @@
 package dev.seaworthy.node.runtime;
 
+import dev.seaworthy.engine.host.ShutdownSequence;
 import dev.seaworthy.node.transport.PeerNetwork;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import java.time.Duration;
@@ -46,10 +47,13 @@ public final class NodeRuntime<T> {
         void closeStorage();
     }
 
+    private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final Options options;
     private final Inbox<T> inbox;
     private final CallbackExecutor callbacks;
     private final AtomicBoolean closing = new AtomicBoolean();
+    private final AtomicBoolean stopping = new AtomicBoolean();
 
     /** Null if the user has given an executor. Has no thread before its first task. */
     private final ExecutorService ownCallbacks;
@@ -93,37 +97,60 @@ public final class NodeRuntime<T> {
      *
      * @throws IllegalStateException if it is called on the loop's thread
      */
-    public void close() {
-        stop(options.closeTimeout().toNanos());
+    public void close(ServerDrain server) {
+        stop(server, options.closeTimeout().toNanos());
     }
 
     /** Like {@link #close}, but waits for no request and transfers no leadership. */
     public void stopNow() {
-        stop(0);
+        stop(ServerDrain.NONE, 0);
     }
 
-    private void stop(long timeoutNanos) {
+    private void stop(ServerDrain server, long timeoutNanos) {
         if (loop.isCurrentThread()) {
             throw new IllegalStateException("the replica's own thread cannot wait for its end");
         }
         // An interrupt from before does not concern the orderly part.
         boolean interrupted = Thread.interrupted();
-        boolean first = closing.compareAndSet(false, true);
+        boolean first = stopping.compareAndSet(false, true);
         try {
-            if (first && timeoutNanos > 0) {
-                shutdown.awaitRequests(timeoutNanos / 2);
-                transferLeadership(timeoutNanos / 2);
+            if (first) {
+                drain(server, timeoutNanos);
             }
         } catch (InterruptedException e) {
             interrupted = true;
         } finally {
             if (first || timeoutNanos == 0) {
+                closing.set(true);
                 loop.stop();
             }
         }
         loop.join();
         if (interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void drain(ServerDrain server, long timeoutNanos) throws InterruptedException {
+        ShutdownSequence sequence = new ShutdownSequence(System.nanoTime(), CALL_NANOS, timeoutNanos);
+        while (true) {
+            long nanos = sequence.deadlineNanos() - System.nanoTime();
+            switch (sequence.phase()) {
+                case CALLS -> server.awaitCalls(nanos);
+                case FORWARDED_WRITES -> server.awaitForwardedWrites(nanos);
+                case PROPOSALS -> {
+                    if (closing.getAndSet(true)) {
+                        // The loop has ended by itself, or another thread has stopped it.
+                        return;
+                    }
+                    shutdown.awaitRequests(nanos);
+                }
+                case LEADERSHIP -> transferLeadership(nanos);
+                case STOP -> {
+                    return;
+                }
+            }
+            sequence.advance(sequence.phase(), System.nanoTime());
         }
     }
 

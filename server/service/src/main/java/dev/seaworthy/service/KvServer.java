@@ -16,6 +16,7 @@ import dev.seaworthy.kv.KvCodec;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.RaftNodeBuilder;
+import dev.seaworthy.node.runtime.ServerDrain;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.application.DurableRuntime;
 import dev.seaworthy.service.application.UserMachine;
@@ -73,7 +74,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class KvServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KvServer.class);
-    private static final long DRAIN_MILLIS = 1_000;
+
     private static final long OUTCOMES_MILLIS = 200;
     private static final Set<String> STORE_SERVICES = Set.of(
             KVGrpc.SERVICE_NAME,
@@ -417,21 +418,8 @@ public final class KvServer implements AutoCloseable {
      */
     @Override
     public void close() {
+        node.close(new Drain());
         boolean interrupted = Thread.interrupted();
-        ops.onStopping();
-        health.onShutdown();
-        listeners.shutdown();
-        core.calls().beginShutdown();
-        try {
-            if (!listeners.awaitTermination(DRAIN_MILLIS)) {
-                LOG.info("node {} stops with requests in flight", nodeId());
-            }
-            // The writes that followers have forwarded.
-            core.calls().awaitDrained(TimeUnit.MILLISECONDS.toNanos(DRAIN_MILLIS));
-        } catch (InterruptedException e) {
-            interrupted = true;
-        }
-        node.close();
         // Requests that were waiting for a leader now fail as not executed.
         try {
             core.calls().awaitOutcomes(TimeUnit.MILLISECONDS.toNanos(OUTCOMES_MILLIS));
@@ -441,6 +429,24 @@ public final class KvServer implements AutoCloseable {
         shutDown();
         if (interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class Drain implements ServerDrain {
+        @Override
+        public void awaitCalls(long nanos) throws InterruptedException {
+            ops.onStopping();
+            health.onShutdown();
+            listeners.shutdown();
+            core.calls().beginShutdown();
+            if (!listeners.awaitTermination(TimeUnit.NANOSECONDS.toMillis(nanos))) {
+                LOG.info("node {} stops with requests in flight", nodeId());
+            }
+        }
+
+        @Override
+        public void awaitForwardedWrites(long nanos) throws InterruptedException {
+            core.calls().awaitDrained(nanos);
         }
     }
 

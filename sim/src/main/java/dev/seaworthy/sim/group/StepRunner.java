@@ -9,7 +9,7 @@ import dev.seaworthy.sim.scenario.HostStep;
 
 /** Carries out the steps of a scenario. */
 final class StepRunner {
-    private static final int DRAIN_TIMEOUTS_MAX = 2;
+
     private static final int CALLS_MAX = 16;
 
     /** How many callers use the shared client, which admits too few requests for a flood. */
@@ -62,7 +62,7 @@ final class StepRunner {
             }
             case DRAIN -> {
                 if (host.process != null) {
-                    drain(step, host.process);
+                    new HostShutdown(world, host.process, step.forNanos()).begin();
                 }
             }
         }
@@ -81,21 +81,6 @@ final class StepRunner {
                         host.startAfter(draws.between(0, endNanos - world.now()));
                     }
                 }));
-    }
-
-    private void drain(HostStep step, HostProcess process) {
-        world.disturbances.begin();
-        Runnable stop = () -> {
-            if (!process.hasEnded()) {
-                process.stop();
-                process.machine.startAfter(step.forNanos());
-            }
-        };
-        process.execute(host -> host.drain(() -> world.after(0, stop)));
-        world.after(DRAIN_TIMEOUTS_MAX * world.timeoutNanos, () -> {
-            stop.run();
-            world.disturbances.end();
-        });
     }
 
     private void onGroup(HostStep step, GroupGhost group, SimHost host, DrawSequence draws) {

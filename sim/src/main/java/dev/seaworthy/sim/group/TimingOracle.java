@@ -30,7 +30,7 @@ final class TimingOracle {
         settleNanos = SETTLE_TIMEOUTS * world.timeoutNanos;
     }
 
-    private boolean isSettled(GroupGhost group, long sinceNanos) {
+    boolean isSettled(GroupGhost group, long sinceNanos) {
         return world.disturbances.calmNanos() >= settleNanos + world.now() - sinceNanos
                 && sinceNanos - group.changedNanos >= settleNanos
                 && group.flooders == 0
@@ -122,7 +122,7 @@ final class TimingOracle {
         leaderless.remove(group.id);
     }
 
-    private static boolean canElectWithout(GroupGhost group, int node) {
+    static boolean canElectWithout(GroupGhost group, int node) {
         Configuration committed = group.oracles.committedConfiguration();
         long sound = committed.voters().stream()
                 .filter(voter -> voter.nodeId() != node && group.isSound(voter))
