@@ -17,6 +17,7 @@ import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StateFolders;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
+import dev.seaworthy.storage.concurrent.LaneThreads;
 import dev.seaworthy.storage.state.StateDirectory;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.io.IOException;
@@ -25,10 +26,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -64,7 +63,6 @@ public final class DurableGroups implements GroupApplication.Factory {
     private static final int BACKGROUND_THREADS = 2;
 
     private static final DurableLimits LIMITS = DurableLimits.DEFAULT.withRunningQueriesMax(THREADS / 2);
-    private static final long CLOSE_SECONDS = 30;
 
     private static final String ON_HALT =
             "The replica halts: correct the code or the disk, and restart the host, or move the group off it";
@@ -81,9 +79,12 @@ public final class DurableGroups implements GroupApplication.Factory {
     private final SpaceBudget space;
     private final LongFunction<? extends DurableStateMachine.Factory> factories;
     private final DurableMeters meters;
-    private final Map<StateWorkers.Lane, ExecutorService> lanes = new EnumMap<>(StateWorkers.Lane.class);
+    private final LaneThreads<StateWorkers.Lane> lanes;
     private final ExecutorService filePool;
-    private final Map<ReplicaId, GroupDatabase> databases = new HashMap<>();
+    private final Map<ReplicaId, ManagedDatabase> databases = new HashMap<>();
+
+    /** What runs a task, and the replica after it, while that is running. */
+    private final Map<ManagedDatabase, Consumer<Runnable>> replicaTasks = new HashMap<>();
 
     /** The deletions from the oldest one that may be under way. */
     private final ArrayDeque<CompletableFuture<Void>> deletions = new ArrayDeque<>();
@@ -98,16 +99,17 @@ public final class DurableGroups implements GroupApplication.Factory {
         space = StateDirectory.budgetOf(host.data(), ofLog);
         root = host.data().resolve(StateDirectory.NAME);
         meters = new DurableMeters(host.meters());
-        for (StateWorkers.Lane lane : StateWorkers.Lane.values()) {
-            boolean foreground = lane == StateWorkers.Lane.WRITE || lane == StateWorkers.Lane.QUERY;
-            lanes.put(lane, pool(lane.name().toLowerCase(Locale.ROOT), foreground ? THREADS : BACKGROUND_THREADS));
-        }
-        filePool = pool("files", THREADS);
+        lanes = new LaneThreads<>(
+                StateWorkers.Lane.class,
+                lane -> lane == StateWorkers.Lane.WRITE || lane == StateWorkers.Lane.QUERY
+                        ? THREADS
+                        : BACKGROUND_THREADS,
+                this::threadName);
+        filePool = Executors.newFixedThreadPool(THREADS, DaemonThreads.factory(threadName("files")));
     }
 
-    private ExecutorService pool(String name, int threads) {
-        return Executors.newFixedThreadPool(
-                threads, DaemonThreads.factory("seaworthy-state-" + name + "-" + host.nodeId()));
+    private String threadName(String pool) {
+        return "seaworthy-state-" + pool + "-" + host.nodeId();
     }
 
     private static String folder(ReplicaId replica) {
@@ -132,7 +134,7 @@ public final class DurableGroups implements GroupApplication.Factory {
                     continue;
                 }
                 if (wasRemoved.test(Long.parseLong(name.group(2)))) {
-                    GroupDatabase.deleteFiles(folder);
+                    ManagedDatabase.deleteFiles(folder);
                 } else {
                     LOG.warn("host {}: {}", host.nodeId(), SetAside.describe(SetAside.move(folder)));
                 }
@@ -144,29 +146,34 @@ public final class DurableGroups implements GroupApplication.Factory {
 
     @Override
     public void prepare(ReplicaId replica, Runnable ready) {
-        GroupDatabase database = newDatabase(replica);
+        ManagedDatabase database = newDatabase(replica);
         databases.put(replica, database);
         database.open(
-                leftoversRemoved,
-                files -> openNow(replica, database, files),
+                task -> {
+                    CompletableFuture<Void> unused = leftoversRemoved.thenRunAsync(task, filePool);
+                },
+                () -> openNow(replica, database),
                 () -> host.thread().execute(ready));
     }
 
-    private GroupDatabase newDatabase(ReplicaId replica) {
-        return new GroupDatabase(root.resolve(folder(replica)), filePool);
+    private ManagedDatabase newDatabase(ReplicaId replica) {
+        return new ManagedDatabase(root.resolve(folder(replica)), filePool);
     }
 
-    private DurableApplication openNow(ReplicaId replica, GroupDatabase database, StateDirectory files) {
+    private DurableApplication openNow(ReplicaId replica, ManagedDatabase database) {
+        StateDirectory files = database.files();
         try {
             Directories.create(root);
         } catch (IOException e) {
             throw new UncheckedIOException(root + " cannot be created", e);
         }
         files.useBudget(space);
-        StateWorkers workers = (lane, work, done) -> database.submit(lanes.get(lane), () -> {
-            work.run();
-            host.thread().execute(() -> database.onHostThread(done));
-        });
+        StateWorkers workers = database.workers(
+                lanes,
+                done -> host.thread()
+                        .execute(() -> replicaTasks
+                                .getOrDefault(database, dropped -> {})
+                                .accept(done)));
         DurableEvents events =
                 new DurableEvents("group " + replica.groupId() + " on host " + host.nodeId(), ON_HALT, meters);
         DurablePorts ports = new DurablePorts(factories.apply(replica.groupId()), files, workers, events);
@@ -175,9 +182,10 @@ public final class DurableGroups implements GroupApplication.Factory {
 
     @Override
     public GroupApplication open(ReplicaId replica, Consumer<Runnable> tasks) {
-        GroupDatabase database = databases.get(replica);
-        database.attach(tasks);
+        ManagedDatabase database = databases.get(replica);
+        replicaTasks.put(database, tasks);
         return host.running().add(replica.groupId(), database.application(), tasks, () -> {
+            replicaTasks.remove(database);
             CompletableFuture<Void> unused = database.close();
         });
     }
@@ -185,7 +193,7 @@ public final class DurableGroups implements GroupApplication.Factory {
     @Override
     public void delete(ReplicaId replica) {
         // A replica whose log cannot be used was never prepared.
-        GroupDatabase database = Objects.requireNonNullElseGet(databases.remove(replica), () -> newDatabase(replica));
+        ManagedDatabase database = Objects.requireNonNullElseGet(databases.remove(replica), () -> newDatabase(replica));
         while (!deletions.isEmpty() && deletions.peek().isDone()) {
             CompletableFuture<Void> unused = deletions.remove();
         }
@@ -195,7 +203,7 @@ public final class DurableGroups implements GroupApplication.Factory {
     /**
      * Waits for the running jobs, and closes all databases.
      *
-     * @throws StoreException if that makes no progress for {@value #CLOSE_SECONDS} seconds
+     * @throws StoreException if that makes no progress for {@value ManagedDatabase#CLOSE_SECONDS} seconds
      */
     @Override
     public void close() {
@@ -203,16 +211,16 @@ public final class DurableGroups implements GroupApplication.Factory {
         steps.add(leftoversRemoved);
         databases.values().forEach(database -> steps.add(database.close()));
         try {
-            steps.forEach(step ->
-                    step.copy().orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS).join());
+            steps.forEach(step -> step.copy()
+                    .orTimeout(ManagedDatabase.CLOSE_SECONDS, TimeUnit.SECONDS)
+                    .join());
         } catch (CompletionException e) {
             throw new StoreException(
-                    "a call of a durable state machine has not returned within " + CLOSE_SECONDS
+                    "a call of a durable state machine has not returned within " + ManagedDatabase.CLOSE_SECONDS
                             + " s: the data directory stays locked until this process ends",
                     e);
         }
-        // No interrupts: they would close the file channels of a database in the middle of a write.
-        lanes.values().forEach(ExecutorService::shutdown);
+        lanes.shutdown();
         filePool.shutdown();
     }
 }

@@ -1,7 +1,9 @@
 package dev.seaworthy.service.application;
 
 import dev.seaworthy.engine.durable.DurableApplication;
+import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.concurrent.LaneThreads;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,17 +11,19 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The database of one replica on a host, from its opening to its deletion. Each of these steps runs on the pool for
- * files, after the one before it and after all jobs. Thread-safe.
+ * The database of one replica of a member or a host, from its opening to its deletion. It is closed and deleted on the
+ * pool for files, after all its jobs. Thread-safe.
  */
-final class GroupDatabase {
-    private static final Logger LOG = LoggerFactory.getLogger(GroupDatabase.class);
+final class ManagedDatabase {
+    private static final Logger LOG = LoggerFactory.getLogger(ManagedDatabase.class);
+
+    /** How long to wait for a call of the state machine when its process stops. */
+    static final long CLOSE_SECONDS = 30;
 
     private final Path directory;
     private final StateDirectory files;
@@ -31,14 +35,11 @@ final class GroupDatabase {
 
     private final CompletableFuture<Void> closed;
 
-    /** Used only on the host's thread. */
-    private Consumer<Runnable> replicaTasks;
-
     // Guarded by this object's lock.
     private int jobs;
     private boolean closing;
 
-    GroupDatabase(Path directory, Executor filePool) {
+    ManagedDatabase(Path directory, Executor filePool) {
         this.directory = directory;
         this.filePool = filePool;
         files = new StateDirectory(directory);
@@ -48,32 +49,29 @@ final class GroupDatabase {
     /**
      * Opens the database, unless it is closed first.
      *
-     * @param after when to begin
      * @param done called when that has succeeded or failed
      */
-    void open(CompletableFuture<?> after, Function<StateDirectory, DurableApplication> opener, Runnable done) {
-        submit(
-                task -> {
-                    CompletableFuture<Void> unused = after.thenRunAsync(task, filePool);
-                },
-                () -> {
-                    try {
-                        opened.complete(opener.apply(files));
-                    } catch (RuntimeException | Error e) {
-                        opened.completeExceptionally(e);
-                    }
-                    done.run();
-                });
+    void open(Executor executor, Supplier<DurableApplication> opener, Runnable done) {
+        submit(executor, () -> {
+            try {
+                opened.complete(opener.get());
+            } catch (RuntimeException | Error e) {
+                opened.completeExceptionally(e);
+            }
+            done.run();
+        });
     }
 
-    /** Sets what runs a task, and the replica after it. Called on the host's thread, before any job but the opening. */
-    void attach(Consumer<Runnable> tasks) {
-        replicaTasks = tasks;
+    StateDirectory files() {
+        return files;
     }
 
-    /** Passes the completion of a job to the replica. Called on the host's thread. */
-    void onHostThread(Runnable completion) {
-        replicaTasks.accept(completion);
+    /** @param replica runs the completion of a job, and the replica after it */
+    StateWorkers workers(LaneThreads<StateWorkers.Lane> lanes, Executor replica) {
+        return (lane, work, done) -> submit(job -> lanes.execute(lane, job), () -> {
+            work.run();
+            replica.execute(done);
+        });
     }
 
     /** The application, once the opening has ended. Throws what that has thrown. */
@@ -81,12 +79,15 @@ final class GroupDatabase {
         try {
             return opened.join();
         } catch (CompletionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 
     /** Runs a job on a pool, unless the database is closed before its turn. */
-    synchronized void submit(Executor pool, Runnable job) {
+    private synchronized void submit(Executor pool, Runnable job) {
         if (closing) {
             return;
         }
