@@ -98,7 +98,7 @@ final class HostDisk implements StorageWorkers {
     void close(boolean sound) {
         closing = true;
         storage.cancelSaves();
-        if (!lanes.close(patienceNanos)) {
+        if (!lanes.close(lane -> patienceNanos)) {
             throw new StoreException(
                     "the disk has not finished a request: its files stay open until this process ends");
         }

@@ -8,6 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -50,11 +51,13 @@ public final class LaneThreads<L extends Enum<L>> {
     }
 
     /** Shuts down, and waits for the threads even if the caller is interrupted. Returns false after the timeout. */
-    public boolean close(long timeoutNanos) {
+    public boolean close(ToLongFunction<L> timeoutsNanos) {
         shutdown();
         long begunNanos = System.nanoTime();
         boolean interrupted = false;
-        for (ExecutorService pool : pools.values()) {
+        for (Map.Entry<L, ExecutorService> lane : pools.entrySet()) {
+            ExecutorService pool = lane.getValue();
+            long timeoutNanos = timeoutsNanos.applyAsLong(lane.getKey());
             while (!pool.isTerminated() && System.nanoTime() - begunNanos < timeoutNanos) {
                 try {
                     boolean unused = pool.awaitTermination(

@@ -286,12 +286,21 @@ public final class SharedLog implements LogScheduler.Store {
     public void freeSpace() {
         int staged = 0;
         for (DurableLogStore log : logs.values()) {
-            if (log.freeSpace() && ++staged == LOGS_FREED_PER_COMMIT_MAX) {
+            if (freeSpace(log) && ++staged == LOGS_FREED_PER_COMMIT_MAX) {
                 return;
             }
         }
         if (staged == 0) {
             store.reclaimSpace();
+        }
+    }
+
+    private static boolean freeSpace(DurableLogStore log) {
+        try {
+            return log.freeSpace();
+        } catch (StoreException damaged) {
+            // It has read a damaged pack, and refuses the next request of its replica, which halts only that one.
+            return false;
         }
     }
 

@@ -20,6 +20,7 @@ final class LogJob {
     /** Until then, running the job again repeats its commit. */
     boolean committed;
 
+    boolean measuresSpace;
     long usableBytes;
 
     /** Why the store cannot be used any longer; null if it can. */
@@ -46,7 +47,9 @@ final class LogJob {
             }
             steps.clear();
             commit(store);
-            usableBytes = space.usableBytes();
+            if (measuresSpace) {
+                usableBytes = space.usableBytes();
+            }
         } catch (RuntimeException | Error e) {
             // Unexpected ones, too: a job that ended silently would look like a disk that hangs.
             failure = e;

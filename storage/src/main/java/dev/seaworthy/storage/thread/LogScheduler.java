@@ -80,6 +80,7 @@ public final class LogScheduler {
     private boolean checking;
     private long checkedNanos;
     private long usableBytes;
+    private long unmeasuredBytes;
     private boolean full;
     private boolean freesSpace;
     private boolean closing;
@@ -158,7 +159,8 @@ public final class LogScheduler {
     }
 
     private long checkDeadlineNanos() {
-        return closing ? NEVER : after(checkedNanos, running || full ? limits.pollNanos() : IDLE_CHECK_NANOS);
+        boolean active = running || full || endedNanos > checkedNanos;
+        return closing && !running ? NEVER : after(checkedNanos, active ? limits.pollNanos() : IDLE_CHECK_NANOS);
     }
 
     private long markDeadlineNanos() {
@@ -188,8 +190,13 @@ public final class LogScheduler {
         }
         long shareBytes = limits.mergeBytesMax() / (waiting.size() > 1 ? SHARE_DIVISOR : 1);
         for (long bytes = 0; !waiting.isEmpty() && bytes < limits.mergeBytesMax(); ) {
-            bytes += waiting.remove().addTo(next, shareBytes);
+            long added = waiting.remove().addTo(next, shareBytes);
+            bytes += added;
+            unmeasuredBytes += added;
         }
+        // Measuring can list files, but a fast disk could use up its reserve between two checks.
+        next.measuresSpace = full && unmeasuredBytes > 0 || unmeasuredBytes >= limits.mergeBytesMax();
+        unmeasuredBytes = next.measuresSpace ? 0 : unmeasuredBytes;
         if (next.size() == 0 && freesSpace) {
             freesSpace = false;
             next.add(this::freeSpace);
@@ -214,7 +221,7 @@ public final class LogScheduler {
             if (failure == null) {
                 refused = job.refused;
                 refusals += refused ? 1 : 0;
-                onSpace(job.usableBytes);
+                onSpace(job.measuresSpace ? job.usableBytes : usableBytes);
                 uncommitted = job.committed ? null : job;
                 jobEnded = true;
                 if (job.committed) {

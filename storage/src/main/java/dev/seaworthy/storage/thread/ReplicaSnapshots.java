@@ -107,7 +107,9 @@ public final class ReplicaSnapshots implements SnapshotStore {
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw new IllegalStateException(e);
+            throw ShortageException.isCauseOf(e)
+                    ? new StoreException("the state could not be written out", e)
+                    : new IllegalStateException(e);
         }
     }
 

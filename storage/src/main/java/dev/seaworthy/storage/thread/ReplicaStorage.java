@@ -8,6 +8,7 @@ import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.engine.host.StorageResult;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DurableLogStore;
 import dev.seaworthy.storage.ShortageException;
@@ -121,7 +122,7 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
         files.log().forgetRestored();
         SpaceBudget space =
                 files.space() instanceof SpaceBudget shared ? shared : new SpaceBudget(files.space(), limits);
-        threads = new SchedulerThreads(this::advance, this::flush);
+        threads = new SchedulerThreads(this::advance, this::flush, this::fail);
         reports = new MemberReports(inbox, syncs, threads, this::addPendingBytes);
         log = new MemberLog(
                 new MemberLog.Disk(files.log(), new TimedLog(files.log(), syncs), threads, space), limits, reports);
@@ -132,6 +133,10 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
 
     private void advance(long nowNanos) {
         log.advance(nowNanos);
+    }
+
+    private void fail(Throwable cause) {
+        reports.onResult(new StorageResult.Failed("the storage could not go on", cause));
     }
 
     private void addPendingBytes(long bytes) {
@@ -271,12 +276,11 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
             return;
         }
         closed = true;
-        Runnable finish = () -> {
-            // The log would never refer to that snapshot, and the next start would delete it.
-            snapshots.cancelSave();
-            log.scheduler().close();
-        };
-        if (!threads.close(finish, limits.closePatienceNanos())) {
+
+        threads.beginClosing(log.scheduler()::close);
+        // The log would never refer to that snapshot, and the next start would delete it.
+        snapshots.cancelSave();
+        if (!threads.awaitClosed(limits.closePatienceNanos())) {
             throw new StoreException(
                     "the disk has not finished a request: its files stay open until this process ends");
         }

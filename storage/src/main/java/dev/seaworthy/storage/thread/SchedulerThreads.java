@@ -4,6 +4,7 @@ import dev.seaworthy.storage.concurrent.DaemonThreads;
 import dev.seaworthy.storage.concurrent.LaneThreads;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
@@ -21,6 +22,7 @@ final class SchedulerThreads implements StorageWorkers {
     private final long originNanos = System.nanoTime();
     private final LongConsumer advance;
     private final LongUnaryOperator flush;
+    private final Consumer<Throwable> onFailure;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
@@ -35,7 +37,8 @@ final class SchedulerThreads implements StorageWorkers {
      * @param advance gets the time before each task
      * @param flush gets it afterwards, and returns the next deadline
      */
-    SchedulerThreads(LongConsumer advance, LongUnaryOperator flush) {
+    SchedulerThreads(LongConsumer advance, LongUnaryOperator flush, Consumer<Throwable> onFailure) {
+        this.onFailure = onFailure;
         this.advance = advance;
         this.flush = flush;
     }
@@ -66,6 +69,9 @@ final class SchedulerThreads implements StorageWorkers {
                 wakeNanos = deadlineNanos;
                 changed.signal();
             }
+        } catch (RuntimeException | Error e) {
+            // A scheduler that stopped halfway would look like a disk that hangs.
+            onFailure.accept(e);
         } finally {
             lock.unlock();
         }
@@ -100,7 +106,11 @@ final class SchedulerThreads implements StorageWorkers {
             while (!stopped && !(closing && jobs == 0)) {
                 long leftNanos = wakeNanos - (System.nanoTime() - originNanos);
                 if (leftNanos > 0) {
-                    await(leftNanos);
+                    try {
+                        long unused = changed.awaitNanos(leftNanos);
+                    } catch (InterruptedException e) {
+                        // This thread ends only with the storage.
+                    }
                 } else {
                     wakeNanos = Long.MAX_VALUE;
                     run(() -> {});
@@ -109,14 +119,6 @@ final class SchedulerThreads implements StorageWorkers {
             stop();
         } finally {
             lock.unlock();
-        }
-    }
-
-    private void await(long nanos) {
-        try {
-            long unused = changed.awaitNanos(nanos);
-        } catch (InterruptedException e) {
-            // This thread ends only with the storage.
         }
     }
 
@@ -135,14 +137,22 @@ final class SchedulerThreads implements StorageWorkers {
         return closing;
     }
 
-    /** Runs a last task, and waits until no job is left. Returns false if the disk does not respond in time. */
-    boolean close(Runnable last, long patienceNanos) {
+    /** Runs a last request. */
+    void beginClosing(Runnable last) {
         run(() -> {
             closing = true;
             last.run();
         });
-        closing = true;
-        return DaemonThreads.join(timer, () -> patienceNanos)
-                && lanes.close(get(() -> jobs) == 0 ? patienceNanos : Math.min(patienceNanos, FAILED_CLOSE_NANOS));
+    }
+
+    /** Waits until no job is left. Returns false if the disk does not respond in time. */
+    boolean awaitClosed(long patienceNanos) {
+        if (!DaemonThreads.join(timer, () -> patienceNanos)) {
+            return false;
+        }
+        boolean failed = get(() -> jobs) > 0;
+        return lanes.close(lane -> failed && (lane == Lane.LOG || lane == Lane.CHECK)
+                ? Math.min(patienceNanos, FAILED_CLOSE_NANOS)
+                : patienceNanos);
     }
 }

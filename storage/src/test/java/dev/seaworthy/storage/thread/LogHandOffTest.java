@@ -41,7 +41,8 @@ class LogHandOffTest {
         @Operation
         public List<String> runTwoJobsAndStop() throws InterruptedException {
             BlockingQueue<String> reports = new LinkedBlockingQueue<>();
-            SchedulerThreads threads = new SchedulerThreads(now -> {}, now -> Long.MAX_VALUE);
+            SchedulerThreads threads =
+                    new SchedulerThreads(now -> {}, now -> Long.MAX_VALUE, failure -> reports.add("failed"));
             for (String job : List.of("first", "second")) {
                 threads.request(() -> threads.submit(StorageWorkers.Lane.LOG, () -> {}, () -> reports.add(job)));
             }

@@ -235,4 +235,34 @@ class ReceivedSnapshotTest {
             return other.save(new EntryId(1, lastIndex), 0, 0, CONFIGURATION, out -> out.write(content));
         }
     }
+
+    @Test
+    void closingAfterAFailureCancelsTheSaveInProgress() throws Exception {
+        CountDownLatch begun = new CountDownLatch(1);
+        save(1, out -> {
+            begun.countDown();
+            while (true) {
+                out.write(new byte[1 << 16]);
+            }
+        });
+        begun.await();
+        storage.read(snapshotOf(9, new byte[1]), 0, 1);
+        heard.expect("FAILED");
+
+        storage.close();
+
+        assertEquals(0, drafts());
+    }
+
+    @Test
+    void viewThatLacksAFileDescriptorIsWrittenAgain() throws Exception {
+        AtomicLong attempts = new AtomicLong();
+        save(1, out -> {
+            if (attempts.incrementAndGet() == 1) {
+                throw new IOException("Too many open files");
+            }
+        });
+
+        heard.expect("saved 1");
+    }
 }
