@@ -27,7 +27,8 @@ public final class SendQueue {
      * The bounds of a queue.
      *
      * @param framesMax how many frames of a member may wait. A host has items of thousands of groups at once
-     * @param bytesMax how much may wait; an empty queue takes one frame of any size
+     * @param bytesMax how much may wait; an empty queue takes one frame of any size. A host has as much again for all
+     *     but data, so that flooded groups cannot displace the others' heartbeats
      * @param burstBytes the size at which a bundle ends, beyond which there is a backlog, and that may overtake a frame
      */
     public record Bounds(int framesMax, long bytesMax, long burstBytes) {}
@@ -43,7 +44,11 @@ public final class SendQueue {
     private record Part(Bundle.Item item, BundleTransport.Bundler bundler) implements Content {}
 
     /** @param chunk null unless it is one */
-    private record Entry(long number, FrameRank rank, int bytes, ChunksInFlight.Key chunk, Content content) {}
+    private record Entry(long number, FrameRank rank, int bytes, ChunksInFlight.Key chunk, Content content) {
+        boolean isData() {
+            return rank == FrameRank.DATA;
+        }
+    }
 
     private final Bounds bounds;
     private final Runnable onDropped;
@@ -53,6 +58,7 @@ public final class SendQueue {
     private long added;
     private int size;
     private long bytes;
+    private long dataBytes;
 
     /** How much has overtaken the oldest entry. */
     private long overtakingBytes;
@@ -79,7 +85,12 @@ public final class SendQueue {
             Part part = new Part(item, bundler);
             if (item instanceof Bundle.Frame frame) {
                 ChunksInFlight.Key chunk = ChunksInFlight.Key.of(frame.groupId(), frame.parts());
-                add(new Entry(++added, FrameRank.of(frame.parts()[0]), item.bytes(), chunk, part));
+                add(new Entry(
+                        ++added,
+                        chunk == null ? FrameRank.of(frame.parts()[0]) : FrameRank.DATA,
+                        item.bytes(),
+                        chunk,
+                        part));
             } else {
                 // Hosts repeat these, too.
                 add(new Entry(++added, FrameRank.HEARTBEAT, item.bytes(), null, part));
@@ -92,10 +103,8 @@ public final class SendQueue {
             onDropped.run();
             return;
         }
-        while (size > 0
-                && (bytes + entry.bytes() > bounds.bytesMax()
-                        || entry.content() instanceof Whole && size >= bounds.framesMax())) {
-            Entry victim = victimFor(entry.rank());
+        while (!fits(entry)) {
+            Entry victim = victimFor(entry);
             if (victim == null) {
                 drop(entry);
                 return;
@@ -105,20 +114,24 @@ public final class SendQueue {
         }
         entriesOf(entry.rank()).add(entry);
         size++;
+        dataBytes += entry.isData() ? entry.bytes() : 0;
         bytes += entry.bytes();
     }
 
-    /**
-     * The oldest entry of the lowest rank. Null if that is higher, or if one {@link FrameRank#DATA} would replace
-     * another.
-     */
-    private Entry victimFor(FrameRank rank) {
+    private boolean fits(Entry entry) {
+        if (entry.content() instanceof Whole) {
+            return size == 0 || size < bounds.framesMax() && bytes + entry.bytes() <= bounds.bytesMax();
+        }
+        long sharedBytes = entry.isData() ? dataBytes : bytes - dataBytes;
+        return sharedBytes == 0 || sharedBytes + entry.bytes() <= bounds.bytesMax();
+    }
+
+    /** The oldest rival of the lowest rank. Null if that is higher, or if data would replace data. */
+    private Entry victimFor(Entry entry) {
         for (ArrayDeque<Entry> entries : byRank) {
             Entry oldest = entries.peek();
-            if (oldest != null) {
-                return oldest.rank().compareTo(rank) < 0 || oldest.rank() == rank && rank != FrameRank.DATA
-                        ? oldest
-                        : null;
+            if (oldest != null && (entry.content() instanceof Whole || oldest.isData() == entry.isData())) {
+                return oldest.rank().compareTo(entry.rank()) < (entry.isData() ? 0 : 1) ? oldest : null;
             }
         }
         return null;
@@ -190,6 +203,7 @@ public final class SendQueue {
     private void remove(Entry firstOfItsRank) {
         entriesOf(firstOfItsRank.rank()).remove();
         size--;
+        dataBytes -= firstOfItsRank.isData() ? firstOfItsRank.bytes() : 0;
         bytes -= firstOfItsRank.bytes();
     }
 

@@ -149,10 +149,10 @@ class SendQueueTest {
         Bundle.Item chunk = new Bundle.Frame(1, 0, RankedFrames.of(FrameRank.DATA, 1));
         Bundle.Item heartbeat = new Bundle.Frame(2, 0, RankedFrames.of(FrameRank.HEARTBEAT, 2));
         Bundle.Item vote = new Bundle.Frame(3, 0, RankedFrames.of(FrameRank.ONCE, 3));
-        SendQueue queue = queue(1, 2L * chunk.bytes(), 1_000);
+        SendQueue queue = queue(1, chunk.bytes(), 1_000);
 
         queue.add(List.of(chunk, chunk, heartbeat), bundler);
-        queue.add(List.of(vote), bundler);
+        queue.add(List.of(vote, new Bundle.Frame(4, 0, RankedFrames.of(FrameRank.DATA, 4))), bundler);
 
         assertEquals(1, drained(queue).size());
         assertEquals(List.of(List.of(chunk, vote)), bundles);
@@ -168,5 +168,19 @@ class SendQueueTest {
 
         assertEquals(2, drained(queue).size());
         assertEquals(List.of(items, List.of()), bundles);
+    }
+
+    @Test
+    void floodOfDataDoesNotDisplaceAResignation() {
+        SendQueue queue = queue(1, 100, 1_000);
+        Bundle.Item resigned = new Bundle.Resigned(1, 1);
+        queue.add(List.of(resigned), bundler);
+
+        for (int i = 0; i < 9; i++) {
+            queue.add(List.of(new Bundle.Frame(2, 0, RankedFrames.of(FrameRank.DATA, i))), bundler);
+        }
+
+        assertEquals(1, drained(queue).size());
+        assertEquals(resigned, bundles.get(0).get(0));
     }
 }

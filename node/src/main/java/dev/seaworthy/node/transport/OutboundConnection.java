@@ -79,7 +79,9 @@ final class OutboundConnection extends ByteToMessageDecoder {
     }
 
     private void probe() {
-        queue.onProbeSent();
+        if (link.uses(this)) {
+            queue.onProbeSent();
+        }
         context.write(Unpooled.wrappedBuffer(new byte[InboundConnection.SIGN_OF_LIFE_BYTES]));
     }
 
@@ -126,7 +128,9 @@ final class OutboundConnection extends ByteToMessageDecoder {
                 disconnect(ctx, "it sends what is no sign of life");
             }
             answerBytes += in.readableBytes();
-            queue.onProbesAnswered(answerBytes / InboundConnection.SIGN_OF_LIFE_BYTES);
+            if (link.uses(this)) {
+                queue.onProbesAnswered(answerBytes / InboundConnection.SIGN_OF_LIFE_BYTES);
+            }
             in.skipBytes(in.readableBytes());
         } else if (in.readableBytes() >= 2 && Diagnosis.isTls(in)) {
             in.skipBytes(in.readableBytes());

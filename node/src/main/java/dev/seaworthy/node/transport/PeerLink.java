@@ -116,6 +116,11 @@ final class PeerLink {
         advance();
     }
 
+    /** A connection that was given up may linger while it closes, and must leave the queue to its successor. */
+    boolean uses(OutboundConnection candidate) {
+        return candidate.equals(connection);
+    }
+
     TransportStatus.Peer status() {
         return new TransportStatus.Peer(
                 peer, transportContext.addressBook().of(peer.nodeId()), state == State.OPEN, queue.bytes(), trouble);
