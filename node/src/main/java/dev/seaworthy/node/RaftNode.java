@@ -410,11 +410,11 @@ public final class RaftNode implements AutoCloseable {
      */
     @Override
     public void close() {
-        close(ServerDrain.NONE);
+        drainAndClose(ServerDrain.NONE);
     }
 
     /** The same for a node in a server. Not part of the supported API. */
-    public void close(ServerDrain server) {
+    public void drainAndClose(ServerDrain server) {
         runtime.close(server);
     }
 

@@ -309,6 +309,11 @@ public final class GroupHost {
         return host.disk();
     }
 
+    /** Whether a host has been heard from recently, on this very disk. */
+    boolean isUp(Member other) {
+        return host.peers.all().stream().anyMatch(peer -> peer.up && peer.host.equals(other));
+    }
+
     /** What this host knows about a group, which may be the catalog. Does not wake it. */
     public GroupStatus status(long groupId) {
         Group group = host.groups.get(groupId);

@@ -55,8 +55,7 @@ public final class HostRemoval {
         if (catalog.configuration().voters().equals(List.of(leaving))) {
             return Optional.of(node + " is the only voter of the catalog: promote another host first");
         }
-        boolean runs =
-                leaving.equals(catalog.self()) || host.status().reachable().contains(leaving.nodeId());
+        boolean runs = leaving.equals(catalog.self()) || host.isUp(leaving);
         long groups = host.placementsAfter(GroupCatalog.GROUP_ID, Integer.MAX_VALUE).stream()
                 .filter(placement -> placement.replicaOn(leaving) != null)
                 .count();

@@ -1,6 +1,7 @@
 package dev.seaworthy.node.runtime;
 
 import dev.seaworthy.engine.host.ShutdownSequence;
+import dev.seaworthy.engine.host.ShutdownSequence.Phase;
 import dev.seaworthy.node.transport.PeerNetwork;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import java.time.Duration;
@@ -115,10 +116,8 @@ public final class NodeRuntime<T> {
         boolean first = stopping.compareAndSet(false, true);
         try {
             if (first) {
-                drain(server, timeoutNanos);
+                interrupted |= drain(server, timeoutNanos);
             }
-        } catch (InterruptedException e) {
-            interrupted = true;
         } finally {
             if (first || timeoutNanos == 0) {
                 closing.set(true);
@@ -131,27 +130,30 @@ public final class NodeRuntime<T> {
         }
     }
 
-    private void drain(ServerDrain server, long timeoutNanos) throws InterruptedException {
+    /** Returns whether it was interrupted. That ends the server's waits if it comes during these, and otherwise all. */
+    private boolean drain(ServerDrain server, long timeoutNanos) {
         ShutdownSequence sequence = new ShutdownSequence(System.nanoTime(), CALL_NANOS, timeoutNanos);
-        while (true) {
+        boolean interrupted = false;
+        // If it is closing already, the loop has ended by itself, or another thread has stopped it.
+        while (sequence.phase() != Phase.STOP
+                && (sequence.phase() != Phase.PROPOSALS || closing.compareAndSet(false, true))) {
             long nanos = sequence.deadlineNanos() - System.nanoTime();
-            switch (sequence.phase()) {
-                case CALLS -> server.awaitCalls(nanos);
-                case FORWARDED_WRITES -> server.awaitForwardedWrites(nanos);
-                case PROPOSALS -> {
-                    if (closing.getAndSet(true)) {
-                        // The loop has ended by itself, or another thread has stopped it.
-                        return;
-                    }
-                    shutdown.awaitRequests(nanos);
+            try {
+                switch (sequence.phase()) {
+                    case CALLS -> server.awaitCalls(nanos);
+                    case FORWARDED_WRITES -> server.awaitForwardedWrites(interrupted ? 0 : nanos);
+                    case PROPOSALS -> shutdown.awaitRequests(nanos);
+                    default -> transferLeadership(nanos);
                 }
-                case LEADERSHIP -> transferLeadership(nanos);
-                case STOP -> {
-                    return;
+            } catch (InterruptedException e) {
+                interrupted = true;
+                if (closing.get()) {
+                    break;
                 }
             }
             sequence.advance(sequence.phase(), System.nanoTime());
         }
+        return interrupted;
     }
 
     private void transferLeadership(long timeoutNanos) throws InterruptedException {

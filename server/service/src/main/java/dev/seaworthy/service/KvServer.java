@@ -418,7 +418,7 @@ public final class KvServer implements AutoCloseable {
      */
     @Override
     public void close() {
-        node.close(new Drain());
+        node.drainAndClose(new Drain());
         boolean interrupted = Thread.interrupted();
         // Requests that were waiting for a leader now fail as not executed.
         try {
