@@ -18,7 +18,6 @@ open module dev.seaworthy.sim {
     exports dev.seaworthy.sim.explore;
     exports dev.seaworthy.sim.formation;
     exports dev.seaworthy.sim.group;
-    exports dev.seaworthy.sim.group.scenario;
     exports dev.seaworthy.sim.group.served;
     exports dev.seaworthy.sim.kernel;
     exports dev.seaworthy.sim.narration;

@@ -86,6 +86,13 @@ class SourceRulesTest {
         for (Path descriptor : sources("src/main/module")) {
             Path java = descriptor.getParent().resolveSibling("java");
             String text = Files.readString(descriptor);
+            Pattern.compile("exports ([\\w.]+);")
+                    .matcher(text)
+                    .results()
+                    .forEach(it -> assertTrue(
+                            Files.exists(
+                                    java.resolve(it.group(1).replace('.', '/')).resolve("package-info.java")),
+                            shown(descriptor) + " " + it.group()));
             for (Path source : Project.filesBelow(java)) {
                 String line = "exports "
                         + java.relativize(source.getParent()).toString().replace(File.separatorChar, '.') + ";";

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import java.io.IOException;
@@ -37,6 +38,6 @@ class CorpusTest {
         Scenario scenario = ScenarioJson.read(file);
         assertNotNull(scenario.expect());
         assertEquals(ScenarioJson.write(scenario), Files.readString(file), "written in the newest format");
-        assertEquals(Optional.empty(), ScenarioRun.run(scenario, null).violation());
+        assertEquals(Optional.empty(), new RaftSimulator().run(scenario, null).violation());
     }
 }

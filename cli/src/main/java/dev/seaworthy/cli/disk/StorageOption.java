@@ -17,7 +17,8 @@ public final class StorageOption {
             names = "--storage",
             paramLabel = "KIND",
             description = "simulated (default), or leveldb: every simulated disk is also a real LevelDB "
-                    + "directory, and a crash leaves it as a power failure could.")
+                    + "directory, and a crash leaves it as a power failure could."
+                    + " Scenarios with hosts always use simulated disks.")
     private String storage;
 
     @Option(

@@ -31,9 +31,7 @@ class GroupCommandsTest {
 
     @Test
     void defaultMixtureHasHosts() {
-        assertEquals(
-                Shell.run("scenario", "19", "--groups").expect(0).out(),
-                Shell.run("scenario", "19").expect(0).out());
+        assertTrue(Shell.run("scenario", "19").expect(0).json().has("hosts"));
     }
 
     @Test

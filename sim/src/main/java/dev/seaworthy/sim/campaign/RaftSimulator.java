@@ -8,6 +8,7 @@ import dev.seaworthy.sim.StepSink;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.group.GroupRun;
+import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
@@ -35,7 +36,10 @@ public final class RaftSimulator implements Simulator {
                 && portfolio.recipe() == null
                 && portfolio.hazards().areAll();
         boolean hasHosts = mixed && Math.floorMod(seed + 1, SEEDS_PER_HOSTS) == 0;
-        return ScenarioGenerator.generate(seed, hasHosts ? Portfolio.GROUPS : portfolio);
+        return hasHosts
+                ? GroupScenarioGenerator.generate(
+                        seed, GroupScenarioGenerator.GROUPS_MAX, GroupScenarioGenerator.IN_MIXTURE)
+                : ScenarioGenerator.generate(seed, portfolio);
     }
 
     @Override

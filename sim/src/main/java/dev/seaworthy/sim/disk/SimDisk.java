@@ -160,7 +160,8 @@ public final class SimDisk {
      * the process's stores refuse every call; the restarted process opens new ones.
      *
      * @param keep from 0 to {@link #unsynced()}
-     * @param torn whether the first lost write, if it is that of a slot, leaves the slot unreadable
+     * @param torn whether the first lost write, if it is that of a slot and was being synced, leaves the slot
+     *     unreadable. Marks that are synced later rely on a disk that writes whole sectors
      * @param chance draws what the first lost batch leaves in the backing store
      */
     public void crash(int keep, boolean torn, CrashRandom chance) {

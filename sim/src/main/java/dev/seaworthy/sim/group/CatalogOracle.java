@@ -125,7 +125,7 @@ final class CatalogOracle implements CatalogChange.Monitor {
                 placement.groupId(), id -> new GroupGhost(world, id, Configuration.ofVoters(placement.founders())));
         if (!placement.equals(group.placement())) {
             String verb = placement.moving() ? "is moving to " : "is placed on ";
-            group.trace(0, () -> verb + EventEmitter.names(placement.target()));
+            group.trace(0, () -> "the group " + verb + EventEmitter.names(placement.target()));
             group.onPlaced(placement);
         }
     }

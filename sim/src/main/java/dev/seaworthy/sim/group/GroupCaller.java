@@ -117,7 +117,7 @@ final class GroupCaller {
             long graceNanos = draws.logUniform(world.spec.frameNanos(), 2 * world.timeoutNanos);
             SimGroupClient.Caller caller = new SimGroupClient.Caller(
                     endNanos == Long.MAX_VALUE ? endNanos : endNanos + graceNanos, this::onOutcome);
-            group.trace(0, () -> "a client calls " + operation);
+
             if (!group.hasSessions) {
                 client.call(
                         group.id,
@@ -167,10 +167,9 @@ final class GroupCaller {
         }
 
         private void onOutcome(RequestOutcome outcome) {
-            group.trace(
-                    0,
-                    () -> operation.name()
-                            + (outcome instanceof RequestOutcome.Failure ? " ends: " + outcome : " is answered"));
+            if (outcome instanceof RequestOutcome.Failure) {
+                group.trace(0, () -> operation.name() + " ends: " + outcome);
+            }
             if (outcome instanceof RequestOutcome.Done done) {
                 onAnswer(done.result());
             } else if (outcome instanceof RequestOutcome.Returned returned) {

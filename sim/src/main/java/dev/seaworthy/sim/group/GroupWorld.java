@@ -27,6 +27,7 @@ import dev.seaworthy.sim.network.SimNetwork;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
 import dev.seaworthy.sim.scenario.HostStep;
 import dev.seaworthy.sim.scenario.Scenario;
 import java.util.ArrayList;
@@ -150,6 +151,19 @@ final class GroupWorld implements ServedWorld {
     /** So long, or until the heal if that is sooner. */
     long untilHeal(long nanos) {
         return Math.min(nanos, scenario.healNanos() - now());
+    }
+
+    /**
+     * Counts a fault or a step.
+     *
+     * @param inMixture its name in a campaign that has members, too; null if it is no fault there
+     * @param alone the name that scripts read in the results of {@code sim --groups}
+     */
+    void count(String inMixture, String alone) {
+        String name = scenario.profile().equals(GroupScenarioGenerator.IN_MIXTURE) ? inMixture : alone;
+        if (name != null) {
+            faults.merge(name, 1L, Long::sum);
+        }
     }
 
     @Override

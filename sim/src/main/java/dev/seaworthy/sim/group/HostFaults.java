@@ -32,7 +32,7 @@ final class HostFaults {
         SimHost host = world.target(fault.node(), groupOf(fault), draws);
         boolean ofAllLinks = SimNetwork.handles(fault.kind()) && fault.node() == 0 && fault.group() == null;
         int node = ofAllLinks ? 0 : host.id;
-        world.faults.merge(counterOf(fault), 1L, Long::sum);
+        world.count(fault.kind().name().toLowerCase(Locale.ROOT), counterOf(fault));
         FaultEvent.Struck struck = FaultEvent.Struck.of(fault.id(), fault.kind(), fault.shape(), node);
         world.emit(GroupWorld.NO_GROUP, () -> new FaultEvent.Begun(struck));
         world.after(
@@ -59,7 +59,6 @@ final class HostFaults {
         }
     }
 
-    /** Scripts read these names in the results of {@code sim --groups}. */
     private static String counterOf(Fault fault) {
         return switch (fault.kind()) {
             case CRASH -> "power_failure";

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.disk.SimDisk;
 import dev.seaworthy.sim.disk.SimStore;
+import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.storage.BlobStore;
 import dev.seaworthy.storage.MarkSync;
@@ -134,10 +135,13 @@ final class SharedDisk {
     }
 
     /** Marks that are synced later rely on a disk that writes whole sectors, so only exact ones meet torn slots. */
-    void failPower(HostSettings spec, DrawSequence draws) {
-        keys.crash(draws.below(keys.unsynced() + 1), draws.percent(50) && spec.markSync() != MarkSync.LATER);
+    MachineEvent.Crashed failPower(HostSettings spec, DrawSequence draws) {
+        int unsynced = keys.unsynced();
+        int kept = draws.below(unsynced + 1);
+        keys.crash(kept, draws.percent(50) && spec.markSync() != MarkSync.LATER);
         blobs.crash((bound, what) -> draws.between(0, bound - 1));
         close();
+        return new MachineEvent.Crashed((int) member.nodeId(), unsynced - kept, unsynced, 0);
     }
 
     /** A batch that writes everything that is durable now. */

@@ -177,11 +177,12 @@ final class SimHost {
     }
 
     void failPower() {
-        emit(() -> new MachineEvent.Crashed(id, 0, 0, 0));
+
         if (process != null) {
             end(true);
         }
-        disk.failPower(world.spec, draws);
+        MachineEvent.Crashed crashed = disk.failPower(world.spec, draws);
+        emit(() -> crashed);
         lifeCycle.onDiskChanged();
     }
 

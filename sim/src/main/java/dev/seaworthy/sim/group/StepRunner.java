@@ -40,8 +40,8 @@ final class StepRunner {
         DrawSequence draws = world.draws(RandomStream.STORM, step.choice(), 0);
         GroupGhost group = world.groups.get(step.groupId());
         SimHost host = world.target(step.host(), step.groupId(), draws);
-        world.faults.merge(step.kind().word(), 1L, Long::sum);
-        world.trace(0, GroupWorld.NO_GROUP, () -> step + ", at n" + host.id);
+        world.count(null, step.kind().word());
+        world.trace(0, GroupWorld.NO_GROUP, () -> "the step '" + step + "' begins at n" + host.id);
         switch (step.kind()) {
             case CREATE -> operator.create(step.groupId(), host, draws);
             case MOVE -> operator.move(step.groupId(), host, draws);
@@ -62,14 +62,14 @@ final class StepRunner {
             }
             case DRAIN -> {
                 if (host.process != null) {
-                    new HostShutdown(world, host.process, step.forNanos()).begin();
+                    new HostShutdown(world, host.process, world.untilHeal(step.forNanos())).begin();
                 }
             }
         }
     }
 
     private void crashOnChange(HostStep step, SimHost host, DrawSequence draws) {
-        long endNanos = world.now() + step.forNanos();
+        long endNanos = world.now() + world.untilHeal(step.forNanos());
         host.lifeCycle.onNextChange(() -> world.after(
                 draws.percent(50) ? 0 : draws.between(0, world.spec.hosts().jobNanos()), () -> {
                     if (world.now() < endNanos && host.process != null) {
@@ -86,7 +86,8 @@ final class StepRunner {
     private void onGroup(HostStep step, GroupGhost group, SimHost host, DrawSequence draws) {
         if (step.kind() == HostStep.Kind.CALLS) {
             int calls = 1 + draws.below(CALLS_MAX);
-            addClient(group, calls, step.forNanos(), step.forNanos() / calls, () -> {});
+            addClient(
+                    group, calls, world.untilHeal(step.forNanos()), world.untilHeal(step.forNanos()) / calls, () -> {});
         } else if (step.kind() == HostStep.Kind.FLOOD || step.kind() == HostStep.Kind.SLOW_GROUP) {
             flood(step, group);
         } else if (step.kind() == HostStep.Kind.TRIGGERED_MOVE) {
@@ -122,7 +123,7 @@ final class StepRunner {
         group.commandNanos = slow ? world.timeoutNanos / SLOW_COMMAND_DIVISOR : 0;
         group.flooders = (int) (3 * world.spec.options().memoryPartBytes() / 2 / FairShare.REQUEST_OVERHEAD_BYTES);
         for (int left = group.flooders; left > 0; left--) {
-            addClient(group, slow ? 2 : 1, step.forNanos(), 0, () -> {
+            addClient(group, slow ? 2 : 1, world.untilHeal(step.forNanos()), 0, () -> {
                 group.onChange();
                 if (--group.flooders == 0) {
                     group.commandNanos = 0;
@@ -137,7 +138,7 @@ final class StepRunner {
         if (replica != null) {
             replica.mustThrow = true;
             addClient(group, 3, world.timeoutNanos, 0, () -> {});
-            world.after(step.forNanos(), () -> replica.mustThrow = false);
+            world.after(world.untilHeal(step.forNanos()), () -> replica.mustThrow = false);
         }
     }
 }

@@ -33,6 +33,9 @@ public final class SimNetwork {
     /** Late enough to arrive in a later term, or after the receiver has restarted. */
     private static final long STALE_ELECTION_TIMEOUTS = 5;
 
+    /** Late enough for a replica to have been removed, and created again. */
+    private static final long STALE_TIMEOUTS_OF_HOSTS = 11;
+
     /** How many echoes are all that arrives of their message. */
     private static final int ONLY_LATE_PPM = 300_000;
 
@@ -46,6 +49,7 @@ public final class SimNetwork {
     private final LongCounter occurrences = new LongCounter();
     private final long[] lastDeliveryNanos;
     private final long healNanos;
+    private final long staleNanosMax;
     private final long tailEndNanos;
     private final BandwidthLimits bandwidthLimits;
     private final Connections connections;
@@ -67,6 +71,8 @@ public final class SimNetwork {
         this.cuts = new CutLinks(endpoints);
         this.lastDeliveryNanos = new long[(endpoints + 1) * (endpoints + 1)];
         this.healNanos = scenario.healNanos();
+        this.staleNanosMax = electionTimeoutMaxNanos
+                * (scenario.hosts() == null ? STALE_ELECTION_TIMEOUTS : STALE_TIMEOUTS_OF_HOSTS);
         // On an ordered link, such a delay also holds up all heartbeats: it is a partition, and ends like one.
         long toleratedNanos =
                 scenario.limits().electionTimeoutMinNanos() - scenario.limits().heartbeatNanos();
@@ -223,12 +229,7 @@ public final class SimNetwork {
             // A stale copy from an old connection is not subject to the order of the current one.
             deliveryNanos[copies++] = sentNanos
                     + electionTimeoutMaxNanos
-                    + draws.below(
-                            STALE_ELECTION_TIMEOUTS * electionTimeoutMaxNanos,
-                            RandomStream.STALE,
-                            link,
-                            identity,
-                            occurrence << 1 | 1);
+                    + draws.below(staleNanosMax, RandomStream.STALE, link, identity, occurrence << 1 | 1);
         }
         return copies;
     }

@@ -103,6 +103,9 @@ public final class Departures {
     }
 
     private void network(NetworkSpec network) {
+        if (network.queueBytesMax() != null) {
+            words.add("up to " + network.queueBytesMax() + " bytes wait for each link");
+        }
         share(network.lossPpm(), "of messages are lost");
         share(network.duplicationPpm(), "of messages arrive twice");
         share(network.tailPpm(), "of messages take " + millis(network.tailNanos()) + " longer");
@@ -122,6 +125,9 @@ public final class Departures {
     }
 
     private void disk(DiskSpec disk) {
+        if (disk.markNanos() != null) {
+            words.add("marks are synced within " + millis(disk.markNanos()));
+        }
         if (disk.syncMinNanos() + disk.syncMeanNanos() > 0) {
             words.add("a sync takes " + time(disk.syncMinNanos(), disk.syncMeanNanos()));
         }

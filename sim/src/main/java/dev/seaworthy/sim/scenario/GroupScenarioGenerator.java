@@ -19,6 +19,9 @@ public final class GroupScenarioGenerator {
     /** The most groups that a seed has unless its caller says otherwise. */
     public static final int GROUPS_MAX = 36;
 
+    /** The profile of a scenario among those of members, with which its faults are counted. */
+    public static final String IN_MIXTURE = "hosts";
+
     /** A fault or a step. Its kind is a {@link FaultKind}, the shape of a partition, or a {@link Kind}. */
     private record Planned(long atNanos, Enum<?> kind, int host, long groupId, long forNanos, long choice) {}
 
@@ -216,6 +219,11 @@ public final class GroupScenarioGenerator {
                 steps.add(new Planned(atNanos, kind, host, other.groupId(), 0, own.between(0, 1L << 60)));
             }
         }
+        // Delays keep the order of a connection, and are short. Frames must also reach replicas that came much later.
+        others.stream()
+                .filter(it -> it.kind() == FaultKind.DELAY)
+                .forEach(
+                        it -> steps.add(new Planned(it.atNanos(), FaultKind.STALE, 0, it.groupId(), it.forNanos(), 0)));
         for (FaultKind kind : ACCOMPANYING_FAULTS) {
             if (details.percent(kind == FaultKind.BANDWIDTH ? 25 : 10)) {
                 Planned other = details.oneOf(others);

@@ -40,6 +40,7 @@ public record HostSpec(
         long restNanos,
         List<HostStep> steps) {
     private static final int PACK_BYTES_MAX = 1_024;
+    private static final long NANOS_MAX = 3_600_000_000_000L;
 
     private static final Set<FaultKind> FAULTS = EnumSet.of(
             FaultKind.CRASH,
@@ -66,6 +67,9 @@ public record HostSpec(
 
     public HostSpec {
         steps = List.copyOf(steps);
+        if (Math.max(restNanos, Math.max(wakeNanos, jobNanos)) > NANOS_MAX) {
+            throw new IllegalArgumentException("wakeNanos, jobNanos and restNanos are at most an hour");
+        }
         if (stalledNanos < 1 || pollNanos < 1 || groupsPerRunMax < 1 || appliesPerTurnMax < 1 || jobNanos < 1) {
             throw new IllegalArgumentException(
                     "stalledNanos, pollNanos, groupsPerRunMax, appliesPerTurnMax and jobNanos are at least 1");
@@ -119,6 +123,9 @@ public record HostSpec(
             throw new IllegalArgumentException("hosts need delayMaxNanos, queueBytesMax and mergeBytesMax,"
                     + " and a network whose probabilities are 0");
         }
+        if (!disk.equals(disk.withTimes(0, 0, 0, 0))) {
+            throw new IllegalArgumentException("the disks of hosts take jobNanos: set their other times to 0");
+        }
         if (fragileHost > nodes || steps.stream().anyMatch(step -> step.host() > nodes)) {
             throw new IllegalArgumentException("fragileHost or a step names a host that " + nodes + " nodes lack");
         }
@@ -126,6 +133,14 @@ public record HostSpec(
             if (!FAULTS.contains(fault.kind()) || fault.trigger() != null) {
                 throw new IllegalArgumentException(
                         "fault " + fault.id() + ": hosts have no triggers, and only the faults " + FAULTS);
+            }
+            if (fault.kind() == FaultKind.LOSE_SUFFIX && disk.markNanos() != null) {
+                throw new IllegalArgumentException(
+                        "fault " + fault.id() + " would leave no trace on a host with late marks: remove markNanos");
+            }
+            if (fault.shape() == PartitionShape.CLIENTS || fault.shape() == PartitionShape.ISOLATE) {
+                throw new IllegalArgumentException(
+                        "fault " + fault.id() + ": the clients of hosts are never cut off; choose another shape");
             }
             if (fault.kind().losesData() && (fragileHost == 0 || fault.node() != fragileHost)) {
                 throw new IllegalArgumentException(

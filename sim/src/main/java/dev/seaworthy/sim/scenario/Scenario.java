@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.scenario;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.session.SessionLimits;
@@ -27,8 +28,8 @@ import java.util.TreeSet;
  *     rest
  * @param operations the operations of clients before the heal, one by one; null if clients run their whole workload,
  *     pausing for a drawn time between operations. After the heal, clients read every key in either case
- * @param expect how the run is expected to fail; null for no expectation. A run that is expected to do harm is not
- *     ended by the oracles that judge causes
+ * @param expect how the run is expected to fail; null for no expectation. A run of members that is expected to do harm
+ *     is not ended by the oracles that judge causes
  * @param server the server that every process runs around its replica, and through which clients reach the store; then
  *     {@code sessions} does not apply. Null if clients drive the replicas directly; see {@link #effectiveServer}
  * @param transferAtRest true if the operator's last transfer of leadership waits until the healed cluster has come to
@@ -88,6 +89,11 @@ public record Scenario(
         if (hosts != null) {
             hosts.check(nodes, network, disk, faults);
             HostOptions unused = hosts.options(limits, replica);
+            if (replica.hasLeases()
+                    || machines.stream()
+                            .anyMatch(it -> it.electionPriority() != 0 || it.capabilities() != Capabilities.ALL)) {
+                throw new IllegalArgumentException("hosts have no leases, priorities or older releases: remove them");
+            }
             if (voters < 3 || server != null || !actions.isEmpty()) {
                 throw new IllegalArgumentException(
                         "hosts need three voters, and have steps in place of server and actions");

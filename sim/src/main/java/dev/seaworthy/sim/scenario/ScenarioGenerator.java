@@ -123,6 +123,9 @@ public final class ScenarioGenerator {
 
     /** The same before a server is drawn, for a state machine other than the store. Deterministic. */
     public static Scenario generateWithoutServer(long seed, Portfolio portfolio) {
+        if (portfolio.profile() == Profile.GROUPS) {
+            return generate(seed, portfolio);
+        }
         ScenarioGenerator generator = new ScenarioGenerator(seed, portfolio);
         return generator.profile == Profile.CORPUS ? generator.mutant() : generator.scenario(portfolio.nodes());
     }
@@ -363,7 +366,8 @@ public final class ScenarioGenerator {
                     actions.add(acting.between(1, 3));
                 }
             }
-            case CALM, CORPUS, DURABLE -> throw new IllegalStateException(profile + " has no faults of its own");
+            case CALM, CORPUS, DURABLE, GROUPS ->
+                throw new IllegalStateException(profile + " has no faults of its own");
         }
     }
 

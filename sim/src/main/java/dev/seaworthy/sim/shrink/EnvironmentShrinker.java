@@ -105,16 +105,17 @@ final class EnvironmentShrinker {
         long mean = net.delayMeanNanos();
         Simplification.Forms forms = new Simplification.Forms(scenario);
         forms.add(draft -> draft.network = NetworkSpec.PLAIN);
-        forms.add(draft -> draft.network = new NetworkSpec(min, mean, 0, 0, 0, 0, true));
-        forms.add(draft -> draft.network = new NetworkSpec(min, mean, 0, 0, 0, 0, net.inOrder()));
-        forms.add(draft -> draft.network =
-                new NetworkSpec(min, mean, net.tailPpm(), net.tailNanos(), 0, net.duplicationPpm(), net.inOrder()));
-        forms.add(draft -> draft.network =
-                new NetworkSpec(min, mean, net.tailPpm(), net.tailNanos(), net.lossPpm(), 0, net.inOrder()));
-        forms.add(draft ->
-                draft.network = new NetworkSpec(min, mean, 0, 0, net.lossPpm(), net.duplicationPpm(), net.inOrder()));
-        forms.add(draft -> draft.network =
-                new NetworkSpec(min, mean, net.tailPpm(), net.tailNanos(), net.lossPpm(), net.duplicationPpm(), true));
+        forms.add(draft -> draft.network = net.withQueueBytesMax(null));
+        for (NetworkSpec calmer : List.of(
+                new NetworkSpec(min, mean, 0, 0, 0, 0, true),
+                new NetworkSpec(min, mean, 0, 0, 0, 0, net.inOrder()),
+                new NetworkSpec(min, mean, net.tailPpm(), net.tailNanos(), 0, net.duplicationPpm(), net.inOrder()),
+                new NetworkSpec(min, mean, net.tailPpm(), net.tailNanos(), net.lossPpm(), 0, net.inOrder()),
+                new NetworkSpec(min, mean, 0, 0, net.lossPpm(), net.duplicationPpm(), net.inOrder()),
+                new NetworkSpec(
+                        min, mean, net.tailPpm(), net.tailNanos(), net.lossPpm(), net.duplicationPpm(), true))) {
+            forms.add(draft -> draft.network = calmer.withQueueBytesMax(net.queueBytesMax()));
+        }
         return forms.all();
     }
 

@@ -135,6 +135,11 @@ public final class GroupSimulation {
         return new Simulation(subject, settings).replay(scenario);
     }
 
+    /** Like {@link Simulation#shrink(Failure)}. It tries many more candidates than {@link #run} does. */
+    public Failure shrink(Failure failure) {
+        return new Simulation(subject, settings).shrink(failure);
+    }
+
     /** Like {@link Simulation#report}. The page shows the group in which the property was violated. */
     public String report(Failure failure, String command) {
         return new Simulation(subject, settings).report(failure, command);

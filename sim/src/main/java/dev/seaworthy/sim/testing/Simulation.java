@@ -210,7 +210,11 @@ public final class Simulation {
                 new Portfolio(nodes, portfolio.profile(), portfolio.hazards(), portfolio.recipe())));
     }
 
-    /** Sets the portfolio: the number of machines, the profile and the hazards of the scenarios. */
+    /**
+     * Sets the portfolio: the number of machines, the profile and the hazards of the scenarios.
+     *
+     * @throws IllegalArgumentException for {@link Profile#GROUPS}, which needs a {@link GroupSimulation}
+     */
     public Simulation portfolio(Portfolio portfolio) {
         if (portfolio != null && portfolio.profile() == Profile.GROUPS) {
             throw new IllegalArgumentException("for many groups, use GroupSimulation");

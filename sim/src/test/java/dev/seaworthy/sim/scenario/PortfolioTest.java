@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.sim.RunResult;
-import dev.seaworthy.sim.ScenarioRun;
+import dev.seaworthy.sim.campaign.RaftSimulator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +81,7 @@ class PortfolioTest {
             Hazards only = Hazards.of(List.of(word.getKey()), List.of());
             Hazards without = Hazards.of(List.of(), List.of(word.getKey()));
             assertEquals(word.getValue(), only);
-            for (Profile profile : EnumSet.complementOf(EnumSet.of(Profile.CALM))) {
+            for (Profile profile : EnumSet.complementOf(EnumSet.of(Profile.CALM, Profile.GROUPS))) {
                 EnumSet<FaultKind> struck = EnumSet.noneOf(FaultKind.class);
                 for (long seed = 0; seed < 80; seed++) {
                     Scenario alone = ScenarioGenerator.generate(seed, new Portfolio(0, profile, only));
@@ -156,7 +156,7 @@ class PortfolioTest {
     @EnumSource
     void everyProfileRunsWithoutViolations(Profile profile) {
         for (long seed = 1; seed <= 15; seed++) {
-            RunResult run = ScenarioRun.run(ScenarioGenerator.generate(seed, of(profile)), null);
+            RunResult run = new RaftSimulator().run(ScenarioGenerator.generate(seed, of(profile)), null);
             assertEquals(Optional.empty(), run.violation(), () -> profile + " " + run.seed());
         }
     }

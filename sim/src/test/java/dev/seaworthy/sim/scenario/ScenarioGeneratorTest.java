@@ -231,6 +231,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("6c0025afc22db71985c6fc28ebb9cb1b", digest.hex());
+        assertEquals("eeb25f63c6231dbf168eae05610bde8f", digest.hex());
     }
 }

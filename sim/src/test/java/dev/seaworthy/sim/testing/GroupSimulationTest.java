@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.engine.host.StateMachine;
-import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -41,9 +40,12 @@ class GroupSimulationTest {
         Failure failure = counters(offByOne).seeds(1, 1).run().failures().get(0);
 
         assertEquals("AsSpecified", failure.property());
-        assertTrue(failure.toString().contains("it takes 1 of the"), failure::toString);
+        assertEquals(1, failure.scenario().operationCount());
         assertTrue(failure.history().size() > 0);
-        assertThrows(IllegalStateException.class, () -> failure.save(Path.of("unused.json")));
+        assertEquals(
+                failure.violation(),
+                counters(offByOne).replay(failure.scenario()).orElseThrow().violation());
+        assertTrue(counters(offByOne).report(failure, "a test").contains("only group"));
     }
 
     @Test

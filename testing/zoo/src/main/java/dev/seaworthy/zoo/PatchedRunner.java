@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Runs scenarios in a simulator that is linked against broken code. For any number of threads. */
 public final class PatchedRunner implements Runs {
-    private final PatchedClassLoader loader;
+
     private final ScenarioRunner broken;
 
     /** A simulator around this build. */
@@ -27,7 +27,7 @@ public final class PatchedRunner implements Runs {
 
     /** The simulator of this loader. */
     public PatchedRunner(PatchedClassLoader loader) {
-        this.loader = loader;
+
         broken = loader.runner();
     }
 
