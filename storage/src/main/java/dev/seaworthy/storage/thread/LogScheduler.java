@@ -115,6 +115,16 @@ public final class LogScheduler {
         waiting.add(queue);
     }
 
+    /**
+     * Lets the next job be formed only when its worker runs, which takes long on a busy machine: more batches then
+     * share the sync. This helps if completions run on the worker's thread.
+     */
+    void awaitWorker() {
+        if (!running && !refused) {
+            submit(() -> {}, () -> {});
+        }
+    }
+
     void addPendingBytes(long bytes) {
         memory.take(bytes);
     }

@@ -156,7 +156,10 @@ public final class ReplicaStorage implements LogStore, SnapshotStore, AutoClosea
 
     @Override
     public void submit(StorageBatch batch) {
-        threads.request(() -> log.submit(batch));
+        threads.request(() -> {
+            log.submit(batch);
+            log.scheduler().awaitWorker();
+        });
     }
 
     @Override
