@@ -1,0 +1,44 @@
+package dev.seaworthy.storage;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.storage.group.SharedLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HostFormatTest {
+    private static final Member SELF = new Member(1, 10);
+    private static final StoreIdentity IDENTITY = new StoreIdentity(42, SELF);
+
+    @TempDir
+    Path home;
+
+    @Test
+    void onlyANewDirectoryGetsPacksSoThatAnEarlierReleaseCanStillOpenItsOwn() throws IOException {
+        HostDirectory.init(
+                home,
+                IDENTITY,
+                Configuration.NONE,
+                (store, slots) -> SharedLog.init(store, slots, SELF, Configuration.NONE));
+        assertEquals(PackedStore.PACK_BYTES_MAX, packBytesMax());
+
+        byte[] released =
+                StoreIdentity.withChecksum("seaworthy data directory\nformat 4\ncluster 42\nnode 1\ndisk 10\n");
+        Files.write(home.resolve("identity"), released);
+
+        assertEquals(0, packBytesMax());
+        assertArrayEquals(released, Files.readAllBytes(home.resolve("identity")));
+    }
+
+    private int packBytesMax() {
+        try (HostDirectory files = HostDirectory.open(home, IDENTITY)) {
+            return files.packBytesMax();
+        }
+    }
+}
