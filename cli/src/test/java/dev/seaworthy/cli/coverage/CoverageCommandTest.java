@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class CoverageCommandTest {
     /** In per cent, less than a point below what the seeds reach. Raise them when the simulator reaches more. */
     private static final Map<String, Double> FLOORS =
-            Map.of("engine", 86.2, "kv", 90.5, "server", 94.5, "retry", 93.5, "storage", 47.5);
+            Map.of("engine", 86.5, "kv", 90.5, "server", 94.5, "retry", 93.5, "storage", 47.5);
 
     @Test
     void coverageOfTheDefaultSeedsDoesNotFall() {

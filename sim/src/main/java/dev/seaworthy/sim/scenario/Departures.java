@@ -125,9 +125,7 @@ public final class Departures {
     }
 
     private void disk(DiskSpec disk) {
-        if (disk.markNanos() != null) {
-            words.add("marks are synced within " + millis(disk.markNanos()));
-        }
+
         if (disk.syncMinNanos() + disk.syncMeanNanos() > 0) {
             words.add("a sync takes " + time(disk.syncMinNanos(), disk.syncMeanNanos()));
         }
