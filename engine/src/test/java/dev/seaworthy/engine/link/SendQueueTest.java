@@ -156,6 +156,8 @@ class SendQueueTest {
 
         assertEquals(1, drained(queue).size());
         assertEquals(List.of(List.of(chunk, vote)), bundles);
+        queue.add(List.of(chunk), bundler);
+        assertNull(queue.poll());
     }
 
     @Test
