@@ -15,6 +15,7 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.HostStorage.ReplicaStores;
 import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.MarkSync;
@@ -114,6 +115,19 @@ class GroupStorageTest {
 
     private int drafts() {
         return home.resolve("snapshots").toFile().list((folder, name) -> name.endsWith(".draft")).length;
+    }
+
+    @Test
+    void saveWaitsForTheEarlierDropOfAnEqualSnapshot() {
+        SnapshotMeta snapshot = snapshotOf(new byte[1]);
+        SnapshotStore snapshots = attach(1).snapshots();
+
+        snapshots.drop(snapshot);
+        snapshots.save(snapshot.last(), 0, 0, Configuration.NONE, out -> out.write(0));
+
+        assertEquals(0, queueOf(Lane.SAVE).size());
+        run(Lane.TRANSFER);
+        assertEquals(1, queueOf(Lane.SAVE).size());
     }
 
     @Test
