@@ -12,7 +12,8 @@ import java.time.Duration;
  * @param backOffMin the pause after the first failed connection attempt; doubles with each further failure
  * @param backOffMax the longest such pause
  * @param queuedFramesMax how many frames may wait for one peer
- * @param queuedBytesMax how many bytes may wait for one peer; a single frame may exceed it
+ * @param queuedBytesMax how many bytes may wait for one peer; a single frame may exceed it. A host of many groups has
+ *     that much for entries and chunks, as much again for all else, and no limit on the number of frames
  * @param frameBytesMax the largest frame accepted; the limits of all members must keep their frames within it
  * @param strangersMax how many incoming connections may be in their handshake; beyond that, the oldest are closed
  * @param connectionsMax how many incoming connections may be open after their handshake
