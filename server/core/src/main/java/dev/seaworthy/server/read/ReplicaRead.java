@@ -105,7 +105,7 @@ public final class ReplicaRead {
     /** A database can be ahead of its replica, and so of the roles by which the caller may see the answer. */
     private void completeWhenApplied(ReadOutcome.Answered answered) {
         if (answered.appliedIndex() <= server.replica().appliedIndex()) {
-            complete(server.done(answered.result()));
+            complete(new Outcome.Done<>(answered.result(), server.view().revision(), answered.appliedIndex()));
         } else if (!ended) {
             catchingUp = outcome -> onOutcome(outcome instanceof ReadOutcome.Answered ? answered : outcome);
             server.replica().readAt(BARRIER, answered.appliedIndex(), catchingUp);
