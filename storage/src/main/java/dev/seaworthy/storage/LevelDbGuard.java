@@ -110,6 +110,14 @@ final class LevelDbGuard {
     }
 
     private StoreException hiddenErrorException(String reason) {
+        if (reason.startsWith("Corruption: ")) {
+            // Every later compaction would meet the same block, so opening the store again is no remedy.
+            return new DamagedStoreException(
+                    directory,
+                    DamagedStoreException.WHOLE_FILE,
+                    "holds a store that could not be compacted (" + reason + ")",
+                    null);
+        }
         return new StoreException("LevelDB could not write its files in " + directory + " (" + reason + "): "
                 + OsErrorAdvice.remedy(reason) + ", then open the store again");
     }
