@@ -69,7 +69,7 @@ public final class HostRemoval {
                 : Optional.of("without " + node + ", groups may lose their majority for good (" + dependent.size()
                         + "): " + dependent.subList(0, Math.min(dependent.size(), NAMED_GROUPS_MAX))
                         + ". Start their hosts, and move or delete them first. If its disk is lost,"
-                        + " force the removal (--force)");
+                        + " force the removal (--force), or on a RaftHost call changeHosts");
     }
 
     /** The groups that may have no reachable majority without this host, by this host's copy of the catalog. */
