@@ -1,5 +1,6 @@
 package dev.seaworthy.service.application;
 
+import dev.seaworthy.engine.durable.DatabaseLifeCycle;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.storage.Directories;
@@ -16,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The database of one replica of a member or a host, from its opening to its deletion. It is closed and deleted on the
- * pool for files, after all its jobs. Thread-safe.
+ * The database of one replica of a member or a host, from its opening to its deletion. Performs the steps of its
+ * {@link DatabaseLifeCycle} on the pool for files. Thread-safe.
  */
 final class ManagedDatabase {
     private static final Logger LOG = LoggerFactory.getLogger(ManagedDatabase.class);
@@ -30,20 +31,16 @@ final class ManagedDatabase {
     private final Executor filePool;
     private final CompletableFuture<DurableApplication> opened = new CompletableFuture<>();
 
-    /** Completed when the database is to be closed, and has no jobs. */
-    private final CompletableFuture<Void> idle = new CompletableFuture<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final CompletableFuture<Void> deleted = new CompletableFuture<>();
 
-    private final CompletableFuture<Void> closed;
-
-    // Guarded by this object's lock.
-    private int jobs;
-    private boolean closing;
+    /** Guarded by this object's lock. */
+    private final DatabaseLifeCycle lifeCycle = new DatabaseLifeCycle(this::onPhase);
 
     ManagedDatabase(Path directory, Executor filePool) {
         this.directory = directory;
         this.filePool = filePool;
         files = new StateDirectory(directory);
-        closed = idle.thenRunAsync(this::closeNow, filePool);
     }
 
     /**
@@ -87,38 +84,50 @@ final class ManagedDatabase {
     }
 
     /** Runs a job on a pool, unless the database is closed before its turn. */
-    private synchronized void submit(Executor pool, Runnable job) {
-        if (closing) {
-            return;
-        }
-        jobs++;
+    private void submit(Executor pool, Runnable job) {
         pool.execute(() -> {
-            try {
-                if (!isClosing()) {
+            if (beginJob()) {
+                try {
                     job.run();
+                } finally {
+                    endJob();
                 }
-            } finally {
-                onJobEnded();
             }
         });
     }
 
-    private synchronized boolean isClosing() {
-        return closing;
+    private synchronized boolean beginJob() {
+        return lifeCycle.beginJob();
     }
 
-    private synchronized void onJobEnded() {
-        if (--jobs == 0 && closing) {
-            idle.complete(null);
+    private synchronized void endJob() {
+        lifeCycle.endJob();
+    }
+
+    private void onPhase(DatabaseLifeCycle.Phase phase) {
+        switch (phase) {
+            case CLOSING -> perform(this::closeNow, closed);
+            case DELETING -> perform(() -> deleteFiles(directory), deleted);
+            default -> {}
         }
+    }
+
+    private void perform(Runnable step, CompletableFuture<Void> done) {
+        filePool.execute(() -> {
+            try {
+                step.run();
+            } finally {
+                synchronized (this) {
+                    lifeCycle.onStepDone();
+                }
+                done.complete(null);
+            }
+        });
     }
 
     /** Closes the database when its running jobs have ended. May be repeated. The future never fails. */
     synchronized CompletableFuture<Void> close() {
-        closing = true;
-        if (jobs == 0) {
-            idle.complete(null);
-        }
+        lifeCycle.close();
         return closed;
     }
 
@@ -137,8 +146,9 @@ final class ManagedDatabase {
     }
 
     /** Closes the database and deletes its files. The future never fails. */
-    CompletableFuture<Void> delete() {
-        return close().thenRunAsync(() -> deleteFiles(directory), filePool);
+    synchronized CompletableFuture<Void> delete() {
+        lifeCycle.delete();
+        return deleted;
     }
 
     /** The next start deletes what is left after a failure or a crash. */

@@ -12,7 +12,7 @@ import dev.seaworthy.etcd.groups.HostStatusResponse;
 import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.server.group.CatalogCalls;
-import dev.seaworthy.service.ops.Health;
+import dev.seaworthy.server.health.Health;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,10 @@
 package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.server.health.Health;
+import dev.seaworthy.server.health.HealthCheckResult;
+import dev.seaworthy.server.health.HealthReport;
+import dev.seaworthy.server.health.ProcessHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +25,6 @@ final class HealthProbes<S> {
 
     /** How long a probe waits for a linearizable read, for which the leader must contact a quorum. */
     private static final long READ_MILLIS = 2_000;
-    /** A loop that makes no progress for this long is stuck, because a single round takes less. */
-    private static final long DEAD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /**
      * A running member or host.
@@ -85,20 +87,21 @@ final class HealthProbes<S> {
         return answer.completeOnTimeout(null, READ_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Whether the process should keep running. It should even without a leader, and while the member reads its log. */
+    /** Whether the process should keep running. */
     CompletableFuture<OpsResponse> live(boolean verbose) {
-        return status().thenApply(now -> {
-            HealthCheckResult replica;
-            if (now != null) {
-                replica = subject.judge().apply(now).check("replica");
-            } else {
-                long seconds = TimeUnit.NANOSECONDS.toSeconds(unansweredNanos());
-                replica = TimeUnit.SECONDS.toNanos(seconds) < DEAD_NANOS
-                        ? HealthCheckResult.passed("replica")
-                        : new HealthCheckResult("replica", "its loop has not turned for " + seconds + " s");
-            }
-            return OpsResponse.of("livez", List.of(replica), verbose);
-        });
+        return ask().thenApply(now -> OpsResponse.of("livez", List.of(now.liveness()), verbose));
+    }
+
+    private CompletableFuture<ProcessHealth> ask() {
+        return status().thenApply(this::judge);
+    }
+
+    private ProcessHealth judge(S status) {
+        ProcessHealth.Phase phase = subject == null ? ProcessHealth.Phase.STARTING : ProcessHealth.Phase.RUNNING;
+        return new ProcessHealth(
+                stopping ? ProcessHealth.Phase.STOPPING : phase,
+                status == null ? null : subject.judge().apply(status),
+                unansweredNanos());
     }
 
     /**
@@ -113,17 +116,10 @@ final class HealthProbes<S> {
     private CompletableFuture<List<HealthCheckResult>> checks(Set<String> names) {
         Subject<S> running = subject;
         if (running == null || stopping) {
-            String why = stopping ? "it is shutting down" : "it is starting: its log is being read";
-            return CompletableFuture.completedFuture(List.of(new HealthCheckResult("replica", why)));
+            return CompletableFuture.completedFuture(judge(null).readiness(names));
         }
-        return status().thenCompose(now -> {
-            if (now == null) {
-                return CompletableFuture.completedFuture(
-                        List.of(new HealthCheckResult("replica", "its loop does not answer")));
-            }
-            List<HealthCheckResult> checks =
-                    new ArrayList<>(running.judge().apply(now).checks());
-            checks.removeIf(check -> !names.contains(check.name()));
+        return ask().thenCompose(now -> {
+            List<HealthCheckResult> checks = new ArrayList<>(now.readiness(names));
             if (!names.contains(Health.LINEARIZABLE_READ)
                     || running.read().isEmpty()
                     || checks.stream().anyMatch(check -> !check.isPassed())) {
@@ -143,28 +139,15 @@ final class HealthProbes<S> {
      * @param serializable whether a known leader is sufficient, without a read
      */
     CompletableFuture<OpsResponse> health(Set<String> excluded, boolean serializable) {
-        Subject<S> running = subject;
-        return status().thenCompose(now -> {
-            HealthReport report =
-                    now == null || running == null ? null : running.judge().apply(now);
-            if (report == null || !report.check("replica").isPassed()) {
-                return CompletableFuture.completedFuture(OpsResponse.health("STOPPED"));
-            }
-            if (report.outOfSpace() && !excluded.contains("NOSPACE")) {
-                return CompletableFuture.completedFuture(OpsResponse.health("ALARM NOSPACE"));
-            }
-            if (!report.check("leader").isPassed()) {
-                return CompletableFuture.completedFuture(OpsResponse.health("RAFT NO LEADER"));
-            }
-            if (serializable || running.read().isEmpty()) {
-                return CompletableFuture.completedFuture(
-                        OpsResponse.health(running.read().isEmpty() ? report.troubleWithoutRead() : ""));
-            }
-            return read(running).thenApply(outcome -> {
-                HealthCheckResult read = Health.read(outcome);
-                String trouble = Health.isLeaderless(outcome) ? "RAFT NO LEADER" : "RANGE ERROR:" + read.trouble();
-                return OpsResponse.health(read.isPassed() ? "" : trouble);
-            });
-        });
+        return ask().thenCompose(now -> {
+                    String trouble = now.trouble(excluded.contains("NOSPACE"));
+                    if (trouble.isEmpty() && subject.read().isEmpty()) {
+                        return CompletableFuture.completedFuture(now.report().troubleWithoutRead());
+                    }
+                    return trouble.isEmpty() && !serializable
+                            ? read(subject).thenApply(Health::troubleOf)
+                            : CompletableFuture.completedFuture(trouble);
+                })
+                .thenApply(OpsResponse::health);
     }
 }

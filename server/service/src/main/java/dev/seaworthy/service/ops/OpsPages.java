@@ -4,6 +4,9 @@ import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.health.Health;
+import dev.seaworthy.server.health.HealthReport;
+import dev.seaworthy.server.health.MemberHealth;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslContext;
@@ -109,11 +112,21 @@ public final class OpsPages implements PageProvider, AutoCloseable {
         probes.onStarted(new HealthProbes.Subject<>(
                 node::status,
                 STATUS_MILLIS,
-                now -> Health.ofMember(
+                now -> judge(
                         now,
                         subject.store().get().footprint() > StoreQuota.BYTES_MAX,
                         isDatabaseDamaged.getAsBoolean()),
                 Optional.of(() -> node.read(subject.question()))));
+    }
+
+    static HealthReport judge(NodeStatus now, boolean storeFull, boolean databaseDamaged) {
+        return Health.ofMember(new MemberHealth(
+                now.replica(),
+                now.storage().condition(),
+                now.running(),
+                now.halt() == null ? null : now.halt().code(),
+                storeFull,
+                databaseDamaged));
     }
 
     /** Called when the member begins to stop: it is no longer ready. */

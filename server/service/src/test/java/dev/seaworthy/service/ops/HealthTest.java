@@ -18,6 +18,9 @@ import dev.seaworthy.engine.trace.Counters;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.transport.TransportStatus;
+import dev.seaworthy.server.health.Health;
+import dev.seaworthy.server.health.HealthCheckResult;
+import dev.seaworthy.server.health.HealthReport;
 import dev.seaworthy.storage.thread.StorageStatistics;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -53,7 +56,7 @@ class HealthTest {
 
     @Test
     void damagedDatabaseIsReportedWithoutTakingTheMemberOutOfService() {
-        HealthReport report = Health.ofMember(status(ALONE, 1, false, DiskCondition.OK, null), false, true);
+        HealthReport report = OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, true);
 
         assertTrue(report.checks()
                 .contains(new HealthCheckResult("data_corruption", "a checkpoint of its database is damaged")));
@@ -112,7 +115,7 @@ class HealthTest {
     }
 
     private static String troubles(NodeStatus now) {
-        return troubles(Health.ofMember(now, false, false));
+        return troubles(OpsPages.judge(now, false, false));
     }
 
     private static String troubles(HealthReport report) {

@@ -1,4 +1,4 @@
-package dev.seaworthy.service.ops;
+package dev.seaworthy.server.health;
 
 import java.util.List;
 
@@ -8,14 +8,14 @@ import java.util.List;
  * @param checks all checks except the linearizable read
  * @param outOfSpace whether the disk or the store is full
  */
-record HealthReport(List<HealthCheckResult> checks, boolean outOfSpace) {
+public record HealthReport(List<HealthCheckResult> checks, boolean outOfSpace) {
     /** The result of a check. One that does not apply to this kind of process has passed. */
-    HealthCheckResult check(String name) {
+    public HealthCheckResult check(String name) {
         return checks.stream().filter(it -> it.name().equals(name)).findAny().orElse(HealthCheckResult.passed(name));
     }
 
     /** What a read would have shown; empty if nothing is wrong. A full disk is an alarm of its own. */
-    String troubleWithoutRead() {
+    public String troubleWithoutRead() {
         return checks.stream()
                 .filter(it -> Health.READINESS.contains(it.name()))
                 .filter(it -> !it.isPassed() && !(outOfSpace && it.name().equals("disk")))

@@ -1,4 +1,4 @@
-package dev.seaworthy.service.ops;
+package dev.seaworthy.server.health;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
@@ -8,23 +8,24 @@ import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.ReadOutcome;
-import dev.seaworthy.node.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 
 /** Judges the health of a member or a host by its status. Pure functions. */
 public final class Health {
-    static final String LINEARIZABLE_READ = "linearizable_read";
-    static final String SERIALIZABLE_READ = "serializable_read";
-    static final String DATA_CORRUPTION = "data_corruption";
+    public static final String LINEARIZABLE_READ = "linearizable_read";
+    public static final String SERIALIZABLE_READ = "serializable_read";
+    public static final String DATA_CORRUPTION = "data_corruption";
 
     /** The checks that {@code /readyz} consists of. */
-    static final Set<String> READINESS = Set.of("replica", "member", "leader", "disk", "groups", LINEARIZABLE_READ);
+    public static final List<String> READINESS =
+            List.of("replica", "member", "leader", "disk", "groups", LINEARIZABLE_READ);
 
     /** The checks that are made only on request. */
-    static final Set<String> OPTIONAL = Set.of(SERIALIZABLE_READ, DATA_CORRUPTION, "non_learner");
+    public static final List<String> OPTIONAL = List.of(SERIALIZABLE_READ, DATA_CORRUPTION, "non_learner");
+
+    static final String NO_LEADER = "RAFT NO LEADER";
 
     private Health() {}
 
@@ -40,26 +41,25 @@ public final class Health {
     }
 
     /** Whether the replica's loop is running and has not halted. */
-    private static HealthCheckResult replica(NodeStatus now) {
+    private static HealthCheckResult replica(MemberHealth now) {
         if (now.halt() != null) {
-            return new HealthCheckResult(
-                    "replica", "it has halted: " + now.halt().code());
+            return new HealthCheckResult("replica", "it has halted: " + now.halt());
         }
         return now.running() ? HealthCheckResult.passed("replica") : new HealthCheckResult("replica", "it has stopped");
     }
 
     /** The conditions for sending clients to this member, except for the linearizable read that proves them. */
-    static HealthReport ofMember(NodeStatus now, boolean isStoreFull, boolean isDatabaseDamaged) {
+    public static HealthReport ofMember(MemberHealth now) {
         Status replica = now.replica();
-        DiskCondition disk = now.storage().condition();
+        DiskCondition disk = now.disk();
         List<HealthCheckResult> checks =
                 new ArrayList<>(List.of(replica(now), member(replica), leader(replica), disk(disk)));
-        checks.addAll(ofEtcd(now, isDatabaseDamaged));
-        return new HealthReport(checks, disk == DiskCondition.FULL || isStoreFull);
+        checks.addAll(ofEtcd(now));
+        return new HealthReport(checks, disk == DiskCondition.FULL || now.storeFull());
     }
 
     /** The same for a host. A few failed groups, or the catalog, must not take the other groups out of service. */
-    static HealthReport ofHost(HostHealth health) {
+    public static HealthReport ofHost(HostHealth health) {
         HostStatus now = health.status();
         boolean knowsLeader =
                 now.groups() == 0 ? now.catalogLeaderId() != 0 : now.groups() > now.halted() + now.leaderless();
@@ -90,7 +90,7 @@ public final class Health {
     }
 
     /** The checks that etcd has at {@code /readyz/NAME}, other than the linearizable read. */
-    private static List<HealthCheckResult> ofEtcd(NodeStatus now, boolean isDatabaseDamaged) {
+    private static List<HealthCheckResult> ofEtcd(MemberHealth now) {
         // Local reads work as long as the replica runs, and it halts when it finds its log damaged.
         String trouble = replica(now).trouble();
         boolean learner =
@@ -98,7 +98,7 @@ public final class Health {
         return List.of(
                 new HealthCheckResult(SERIALIZABLE_READ, trouble),
                 new HealthCheckResult(
-                        DATA_CORRUPTION, isDatabaseDamaged ? "a checkpoint of its database is damaged" : trouble),
+                        DATA_CORRUPTION, now.databaseDamaged() ? "a checkpoint of its database is damaged" : trouble),
                 new HealthCheckResult("non_learner", learner ? "it is a learner" : ""));
     }
 
@@ -134,7 +134,7 @@ public final class Health {
      *
      * @param outcome null if there was none in time
      */
-    static HealthCheckResult read(ReadOutcome outcome) {
+    public static HealthCheckResult read(ReadOutcome outcome) {
         if (outcome == null) {
             return new HealthCheckResult(LINEARIZABLE_READ, "it was not answered in time");
         }
@@ -143,8 +143,11 @@ public final class Health {
                 : HealthCheckResult.passed(LINEARIZABLE_READ);
     }
 
-    /** Whether a read failed because there is no leader. */
-    static boolean isLeaderless(ReadOutcome outcome) {
-        return outcome instanceof ReadOutcome.Failed failed && failed.reason() == Reason.NO_LEADER;
+    /** What etcd's {@code /health} gives as its reason after a read; empty if that has succeeded. */
+    public static String troubleOf(ReadOutcome outcome) {
+        if (outcome instanceof ReadOutcome.Failed failed && failed.reason() == Reason.NO_LEADER) {
+            return NO_LEADER;
+        }
+        return read(outcome).isPassed() ? "" : "RANGE ERROR:" + read(outcome).trouble();
     }
 }

@@ -1,4 +1,4 @@
-package dev.seaworthy.service.ops;
+package dev.seaworthy.server.health;
 
 /**
  * The result of one health check.
@@ -6,12 +6,12 @@ package dev.seaworthy.service.ops;
  * @param name the check's name for operators
  * @param trouble what is wrong, for people to read; empty if the check has passed
  */
-record HealthCheckResult(String name, String trouble) {
-    static HealthCheckResult passed(String name) {
+public record HealthCheckResult(String name, String trouble) {
+    public static HealthCheckResult passed(String name) {
         return new HealthCheckResult(name, "");
     }
 
-    boolean isPassed() {
+    public boolean isPassed() {
         return trouble.isEmpty();
     }
 }

@@ -1,0 +1,19 @@
+package dev.seaworthy.server.health;
+
+import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.Status;
+
+/**
+ * A member's status with the further facts that its health checks need.
+ *
+ * @param running whether its loop runs
+ * @param halt null unless its replica has halted
+ */
+public record MemberHealth(
+        Status replica,
+        DiskCondition disk,
+        boolean running,
+        HaltCode halt,
+        boolean storeFull,
+        boolean databaseDamaged) {}
