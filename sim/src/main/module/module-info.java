@@ -20,6 +20,7 @@ open module dev.seaworthy.sim {
     exports dev.seaworthy.sim.group;
     exports dev.seaworthy.sim.group.served;
     exports dev.seaworthy.sim.kernel;
+    exports dev.seaworthy.sim.member;
     exports dev.seaworthy.sim.narration;
     exports dev.seaworthy.sim.network;
     exports dev.seaworthy.sim.operator;
@@ -37,6 +38,7 @@ open module dev.seaworthy.sim {
     exports dev.seaworthy.sim.shrink;
     exports dev.seaworthy.sim.story;
     exports dev.seaworthy.sim.testing;
+    exports dev.seaworthy.sim.world;
 
     provides dev.seaworthy.sim.campaign.ScenarioRunner with dev.seaworthy.sim.campaign.SimulatedScenarioRunner;
     provides dev.seaworthy.sim.schedule.Explorer with dev.seaworthy.sim.explore.CoreExplorer;

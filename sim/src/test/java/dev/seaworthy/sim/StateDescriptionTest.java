@@ -2,7 +2,7 @@ package dev.seaworthy.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.seaworthy.sim.narration.StateDescription;
+import dev.seaworthy.sim.application.StateDescription;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

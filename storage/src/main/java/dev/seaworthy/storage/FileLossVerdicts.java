@@ -2,9 +2,9 @@ package dev.seaworthy.storage;
 
 /**
  * The verdicts on log files with a damaged place that is about to be removed. A loss is recorded in the hard state
- * first, because the removal destroys the evidence.
+ * first, because the removal destroys the evidence. Internal: not part of the supported API.
  */
-final class FileLossVerdicts {
+public final class FileLossVerdicts {
     private FileLossVerdicts() {}
 
     /**
@@ -13,7 +13,7 @@ final class FileLossVerdicts {
      * them, because {@link LogScan} reports a log that ends before its mark as damaged. Whether the marks are exact is
      * recorded in the marks themselves and does not depend on how they are synced from now on.
      */
-    static Verdict atTheEnd(String what, SlotStore slots) {
+    public static Verdict atTheEnd(String what, SlotStore slots) {
         return DurabilityMarks.read(slots, MarkSync.LATER).wereExact()
                 ? new Verdict.Torn(what)
                 : recordLoss(what, slots);

@@ -72,6 +72,11 @@ final class LevelDbBackingStore implements BackingStore, AutoCloseable {
         }
     }
 
+    @Override
+    public boolean holdsPacks() {
+        return true;
+    }
+
     private Verdict openStore(SlotStore slots) {
         if (!Files.exists(directory)) {
             store = LevelDbStore.create(directory, OPTIONS);

@@ -16,6 +16,11 @@ public record StoppableExtension(ReplicaExtension inner, BooleanSupplier isStopp
     }
 
     @Override
+    public boolean freesSpace(byte[] command) {
+        return inner.freesSpace(command);
+    }
+
+    @Override
     public void onMessage(Member from, ExtensionMessage type, DataInputStream body) throws IOException {
         inner.onMessage(from, type, body);
     }

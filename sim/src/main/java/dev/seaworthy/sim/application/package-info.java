@@ -1,5 +1,5 @@
 /**
- * Checks state machines with timers, events and versions, in runs without a server. The
+ * Checks state machines with timers, events and versions, and monitors the calls of any state machine. The
  * {@link dev.seaworthy.sim.application.ExecutionLog} holds the first execution of each command, which all others must
  * equal. {@link dev.seaworthy.sim.application.Mistake} lists what can be wrong with a user's code.
  */

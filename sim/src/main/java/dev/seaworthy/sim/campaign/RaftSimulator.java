@@ -1,13 +1,9 @@
 package dev.seaworthy.sim.campaign;
 
-import dev.seaworthy.sim.Run;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.StepSink;
-import dev.seaworthy.sim.client.StoreSubject;
-import dev.seaworthy.sim.client.Subject;
-import dev.seaworthy.sim.group.GroupRun;
 import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Scenario;
@@ -17,17 +13,6 @@ import dev.seaworthy.sim.scenario.ScenarioGenerator;
 public final class RaftSimulator implements Simulator {
     /** One of so many consecutive seeds of the default mixture has hosts. */
     private static final int SEEDS_PER_HOSTS = 20;
-
-    /**
-     * Prepares the run of a scenario.
-     *
-     * @param listener receives its events; null for none
-     */
-    public static Run prepare(Scenario scenario, Subject subject, RunSink listener) {
-        return scenario.hosts() == null
-                ? new ScenarioRun(scenario, subject, listener)
-                : new GroupRun(scenario, subject, listener, null);
-    }
 
     @Override
     public Scenario scenario(long seed, Portfolio portfolio) {
@@ -49,8 +34,6 @@ public final class RaftSimulator implements Simulator {
 
     @Override
     public RunResult run(Scenario scenario, RunSink listener, StepSink events) {
-        return scenario.hosts() == null
-                ? ScenarioRun.run(scenario, listener, events)
-                : new GroupRun(scenario, new StoreSubject(), listener, events).run();
+        return ScenarioRun.run(scenario, listener, events);
     }
 }

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.client;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
+import dev.seaworthy.server.api.Outcome;
 
 /**
  * A node's reply to a {@link ClientRequest}.
@@ -17,7 +18,7 @@ import dev.seaworthy.engine.host.ReadOutcome;
  * @param reason why there is no answer; null if there is one
  */
 public record ClientReply(
-        long operation, int attempt, Kind kind, byte[] result, long index, long leaderHint, Reason reason) {
+        long operation, int attempt, Kind kind, byte[] result, long index, long leaderHint, String reason) {
     /** The outcome of one attempt. */
     public enum Kind {
         /** Executed, or executed by an earlier attempt; the result is the answer. */
@@ -39,7 +40,8 @@ public record ClientReply(
             return refused(request, refused.leaderId(), refused.reason());
         }
         Reason reason = ((ProposalOutcome.Unknown) outcome).reason();
-        return new ClientReply(request.operation(), request.attempt(), Kind.UNKNOWN, NO_RESULT, 0, 0, reason);
+        return new ClientReply(
+                request.operation(), request.attempt(), Kind.UNKNOWN, NO_RESULT, 0, 0, reason.sentence());
     }
 
     /** The reply that reports the outcome of a read. */
@@ -51,20 +53,37 @@ public record ClientReply(
         return refused(request, failed.leaderId(), failed.reason());
     }
 
+    /** The reply that reports the outcome of a call to a server. */
+    public static ClientReply of(ClientRequest request, Outcome<byte[]> outcome) {
+        if (outcome instanceof Outcome.Done<byte[]> done) {
+            return answered(request, done.value(), done.index());
+        }
+        Kind kind = outcome instanceof Outcome.Rejected ? Kind.REFUSED : Kind.UNKNOWN;
+        return new ClientReply(
+                request.operation(),
+                request.attempt(),
+                kind,
+                NO_RESULT,
+                0,
+                0,
+                outcome.cause().name());
+    }
+
     private static ClientReply answered(ClientRequest request, byte[] result, long index) {
         return new ClientReply(request.operation(), request.attempt(), Kind.ANSWERED, result, index, 0, null);
     }
 
     private static ClientReply refused(ClientRequest request, long leaderHint, Reason reason) {
-        return new ClientReply(request.operation(), request.attempt(), Kind.REFUSED, NO_RESULT, 0, leaderHint, reason);
+        return new ClientReply(
+                request.operation(), request.attempt(), Kind.REFUSED, NO_RESULT, 0, leaderHint, reason.sentence());
     }
 
     /** The reply in words. */
     public String describe() {
         return switch (kind) {
             case ANSWERED -> "an answer";
-            case REFUSED -> "refused, " + (leaderHint == 0 ? "" : "n" + leaderHint + " leads: ") + reason.sentence();
-            case UNKNOWN -> "outcome unknown: " + reason.sentence();
+            case REFUSED -> "refused, " + (leaderHint == 0 ? "" : "n" + leaderHint + " leads: ") + reason;
+            case UNKNOWN -> "outcome unknown: " + reason;
         };
     }
 }

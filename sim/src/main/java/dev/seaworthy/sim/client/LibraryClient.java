@@ -19,9 +19,9 @@ import java.util.Set;
  * ask and what the outcome is. The history records what it says. Each client has another node as its nearest. Not
  * thread safe.
  */
-final class LibraryClient implements SimClient {
+public final class LibraryClient implements SimClient {
     /** A run has only one. */
-    private static final long CLUSTER_ID = 1;
+    public static final long CLUSTER_ID = 1;
 
     /** What a correct replica replies to a command of a client that has one command at a time. */
     private static final Set<SessionReply.Status> COMMAND_STATUSES =
@@ -86,8 +86,7 @@ final class LibraryClient implements SimClient {
     /** @throws IllegalArgumentException if no correct replica replies so */
     private static MemberReply decode(ClientEffect.Send attempt, int node, ClientReply reply) {
         if (reply.kind() != ClientReply.Kind.ANSWERED) {
-            return new MemberReply.Failed(
-                    reply.kind() == ClientReply.Kind.REFUSED, reply.reason().sentence());
+            return new MemberReply.Failed(reply.kind() == ClientReply.Kind.REFUSED, reply.reason());
         } else if (attempt.call() instanceof MemberCall.Query) {
             return new MemberReply.Answered(reply.result());
         }

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.disk;
 
 import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.PackedStore;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
@@ -32,6 +33,11 @@ public interface BackingStore {
      * @throws BackingStoreException if it cannot be opened
      */
     Opened open(SlotStore slots);
+
+    /** Whether it can hold the keys of a {@link PackedStore}. If not, a disk with packs does without it. */
+    default boolean holdsPacks() {
+        return false;
+    }
 
     /** How a batch fails. */
     enum Failure {

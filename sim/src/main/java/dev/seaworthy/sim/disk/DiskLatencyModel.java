@@ -83,6 +83,13 @@ public final class DiskLatencyModel {
         long key = (long) occurrences.increment(Digest.mix(identity + Digest.mix(node))) << OCCURRENCE_SHIFT;
         long takes = spec.syncMinNanos()
                 + draws.exponential(spec.syncMeanNanos(), RandomStream.DISK, node, identity, key | BASE);
+        lastDoneNanos[node] = Math.max(lastDoneNanos[node], nowNanos + takes + slownessNanos(node, identity, key));
+        return lastDoneNanos[node];
+    }
+
+    /** How much longer the active faults make an operation. Identity and key select the draws. */
+    public long slownessNanos(int node, long identity, long key) {
+        long takes = 0;
         for (Map.Entry<Integer, Slowness> entry : slownesses.entrySet()) {
             Slowness slowness = entry.getValue();
             if (slowness.node() == 0 || slowness.node() == node) {
@@ -90,8 +97,7 @@ public final class DiskLatencyModel {
                 takes += draws.exponential(slowness.meanNanos(), RandomStream.DISK, node, what, key | SLOW);
             }
         }
-        lastDoneNanos[node] = Math.max(lastDoneNanos[node], nowNanos + takes);
-        return lastDoneNanos[node];
+        return takes;
     }
 
     /**

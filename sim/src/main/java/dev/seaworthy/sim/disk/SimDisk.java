@@ -10,9 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * One machine's disk: an ordered store, and slots next to it. Writes are readable at once, and durable once a sync has
@@ -39,6 +37,7 @@ public final class SimDisk {
     /** Changes caused by damage that the backing store has not received yet. */
     private WriteBatch deferredChanges = new WriteBatch();
 
+    private final LevelDbModel files = new LevelDbModel(this);
     private long written;
 
     private SimStore open;
@@ -93,6 +92,7 @@ public final class SimDisk {
             open.standOn(backingStore, deferredChanges);
             deferredChanges = new WriteBatch();
         }
+        open.judgeFiles();
         return open;
     }
 
@@ -175,6 +175,7 @@ public final class SimDisk {
             UnsyncedWrite write = undoLog.get(i);
             if (i >= keep || write.slot != null && !write.asked) {
                 undo(write);
+                files.onLost(write);
                 lostBatches += write.slot == null ? 1 : 0;
             }
         }
@@ -203,13 +204,22 @@ public final class SimDisk {
         }
     }
 
+    void revert(UnsyncedWrite batch) {
+        version++;
+        undo(batch);
+        batch.replaced.forEach(it -> deferredChanges.changes().add(new WriteBatch.Change(it.key(), value(it.key()))));
+    }
+
+    public LevelDbModel files() {
+        return files;
+    }
+
     /**
      * Damages the disk by erasing every pair from one key (inclusive) to another (exclusive). Allowed only while no
      * process uses the disk and nothing on it is unsynced.
      */
     public void erase(byte[] from, byte[] to) {
-        requireAtRest();
-        version++;
+        beginDamage();
         pairs.subMap(from, to).keySet().forEach(deferredChanges::delete);
         pairs.subMap(from, to).clear();
     }
@@ -220,8 +230,7 @@ public final class SimDisk {
      * @param what the bit, counted from the first bit of the first byte
      */
     public void flip(byte[] key, long what) {
-        requireAtRest();
-        version++;
+        beginDamage();
         byte[] value = pairs.get(key).clone();
         flipBit(value, what);
         set(new WriteBatch.Change(key, value));
@@ -234,8 +243,7 @@ public final class SimDisk {
 
     /** Damages the disk by flipping one bit of a slot. */
     public void flip(Slot slot, long what) {
-        requireAtRest();
-        version++;
+        beginDamage();
         byte[] value = slots.get(slot).clone();
         flipBit(value, what);
         slots.put(slot, value);
@@ -272,6 +280,7 @@ public final class SimDisk {
     public List<byte[]> loseUnsynced(int place) {
         version++;
         List<byte[]> changed = new ArrayList<>();
+        files.writeTable();
         UnsyncedWrite lost = undoLog.remove(place);
         for (int i = lost.replaced.size() - 1; i >= 0; i--) {
             WriteBatch.Change before = lost.replaced.get(i);
@@ -292,10 +301,13 @@ public final class SimDisk {
         return changed;
     }
 
-    private void requireAtRest() {
+    /** Moves everything to a table, so that no later cut of the log file undoes the damage. */
+    private void beginDamage() {
         if (open != null || !undoLog.isEmpty()) {
             throw new IllegalStateException("crash the process first: damage does not wait for its writes");
         }
+        version++;
+        files.writeTable();
     }
 
     /** Sets whether the disk is full: a full disk refuses batches, but still accepts writes of slots. */
@@ -336,21 +348,9 @@ public final class SimDisk {
                 : pairs.subMap(from, to).lastKey().clone();
     }
 
-    /** The smallest key from one (inclusive) to another that has a {@link #durableValue}; null if there is none. */
-    public byte[] firstDurableKey(byte[] from, byte[] to) {
-        SortedSet<byte[]> keys = pairs.navigableKeySet().subSet(from, to);
-        for (UnsyncedWrite write : undoLog) {
-            if (write.slot == null) {
-                keys = new TreeSet<>(keys);
-                keys.addAll(write.replaced.stream().map(WriteBatch.Change::key).toList());
-            }
-        }
-        for (byte[] key : keys.subSet(from, to)) {
-            if (durableValue(key) != null) {
-                return key;
-            }
-        }
-        return null;
+    /** Oldest first. */
+    List<UnsyncedWrite> unsyncedWrites() {
+        return undoLog;
     }
 
     /**
@@ -399,6 +399,7 @@ public final class SimDisk {
                     key, set(new WriteBatch.Change(key, copy(changes.get(i).value())))));
         }
         undoLog.add(new UnsyncedWrite(++written, replaced, null, null));
+        files.onWritten(undoLog.get(undoLog.size() - 1), batch);
     }
 
     void write(Slot slot, byte[] content) {

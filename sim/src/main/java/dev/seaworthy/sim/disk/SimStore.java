@@ -74,9 +74,26 @@ public final class SimStore implements OrderedStore {
         return verdict;
     }
 
+    void judgeFiles() {
+        verdict = disk.files().onOpened(verdict);
+    }
+
+    @Override
+    public void reclaimSpace() {
+        disk.files().compact();
+    }
+
+    @Override
+    public StoreException failure() {
+        return disk.files().failure();
+    }
+
     @Override
     public void write(WriteBatch batch, boolean sync) {
         refuseUnlessUsable();
+        if (failure() != null) {
+            throw failure();
+        }
         try {
             disk.write(batch);
         } catch (DiskFullException e) {
@@ -109,6 +126,7 @@ public final class SimStore implements OrderedStore {
     public byte[] get(byte[] key) {
         refuseUnlessUsable();
         disk.refuseToRead();
+        disk.files().checkGet(key);
         return below == null ? disk.value(key) : below.get(key);
     }
 
@@ -118,6 +136,10 @@ public final class SimStore implements OrderedStore {
         disk.refuseToRead();
         if (Arrays.compareUnsigned(from, to) >= 0) {
             return;
+        }
+        if (disk.files().isUnreadable(from, to)) {
+            scan(from, disk.files().firstUnreadableKey(), visitor);
+            throw LevelDbModel.damage("could not be read");
         }
         if (below != null) {
             below.scan(from, to, visitor);

@@ -28,15 +28,18 @@ public final class Workspace implements AutoCloseable {
     private final DurableLimits limits;
     private final ViolationSink sink;
     private final Path root;
+    private final CommandPrefix prefix;
     private int directories;
 
     /** Creates the directory. */
     public Workspace(
             ApplicationCode.Durable code,
+            CommandPrefix prefix,
             ApplicationLimits applicationLimits,
             DurableLimits limits,
             ViolationSink sink) {
         this.code = code;
+        this.prefix = prefix;
         this.applicationLimits = applicationLimits;
         this.limits = limits;
         this.sink = sink;
@@ -79,7 +82,7 @@ public final class Workspace implements AutoCloseable {
     }
 
     DurableApplication openApplication(DurablePorts ports) {
-        return DurableApplication.open(ports, CommandPrefix.NONE, applicationLimits, limits);
+        return DurableApplication.open(ports, prefix, applicationLimits, limits);
     }
 
     /** Uses a new instance on a copy of these files, and closes it. */

@@ -42,7 +42,7 @@ final class FormationRun {
     /** Longer than the longest delays of a query and its answer, followed by a round that times out. */
     private static final long SETTLE_NANOS = 2 * DELAY_MAX_NANOS + 2 * Formation.ROUND_TIMEOUT_NANOS;
 
-    private final EventQueue queue = new EventQueue();
+    private final EventQueue<Runnable> queue = new EventQueue<>();
     private final List<Machine> machines = new ArrayList<>();
     private final FormationOracles oracles = new FormationOracles(machines);
     private final Set<Probe> probes = EnumSet.noneOf(Probe.class);
@@ -115,15 +115,15 @@ final class FormationRun {
 
     private void runFor(long nanos) {
         long end = nowNanos + nanos;
-        while (queue.nextAtNanos() <= end && queue.next()) {
-            nowNanos = queue.atNanos();
-            ((Runnable) queue.payload()).run();
+        while (queue.nextAtNanos() <= end) {
+            nowNanos = queue.nextAtNanos();
+            queue.next().run();
         }
         nowNanos = end;
     }
 
     private void after(long nanos, Runnable event) {
-        queue.schedule(nowNanos + nanos, 0, 0, 0, event);
+        queue.schedule(nowNanos + nanos, event);
     }
 
     /** Schedules an event that is dropped if the machine's process ends before it. */

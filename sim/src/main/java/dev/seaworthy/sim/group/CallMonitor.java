@@ -11,13 +11,14 @@ import dev.seaworthy.sim.group.GroupHistory.Invocation;
 import dev.seaworthy.sim.group.GroupHistory.Proposal;
 import dev.seaworthy.sim.group.served.AttemptMonitor;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
+import dev.seaworthy.sim.world.World;
 
 /** Observes one attempt at one process, and informs the oracles of its group. */
 final class CallMonitor implements AttemptMonitor {
     /** An attempt without a reply is judged after so many longest election timeouts. */
     private static final int PATIENCE_TIMEOUTS = 2;
 
-    private final GroupWorld world;
+    private final HostCluster cluster;
     private final GroupGhost group;
     private final HostProcess process;
     private final int node;
@@ -36,21 +37,22 @@ final class CallMonitor implements AttemptMonitor {
     private Reason refusal;
     private boolean timed;
 
-    CallMonitor(GroupWorld world, int node, GroupGhost group, Invocation invocation, long minIndex) {
-        this.world = world;
+    CallMonitor(HostCluster cluster, int node, GroupGhost group, Invocation invocation, long minIndex) {
+        this.cluster = cluster;
+        World world = cluster.world();
         this.node = node;
         this.group = group;
         this.invocation = invocation;
         this.minIndex = minIndex;
-        process = world.host(node).process;
+        process = cluster.host(node).process;
         arrivedNanos = world.now();
         // A host that has not heard of the group asks the catalog, which may have its own trouble.
         boolean waitsForCatalog =
                 group.hasSessions && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN;
         boolean reads = invocation != null && invocation.operation.request() == ClientRequest.Kind.READ;
-        read = reads && !waitsForCatalog ? world.outcomes.read(node, arrivedNanos) : null;
+        read = reads && !waitsForCatalog ? world.outcomes().read(node, arrivedNanos) : null;
         timed = waitsForCatalog;
-        world.after(PATIENCE_TIMEOUTS * world.timeoutNanos, this::time);
+        world.after(PATIENCE_TIMEOUTS * world.timeoutNanos(), this::time);
     }
 
     @Override
@@ -115,7 +117,7 @@ final class CallMonitor implements AttemptMonitor {
     private void time() {
         if (!timed) {
             timed = true;
-            world.timing.onRequestEnded(group, node, arrivedNanos, refusal);
+            cluster.timing.onRequestEnded(group, node, arrivedNanos, refusal);
         }
     }
 

@@ -57,15 +57,15 @@ final class CatalogOracle implements CatalogChange.Monitor {
         }
     }
 
-    private final GroupWorld world;
+    private final HostCluster cluster;
     private final TreeMap<Long, Entry> entries = new TreeMap<>();
     private final TreeSet<Long> deleted = new TreeSet<>();
     private final TreeMap<Member, CatalogBatch> lastBatches = new TreeMap<>();
     private final Map<Request, Tally> tallies = new LinkedHashMap<>();
     private long version;
 
-    CatalogOracle(GroupWorld world) {
-        this.world = world;
+    CatalogOracle(HostCluster cluster) {
+        this.cluster = cluster;
     }
 
     @Override
@@ -113,16 +113,16 @@ final class CatalogOracle implements CatalogChange.Monitor {
         if (!found.equals(entries)) {
             report("DIFFERS_FROM_REFERENCE", "the groups are ", found, " instead of ", entries);
         }
-        world.clients.catalog().onGroups(placements);
+        cluster.clients.catalog().onGroups(placements);
         placements.forEach(this::publish);
-        world.groups.values().stream()
+        cluster.groups.values().stream()
                 .filter(group -> group.placement() != null && !found.containsKey(group.id))
                 .forEach(group -> group.onPlaced(null));
     }
 
     private void publish(GroupPlacement placement) {
-        GroupGhost group = world.groups.computeIfAbsent(
-                placement.groupId(), id -> new GroupGhost(world, id, Configuration.ofVoters(placement.founders())));
+        GroupGhost group = cluster.groups.computeIfAbsent(
+                placement.groupId(), id -> new GroupGhost(cluster, id, Configuration.ofVoters(placement.founders())));
         if (!placement.equals(group.placement())) {
             String verb = placement.moving() ? "is moving to " : "is placed on ";
             group.trace(0, () -> "the group " + verb + EventEmitter.names(placement.target()));
@@ -215,6 +215,6 @@ final class CatalogOracle implements CatalogChange.Monitor {
     }
 
     private void report(String code, Object... story) {
-        world.groups.get(GroupCatalog.GROUP_ID).report(CATALOG, code, story);
+        cluster.groups.get(GroupCatalog.GROUP_ID).report(CATALOG, code, story);
     }
 }

@@ -1,11 +1,14 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,22 +24,26 @@ final class ConvergenceOracle {
      */
     record Defect(ViolationSink sink, String code, String story) {}
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
 
-    ConvergenceOracle(GroupWorld world) {
-        this.world = world;
+    ConvergenceOracle(HostCluster cluster) {
+        this.cluster = cluster;
+        world = cluster.world();
     }
 
     /** Empty if the cluster is at rest. */
     Optional<Defect> firstDefect() {
-        List<GroupGhost> groups = world.groups.values().stream()
+        List<GroupGhost> groups = cluster.groups.values().stream()
                 .filter(group -> !group.isDeleted())
                 .toList();
-        List<SimHost> hosts = world.hosts.stream().filter(SimHost::isInService).toList();
+        List<SimHost> hosts =
+                cluster.hosts.stream().filter(SimHost::isInService).toList();
         return first(groups, ConvergenceOracle::ofGroup)
                 .or(() -> first(hosts, this::ofHost))
                 .or(() -> first(groups, this::ofAnswers))
-                .or(() -> first(groups, this::ofBalance));
+                .or(() -> first(groups, this::ofBalance))
+                .or(() -> first(hosts, this::ofHealth));
     }
 
     private static <T> Optional<Defect> first(List<T> subjects, Function<T, Defect> check) {
@@ -66,20 +73,21 @@ final class ConvergenceOracle {
     }
 
     private Defect ofHost(SimHost host) {
-        String request = world.outcomes.oldestPendingRequest(host.id);
+        String request = world.outcomes().oldestPendingRequest(host.id);
         if (request != null) {
             return new Defect(world, "NO_OUTCOME", "n" + host.id + " owes the outcome of " + request);
         }
         List<StoredReplica> replicas = host.disk.registered();
         List<ReplicaId> owners =
                 new ArrayList<>(replicas.stream().map(replica -> replica.id).toList());
+        owners.addAll(host.applications.owners());
         // A removal must succeed even if the keys cannot be read, which are then left behind.
         if (!host.hadReadError) {
             owners.addAll(host.disk.owners(StoredReplica.LOG));
             owners.addAll(host.disk.owners(StoredReplica.SLOTS));
         }
         for (ReplicaId id : owners) {
-            GroupGhost group = world.groups.get(id.groupId());
+            GroupGhost group = cluster.groups.get(id.groupId());
             if (group.isDeleted() || !group.oracles.committedConfiguration().contains(id.member())) {
                 return new Defect(group, "KEYS_LEFT", "keys of the removed " + MemberName.of(id.member()) + " remain");
             }
@@ -94,7 +102,7 @@ final class ConvergenceOracle {
 
     /** Leaders are even if no single transfer could make them more so. */
     private Defect ofBalance(GroupGhost group) {
-        if (group.isCatalog() || !world.spec.options().balancesLeaders()) {
+        if (group.isCatalog() || !cluster.spec.options().balancesLeaders()) {
             return null;
         }
         int leader = group.oracles.leader();
@@ -109,17 +117,30 @@ final class ConvergenceOracle {
     }
 
     private long leadersOn(long node) {
-        return world.groups.values().stream()
+        return cluster.groups.values().stream()
                 .filter(group -> group.placement() != null && group.oracles.leader() == node)
                 .count();
     }
 
     private Defect ofAnswers(GroupGhost group) {
-        HostProcess leader = world.host(group.oracles.leader()).process;
+        HostProcess leader = cluster.host(group.oracles.leader()).process;
         boolean exceeds = leader.replicas.get(group.id).state instanceof ApplicationStateMachine application
-                && application.sessions().resultBytes() > world.answerBytesMax();
+                && application.sessions().resultBytes() > cluster.answerBytesMax();
         return exceeds
                 ? new Defect(group, "ANSWERS_OVER_BUDGET", "its sessions keep more answers than a host may")
+                : null;
+    }
+
+    private Defect ofHealth(SimHost host) {
+        boolean isMember = cluster.groups
+                .get(GroupCatalog.GROUP_ID)
+                .oracles
+                .committedConfiguration()
+                .contains(host.member());
+        return isMember
+                ? HealthOracle.trouble(host.process.health())
+                        .map(why -> new Defect(world, "NOT_READY", "n" + host.id + " fails its probes: " + why))
+                        .orElse(null)
                 : null;
     }
 }

@@ -1,59 +1,56 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
-import dev.seaworthy.storage.Slot;
-import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 
 /** Damages the disk of the fragile host while its power is off, and informs the oracles first. */
 final class DataLossInjector {
     private static final byte[] JOURNAL = {'J'};
     private static final byte[] AFTER_JOURNAL = {'K'};
 
-    private final GroupWorld world;
+    private final World world;
 
-    DataLossInjector(GroupWorld world) {
+    DataLossInjector(World world) {
         this.world = world;
     }
 
     void inject(Fault fault, SimHost host, DrawSequence draws) {
-        if (fault.kind() == FaultKind.LOSE_SUFFIX) {
-            SharedDisk disk = host.disk;
-            WriteBatch image = disk.image();
-            byte[][] marks = marksOf(disk);
-            world.after(world.untilHeal(fault.forNanos()), () -> {
-                // Without a new mark, no commit has been acknowledged, and the loss of another one is no damage.
-                if (host.disk == disk && !Arrays.deepEquals(marks, marksOf(disk))) {
-                    loseCommits(host, image, draws);
-                }
-            });
-            return;
-        }
-        host.failPower();
         if (fault.kind() == FaultKind.WIPE) {
             host.replaceDisk();
+        } else if (fault.kind() == FaultKind.LOSE_SUFFIX) {
+            loseCommits(host, false, draws);
+        } else if (world.scenario().disk().store() == null || draws.percent(50)) {
+            flipBit(host, Objects.requireNonNullElse(fault.group(), HostCluster.NO_GROUP), draws);
+        } else if (draws.percent(50)) {
+            loseCommits(host, true, draws);
         } else {
-            flipBit(host, HostFaults.groupOf(fault), draws);
+            byte[] key = draws.oneOf(host.disk.keys.keys(new byte[0], new byte[] {-1}));
+            host.trace("has a bit flipped in the block of the key "
+                    + HexFormat.of().formatHex(key));
+            host.disk.keys.files().damageBlock(key, 2 + draws.below(3));
         }
-        host.startAfter(world.untilHeal(fault.forNanos()));
     }
 
-    private static byte[][] marksOf(SharedDisk disk) {
-        return new byte[][] {disk.keys.durableValue(Slot.MARK_A), disk.keys.durableValue(Slot.MARK_B)};
-    }
-
-    private void loseCommits(SimHost host, WriteBatch image, DrawSequence draws) {
-        host.failPower();
-        host.trace("loses the last commits of its shared log");
+    private void loseCommits(SimHost host, boolean evident, DrawSequence draws) {
+        LevelDbModel files = host.disk.keys.files();
+        // Exact marks may show that the last commit was never acknowledged, and then its loss is no damage.
+        if (files.batchesInLogFile() < 2) {
+            return;
+        }
+        host.trace(evident ? "has a bit flipped in its log file" : "loses the last commits of its shared log");
         host.lifeCycle.onSharedDamage();
-        host.disk.rollBack(image);
+        // Short cuts escape late marks, and long ones take the creation of replicas.
+        int most = files.batchesInLogFile();
+        files.cutLogFile(
+                (int) (evident && draws.percent(60) ? draws.logUniform(2, most) : draws.between(2, most)), evident);
         host.lifeCycle.onRolledBack();
-        host.startAfter(draws.logUniform(1_000_000, world.timeoutNanos));
     }
 
     private void flipBit(SimHost host, long groupId, DrawSequence draws) {

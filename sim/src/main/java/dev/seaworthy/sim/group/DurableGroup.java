@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.durable.DurableLimits;
 import dev.seaworthy.engine.entry.LogEntry;
@@ -30,7 +31,7 @@ final class DurableGroup implements AutoCloseable {
                 (int) draws.logUniform(1, 8),
                 (int) draws.logUniform(1, 4),
                 (int) draws.logUniform(2, 16));
-        workspace = new Workspace(code, ApplicationLimits.OF_GROUPS, limits, group);
+        workspace = new Workspace(code, CommandPrefix.NONE, ApplicationLimits.OF_GROUPS, limits, group);
         log = new ExecutionLog(execution -> group.history.onExecuted(execution.entry(), execution.result()));
         reference = new ReferenceDatabase(workspace, log);
     }

@@ -1,43 +1,112 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.durable.DatabaseLifeCycle;
+import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.durable.NodeHost;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.util.function.Consumer;
 
 /** Connects the simulated database of one replica to the processes of its host. */
 final class DurableReplica implements NodeHost {
-    private final GroupWorld world;
+    private final World world;
     private final SimHost machine;
     private final GroupGhost group;
     private final DurableNode database;
 
-    /** Null while the database is closed. */
-    private ReplicaMonitor replica;
+    private final Runnable onDeleted;
 
+    // Those of the running process. The last two are null before it has opened the database, and after it has closed
+    // it.
+    private DatabaseLifeCycle lifeCycle = new DatabaseLifeCycle(this::onPhase);
+    private int runningJobs;
+    private DurableApplication application;
     private Consumer<Runnable> tasks;
 
-    DurableReplica(GroupWorld world, SimHost machine, GroupGhost group) {
+    DurableReplica(World world, SimHost machine, GroupGhost group, Runnable onDeleted) {
+        this.onDeleted = onDeleted;
         this.world = world;
         this.machine = machine;
         this.group = group;
         database = new DurableNode(this, group.durable.reference);
     }
 
-    GroupApplication open(ReplicaMonitor opened, Consumer<Runnable> itsTasks) {
-        replica = opened;
-        tasks = itsTasks;
-        opened.database = database;
-        return opened.process.applications.add(group.id, database.start(false), tasks, () -> end(false));
+    void prepare(Runnable ready) {
+        runJob(() -> {
+            application = database.start(false);
+            ready.run();
+        });
     }
 
+    GroupApplication open(ReplicaMonitor opened, Consumer<Runnable> itsTasks) {
+        tasks = itsTasks;
+        opened.database = database;
+        return opened.process.applications.add(group.id, application, tasks, () -> {
+            tasks = null;
+            lifeCycle.close();
+        });
+    }
+
+    void delete() {
+        lifeCycle.delete();
+    }
+
+    private void runJob(Runnable job) {
+        if (lifeCycle.beginJob()) {
+            runningJobs++;
+            onWorker(() -> {
+                job.run();
+                runningJobs--;
+                lifeCycle.endJob();
+            });
+        }
+    }
+
+    private void onWorker(Runnable action) {
+        HostProcess process = machine.process;
+        process.workers.later(() -> process.execute(host -> action.run()));
+    }
+
+    private void onPhase(DatabaseLifeCycle.Phase phase) {
+        boolean deletes = phase == DatabaseLifeCycle.Phase.DELETING;
+        if (!deletes && phase != DatabaseLifeCycle.Phase.CLOSING) {
+            return;
+        }
+        if (runningJobs > 0 || deletes && application != null) {
+            group.report(
+                    "LifeCycle",
+                    "DATABASE_IN_USE",
+                    Sentence.node(id()),
+                    deletes ? " deletes" : " closes",
+                    " a database that is in use");
+        }
+        onWorker(() -> {
+            if (deletes) {
+                onDeleted.run();
+            } else {
+                endDatabase(false);
+            }
+            lifeCycle.onStepDone();
+        });
+    }
+
+    /** The process has ended. */
     void end(boolean powerFails) {
-        if (replica != null) {
+        endDatabase(powerFails);
+        lifeCycle = new DatabaseLifeCycle(this::onPhase);
+        runningJobs = 0;
+        tasks = null;
+    }
+
+    private void endDatabase(boolean powerFails) {
+        if (application != null) {
             database.end(powerFails, machine.draws);
-            replica = null;
+            application = null;
         }
     }
 
@@ -52,17 +121,14 @@ final class DurableReplica implements NodeHost {
 
     @Override
     public void later(StateWorkers.Lane lane, Runnable action) {
-        ReplicaMonitor submitter = replica;
-        submitter.process.workers.later(() -> submitter.process.execute(host -> {
-            if (replica == submitter) {
-                action.run();
-            }
-        }));
+        runJob(action);
     }
 
     @Override
     public void runReplica() {
-        tasks.accept(() -> {});
+        if (tasks != null) {
+            tasks.accept(() -> {});
+        }
     }
 
     @Override
@@ -80,8 +146,7 @@ final class DurableReplica implements NodeHost {
 
     @Override
     public void onCheckpointPostponed() {
-        world.disturbances.begin();
-        world.after(CHECKPOINT_RETRY_TIMEOUTS * world.timeoutNanos, world.disturbances::end);
+        world.disturbances().occurUntil(world.now() + CHECKPOINT_RETRY_TIMEOUTS * world.timeoutNanos());
     }
 
     @Override
@@ -91,12 +156,12 @@ final class DurableReplica implements NodeHost {
 
     @Override
     public boolean isShortOfSpace() {
-        return machine.disk.usableBytes() < Long.MAX_VALUE;
+        return machine.disk.volume.usableBytes() < Long.MAX_VALUE;
     }
 
     @Override
     public boolean isOutOfSpace() {
-        return machine.disk.usableBytes() == 0;
+        return machine.disk.volume.usableBytes() == 0;
     }
 
     @Override
@@ -107,6 +172,7 @@ final class DurableReplica implements NodeHost {
     @Override
     public void onEvent(TriggerEvent event) {
         group.onActivity();
+        world.faults().onEvent(event, id());
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.seaworthy.sim.group.served.SimGroupClient;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
+import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,7 +32,8 @@ final class GroupCaller {
     private static final WorkloadSpec WORKLOAD =
             new WorkloadSpec(1, CLOSING, 3, 300_000, 0, 150_000, 1, 1, 1, null, null, null, null);
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final GroupGhost group;
     private final Script script;
     private final DrawSequence draws;
@@ -48,16 +50,17 @@ final class GroupCaller {
     private long seenIndex;
 
     /** @param sharedPercent how likely it uses the client that other callers, of any group, use too */
-    GroupCaller(GroupWorld world, GroupGhost group, int sharedPercent) {
-        this.world = world;
+    GroupCaller(HostCluster cluster, GroupGhost group, int sharedPercent) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.group = group;
         int id = group.history.addClient();
-        script = world.subject.script(id, WORKLOAD, group.history.random);
+        script = cluster.subject.script(id, WORKLOAD, group.history.random);
         draws = world.draws(RandomStream.CALL, group.id, id);
         ownsClient = !draws.percent(sharedPercent);
         client = ownsClient
-                ? new SimGroupClient(world.clients, draws.percent(60) ? group.oracles.leader() : 0)
-                : world.sharedClient;
+                ? new SimGroupClient(cluster.clients, draws.percent(60) ? group.oracles.leader() : 0)
+                : cluster.sharedClient;
     }
 
     /** Makes up to so many calls within about this time. */
@@ -71,7 +74,7 @@ final class GroupCaller {
 
     /** Makes so many calls and then the subject's closing calls, however long that takes. */
     void finish(int calls, Runnable done) {
-        closingLeft = world.subject.closingOperations(WORKLOAD);
+        closingLeft = cluster.subject.closingOperations(WORKLOAD);
         call(calls, Long.MAX_VALUE - world.now(), 0, done);
     }
 
@@ -114,7 +117,7 @@ final class GroupCaller {
         }
 
         void submit() {
-            long graceNanos = draws.logUniform(world.spec.frameNanos(), 2 * world.timeoutNanos);
+            long graceNanos = draws.logUniform(cluster.spec.frameNanos(), 2 * world.timeoutNanos());
             SimGroupClient.Caller caller = new SimGroupClient.Caller(
                     endNanos == Long.MAX_VALUE ? endNanos : endNanos + graceNanos, this::onOutcome);
 
@@ -139,7 +142,7 @@ final class GroupCaller {
         }
 
         private CallMonitor monitor(int node) {
-            CallMonitor monitor = new CallMonitor(world, node, group, invocation, minIndex);
+            CallMonitor monitor = new CallMonitor(cluster, node, group, invocation, minIndex);
             attempts.add(monitor);
             return monitor;
         }
@@ -197,7 +200,7 @@ final class GroupCaller {
 
         private void onNotExecuted() {
             attempts.forEach(CallMonitor::onGivenUp);
-            world.after(draws.between(1, world.spec.limits().heartbeatNanos()), () -> {
+            world.after(draws.between(1, cluster.spec.limits().heartbeatNanos()), () -> {
                 if (world.now() < endNanos && !group.isDeleted()) {
                     submit();
                 } else {

@@ -3,28 +3,29 @@ package dev.seaworthy.sim.group;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.sim.oracle.conformance.CalmOracle;
+import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Shows one group to the {@link CalmOracle} while no host or link has a fault, and all its replicas are running. */
 final class GroupCalmMonitor {
-    private final GroupWorld world;
+    private final World world;
     private final GroupGhost group;
     private final CalmOracle oracle;
     private long disturbances;
 
-    GroupCalmMonitor(GroupWorld world, GroupGhost group) {
-        this.world = world;
+    GroupCalmMonitor(HostCluster cluster, GroupGhost group) {
+        world = cluster.world();
         this.group = group;
-        long delayNanos = world.spec.hosts().wakeNanos()
-                + world.spec.frameNanos()
-                + world.spec.hosts().jobNanos();
-        oracle = new CalmOracle(group.nodes(), world.spec.limits(), delayNanos, group);
+        long delayNanos = cluster.spec.hosts().wakeNanos()
+                + cluster.spec.frameNanos()
+                + cluster.spec.hosts().jobNanos();
+        oracle = new CalmOracle(group.nodes(), cluster.spec.limits(), delayNanos, group);
     }
 
     /** Checks the group from now on, once per election timeout, until it is deleted. */
     void start() {
-        world.after(world.timeoutNanos, () -> {
+        world.after(world.timeoutNanos(), () -> {
             if (!group.isDeleted()) {
                 check();
                 start();
@@ -34,14 +35,15 @@ final class GroupCalmMonitor {
 
     /** A leader that was elected at this time steps down because of its disk. */
     void onSteppedDownForItsDisk(int node, long electedNanos) {
-        if (world.disturbances.calmNanos() > world.now() - electedNanos + world.timeoutNanos) {
+        if (world.disturbances().calmNanos() > world.now() - electedNanos + world.timeoutNanos()) {
             oracle.steppedDownForItsDisk(node);
         }
     }
 
     private void check() {
-        boolean calm = world.disturbances.calmNanos() > 0 && disturbances == world.disturbances.count();
-        disturbances = world.disturbances.count();
+        boolean calm = world.disturbances().calmNanos() > 0
+                && disturbances == world.disturbances().count();
+        disturbances = world.disturbances().count();
         int node = group.oracles.leader();
         ReplicaMonitor leader = calm && node != 0 ? group.running(group.member(node)) : null;
         if (leader == null) {

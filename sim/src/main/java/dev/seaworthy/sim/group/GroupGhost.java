@@ -23,6 +23,7 @@ import dev.seaworthy.sim.oracle.ghost.DurableView;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.oracle.ghost.NodeLogs;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -73,7 +74,8 @@ final class GroupGhost implements DurableView, ViolationSink {
     /** When its leader, members or load last changed. */
     long changedNanos;
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
 
     /** By node, the replica that was opened last; null if none was. */
     private final StoredReplica[] replicas;
@@ -86,21 +88,22 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     private Runnable trigger = () -> {};
 
-    GroupGhost(GroupWorld world, long id, Configuration founders) {
-        this.world = world;
+    GroupGhost(HostCluster cluster, long id, Configuration founders) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.id = id;
-        replicas = new StoredReplica[world.scenario.nodes() + 1];
+        replicas = new StoredReplica[world.scenario().nodes() + 1];
         targets.add(founders.voters());
-        oracles = new Oracles(this, founders, world.timeoutNanos, this);
-        ApplicationCode code = isCatalog() ? null : codeOf(world, id);
+        oracles = new Oracles(this, founders, world.timeoutNanos(), this);
+        ApplicationCode code = isCatalog() ? null : code();
         DrawSequence draws = world.draws(RandomStream.DATABASE, id, 0);
         hasSessions = code != null || draws.percent(30);
         limits = code == null && draws.percent(SMALL_TABLE_PERCENT)
                 ? smallSessionTable(draws)
                 : ApplicationLimits.OF_GROUPS;
-        history = isCatalog() ? null : new GroupHistory(world, this);
+        history = isCatalog() ? null : new GroupHistory(cluster, this);
         durable = code instanceof ApplicationCode.Durable onDisk ? new DurableGroup(this, onDisk, draws) : null;
-        calm = new GroupCalmMonitor(world, this);
+        calm = new GroupCalmMonitor(cluster, this);
         calm.start();
     }
 
@@ -115,10 +118,11 @@ final class GroupGhost implements DurableView, ViolationSink {
                 sessions, usual.eventsMax(), usual.eventBytesMax(), usual.timersPerEntryMax(), usual.idleNanosMax());
     }
 
-    private static ApplicationCode codeOf(GroupWorld world, long id) {
-        boolean onDisk =
-                world.subject instanceof StoreSubject && Boolean.TRUE.equals(world.scenario.durable()) && id == 1;
-        return onDisk ? JournaledStore.code(false) : world.subject.application();
+    private ApplicationCode code() {
+        boolean onDisk = cluster.subject instanceof StoreSubject
+                && Boolean.TRUE.equals(world.scenario().durable())
+                && id == 1;
+        return onDisk ? JournaledStore.code(false) : cluster.subject.application();
     }
 
     boolean isCatalog() {
@@ -164,7 +168,10 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     void onConfigurationCommitted() {
         checkConfiguration();
-        if (placement != null && placement.moving() && isAtTarget() && world.now() < world.scenario.healNanos()) {
+        if (placement != null
+                && placement.moving()
+                && isAtTarget()
+                && world.now() < world.scenario().healNanos()) {
             trigger.run();
             trigger = () -> {};
         }
@@ -200,7 +207,7 @@ final class GroupGhost implements DurableView, ViolationSink {
             oracles.onWiped(node, replica.id.member());
         }
         replicas[node] = replica;
-        oracles.onStarted(node, replica.withAllPayloads(restored), Capabilities.ALL);
+        oracles.onStarted(node, replica.log.withAllPayloads(restored), Capabilities.ALL);
     }
 
     /** A fault is about to damage the replica, whose host is down. */
@@ -213,7 +220,7 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     /** Null unless this member is running. */
     ReplicaMonitor running(Member member) {
-        HostProcess process = world.host(member.nodeId()).process;
+        HostProcess process = cluster.host(member.nodeId()).process;
         ReplicaMonitor replica = process == null ? null : process.running(id);
         return replica != null && replica.id.member().equals(member) ? replica : null;
     }
@@ -230,13 +237,13 @@ final class GroupGhost implements DurableView, ViolationSink {
     }
 
     void trace(int node, Supplier<String> what) {
-        world.trace(node, id, what);
+        cluster.trace(node, id, what);
     }
 
     @Override
     public void found(Violated violated) {
         Sentence story = Sentence.of(isCatalog() ? "in the catalog" : "in group " + id, ", ", violated.story());
-        world.found(id, new Violated(violated.property(), violated.code(), story, violated.thrown()));
+        cluster.found(id, new Violated(violated.property(), violated.code(), story, violated.thrown()));
     }
 
     @Override
@@ -251,14 +258,14 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     @Override
     public HardState hardState(int node) {
-        return replicas[node] == null ? HardState.INITIAL : replicas[node].hardState();
+        return replicas[node] == null ? HardState.INITIAL : replicas[node].log.hardState();
     }
 
     /** A removed replica counts like one that is down. {@link LifeCycleOracle} checks that it could be removed. */
     @Override
     public long termAt(int node, long index) {
         StoredReplica replica = replicas[node];
-        long term = replica == null ? 0 : replica.termAt(index);
+        long term = replica == null ? 0 : replica.log.termAt(index);
         if (term != 0 || replica == null || replica.exists()) {
             return term;
         }
@@ -270,6 +277,6 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     @Override
     public LogStart start(int node) {
-        return replicas[node] == null ? null : replicas[node].start();
+        return replicas[node] == null ? null : replicas[node].log.start();
     }
 }

@@ -16,6 +16,7 @@ import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,7 @@ final class GroupHistory {
     /** Draws the operations of the group's clients. */
     final KeyedRandom random;
 
-    private final GroupWorld world;
+    private final HostCluster cluster;
     private final GroupGhost group;
     private final Specification specification;
     private final History.Builder history = History.builder();
@@ -73,11 +74,12 @@ final class GroupHistory {
     private final TreeMap<EntryId, Proposal> appended = new TreeMap<>();
     private int clients;
 
-    GroupHistory(GroupWorld world, GroupGhost group) {
-        this.world = world;
+    GroupHistory(HostCluster cluster, GroupGhost group) {
+        this.cluster = cluster;
+        World world = cluster.world();
         this.group = group;
-        specification = world.subject.specification(group);
-        random = new KeyedRandom(world.random.bits(RandomStream.WORKLOAD, group.id, 0, 0));
+        specification = cluster.subject.specification(group);
+        random = new KeyedRandom(world.draws().bits(RandomStream.WORKLOAD, group.id, 0, 0));
     }
 
     /** The number of a new client. */
@@ -95,7 +97,7 @@ final class GroupHistory {
                     history.invoke(operation.client(), operation.function(), operation.key(), operation.input());
             recorded.add(invocation);
         }
-        world.emit(
+        cluster.emit(
                 group.id,
                 () -> new ClientEvent.OperationBegun(
                         operation.client(), operation.number(), invocation.number, operation.describe()));
@@ -206,7 +208,7 @@ final class GroupHistory {
 
     private void emitEnd(Invocation invocation, Supplier<String> outcome, long index) {
         ClientOperation operation = invocation.operation;
-        world.emit(
+        cluster.emit(
                 group.id,
                 () -> new ClientEvent.OperationEnded(
                         operation.client(), operation.number(), operation.describe(), outcome.get(), index));

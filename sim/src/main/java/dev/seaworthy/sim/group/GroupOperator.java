@@ -14,6 +14,7 @@ import dev.seaworthy.sim.group.served.OperatorCalls;
 import dev.seaworthy.sim.group.served.SimGroupClient;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +26,7 @@ import java.util.stream.LongStream;
 /**
  * Creates, moves and deletes groups, and adds and removes hosts. It also does what the manual asks of an operator: it
  * replaces a lost disk in the catalog, moves a group away from a damaged replica, and after the heal restarts the hosts
- * on which a replica has halted.
+ * on which a replica has halted, and replaces a disk with a damaged block.
  */
 final class GroupOperator {
     /** A placement on the fragile host has so many replicas that the loss of one is survived. */
@@ -41,7 +42,8 @@ final class GroupOperator {
     /** How many calls go straight to the host, as those of a service on a {@code RaftHost} do. */
     private static final int DIRECT_PERCENT = 35;
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final DrawSequence repairs;
     private final HostOperator hosts;
     private final OperatorCalls calls;
@@ -52,12 +54,13 @@ final class GroupOperator {
     /** When each group may next be moved for a repair. */
     private final TreeMap<Long, Long> nextRepairNanos = new TreeMap<>();
 
-    GroupOperator(GroupWorld world) {
-        this.world = world;
+    GroupOperator(HostCluster cluster) {
+        this.cluster = cluster;
+        world = cluster.world();
         repairs = world.draws(RandomStream.OPERATOR, 0, 0);
-        hosts = new HostOperator(world, wanted);
-        calls = new OperatorCalls(world.clients);
-        LongStream.rangeClosed(1, world.scenario.voters()).forEach(wanted::add);
+        hosts = new HostOperator(cluster, wanted);
+        calls = new OperatorCalls(cluster.clients);
+        LongStream.rangeClosed(1, world.scenario().voters()).forEach(wanted::add);
     }
 
     void create(long groupId, SimHost via, DrawSequence draws) {
@@ -73,13 +76,13 @@ final class GroupOperator {
                     boolean early = outcome instanceof RequestOutcome.Refused refused
                             && CatalogChange.namesNoHost(refused.reason());
                     if (early && attemptsLeft > 1) {
-                        world.after(world.timeoutNanos / 4, () -> create(groupId, via, draws, attemptsLeft - 1));
+                        world.after(world.timeoutNanos() / 4, () -> create(groupId, via, draws, attemptsLeft - 1));
                     }
                 });
     }
 
     void move(long groupId, SimHost via, DrawSequence draws) {
-        GroupGhost group = world.groups.get(groupId);
+        GroupGhost group = cluster.groups.get(groupId);
         boolean avoidsCurrent = group != null && !group.isDeleted() && draws.percent(40);
         List<Long> nodeIds = drawHosts(draws, avoidsCurrent ? group.placement().hosts() : List.of());
         submit(new CatalogChange(Verb.MOVE, groupId, nodeIds), via, DEADLINE_TIMEOUTS, outcome -> {});
@@ -91,7 +94,7 @@ final class GroupOperator {
 
     /** Two operators add or remove a member at once. With a fragile host, not every placement would be safe. */
     void changeMembers(long groupId, DrawSequence draws) {
-        for (int left = world.scenario.hosts().fragileHost() == 0 ? 2 : 0; left > 0; left--) {
+        for (int left = world.scenario().hosts().fragileHost() == 0 ? 2 : 0; left > 0; left--) {
             Verb verb = draws.percent(50) ? Verb.ADD_MEMBER : Verb.REMOVE_MEMBER;
             CatalogChange change = new CatalogChange(verb, groupId, List.of(draws.oneOf(List.copyOf(wanted))));
             submit(change, anyHost(), DEADLINE_TIMEOUTS, outcome -> {});
@@ -115,25 +118,25 @@ final class GroupOperator {
 
     private boolean survivesLoss(Collection<Long> nodeIds) {
         return nodeIds.size() >= SAFE_REPLICAS
-                || !nodeIds.contains((long) world.scenario.hosts().fragileHost());
+                || !nodeIds.contains((long) world.scenario().hosts().fragileHost());
     }
 
     private void submit(CatalogChange change, SimHost via, int timeouts, Consumer<RequestOutcome> then) {
-        world.trace(0, change.groupId(), () -> "the operator asks to " + change);
+        cluster.trace(0, change.groupId(), () -> "the operator asks to " + change);
         hosts.countUndecided(change.nodeIds(), 1);
-        HostCall<Void> call = change.toCall(world.clients, world.catalog, repairs.percent(DIRECT_PERCENT));
+        HostCall<Void> call = change.toCall(cluster.clients, cluster.catalog, repairs.percent(DIRECT_PERCENT));
         SimGroupClient.Caller caller =
-                new SimGroupClient.Caller(world.now() + timeouts * world.timeoutNanos, outcome -> {
+                new SimGroupClient.Caller(world.now() + timeouts * world.timeoutNanos(), outcome -> {
                     if (!(outcome instanceof RequestOutcome.Unknown)) {
                         hosts.countUndecided(change.nodeIds(), -1);
                     }
                     then.accept(outcome);
                 });
-        new SimGroupClient(world.clients, via.id).call(GroupCatalog.GROUP_ID, call, RetryPolicy.WRITE, caller);
+        new SimGroupClient(cluster.clients, via.id).call(GroupCatalog.GROUP_ID, call, RetryPolicy.WRITE, caller);
     }
 
     private SimHost anyHost() {
-        return world.host(repairs.oneOf(List.copyOf(wanted)));
+        return cluster.host(repairs.oneOf(List.copyOf(wanted)));
     }
 
     /**
@@ -151,7 +154,7 @@ final class GroupOperator {
                         .requests()
                         .transferLeadership(group.id, target, outcome -> done.accept(new GroupReply.Done<>(target)));
             } else {
-                world.onActivity(GroupCatalog.GROUP_ID);
+                cluster.onActivity(GroupCatalog.GROUP_ID);
                 port.core().replicas().transfer(group.id, target, done);
             }
         }));
@@ -175,26 +178,26 @@ final class GroupOperator {
     }
 
     void addHost() {
-        SimHost spare = world.host(world.hosts.size());
-        if (spare.id > world.scenario.voters() && !spare.wasCommissioned()) {
+        SimHost spare = cluster.host(cluster.hosts.size());
+        if (spare.id > world.scenario().voters() && !spare.wasCommissioned()) {
             wanted.add((long) spare.id);
             spare.commission();
         }
     }
 
     void removeHost(SimHost host) {
-        if (wanted.size() > SAFE_REPLICAS && host.id != world.scenario.hosts().fragileHost()) {
+        if (wanted.size() > SAFE_REPLICAS && host.id != world.scenario().hosts().fragileHost()) {
             wanted.remove((long) host.id);
         }
     }
 
     /** Looks at the cluster, and takes the next step of every repair. Returns whether none is needed. */
     boolean inspect() {
-        if (world.now() >= world.scenario.healNanos()) {
-            world.hosts.forEach(GroupOperator::restartIfHalted);
+        if (world.now() >= world.scenario().healNanos()) {
+            cluster.hosts.forEach(GroupOperator::restartIfHalted);
         }
         boolean done = hosts.inspect();
-        for (GroupGhost group : world.groups.values()) {
+        for (GroupGhost group : cluster.groups.values()) {
             if (group.placement() != null) {
                 done &= repair(group);
             }
@@ -203,7 +206,11 @@ final class GroupOperator {
     }
 
     private static void restartIfHalted(SimHost host) {
-        if (host.process != null
+        if (host.disk.keys.files().hasDamagedBlock()) {
+            host.terminate();
+            host.replaceDisk();
+            host.start();
+        } else if (host.process != null
                 && host.process.replicas.values().stream()
                         .anyMatch(it -> it.hasHalted() && !host.lifeCycle.isDamaged(it.id))) {
             host.process.stop();
@@ -222,9 +229,9 @@ final class GroupOperator {
             return true;
         }
         if (target.isEmpty() || !survivesLoss(target)) {
-            target.remove((long) world.scenario.hosts().fragileHost());
+            target.remove((long) world.scenario().hosts().fragileHost());
             target.add(repairs.oneOf(wanted.stream()
-                    .filter(node -> node != world.scenario.hosts().fragileHost())
+                    .filter(node -> node != world.scenario().hosts().fragileHost())
                     .toList()));
         }
         if (world.now() >= nextRepairNanos.getOrDefault(group.id, 0L)) {
@@ -240,19 +247,19 @@ final class GroupOperator {
 
     /** If the other hosts have no room for its groups, a host stays. */
     private void onRepairEnded(GroupGhost group, RequestOutcome outcome) {
-        nextRepairNanos.put(group.id, world.now() + world.timeoutNanos / 2);
+        nextRepairNanos.put(group.id, world.now() + world.timeoutNanos() / 2);
         if (outcome instanceof RequestOutcome.Refused refused
                 && refused.reason()
                         .equals(new GroupOutcome.Refused(group.id, GroupOutcome.Cause.TOO_MANY_GROUPS).sentence())
                 && !group.isDeleted()) {
             group.placement().hosts().stream()
-                    .filter(node -> world.host(node).isInService())
+                    .filter(node -> cluster.host(node).isInService())
                     .forEach(wanted::add);
         }
     }
 
     private boolean isUsable(GroupGhost group, GroupPlacement.Assignment replica) {
-        SimHost host = world.host(replica.host().nodeId());
+        SimHost host = cluster.host(replica.host().nodeId());
         ReplicaId id = new ReplicaId(group.id, replica.member());
         ReplicaMonitor opened = host.process == null ? null : host.process.replicas.get(group.id);
         boolean lost = opened != null && opened.id.equals(id) && opened.hasHalted() && host.lifeCycle.isDamaged(id);

@@ -8,20 +8,24 @@ import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.world.World;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /** Opens the applications of one disk's replicas, and keeps the databases of the durable ones across restarts. */
 final class HostApplications implements GroupApplication.Factory {
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final SimHost machine;
     private final Map<ReplicaId, DurableReplica> databases = new LinkedHashMap<>();
 
-    HostApplications(GroupWorld world, SimHost machine) {
-        this.world = world;
+    HostApplications(HostCluster cluster, SimHost machine) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.machine = machine;
     }
 
@@ -33,15 +37,30 @@ final class HostApplications implements GroupApplication.Factory {
     }
 
     @Override
+    public void prepare(ReplicaId id, Runnable ready) {
+        GroupGhost group = cluster.groups.get(id.groupId());
+        if (group.durable == null) {
+            ready.run();
+        } else {
+            databases
+                    .computeIfAbsent(id, key -> new DurableReplica(world, machine, group, () -> databases.remove(id)))
+                    .prepare(ready);
+        }
+    }
+
+    /** The replicas that have a database. */
+    Set<ReplicaId> owners() {
+        return databases.keySet();
+    }
+
+    @Override
     public GroupApplication open(ReplicaId id, Consumer<Runnable> tasks) {
         ReplicaMonitor replica = machine.process.replicas.get(id.groupId());
         GroupGhost group = replica.group;
         if (group.durable != null) {
-            return databases
-                    .computeIfAbsent(id, key -> new DurableReplica(world, machine, group))
-                    .open(replica, tasks);
+            return databases.get(id).open(replica, tasks);
         }
-        StateMachine own = world.subject.stateMachine();
+        StateMachine own = cluster.subject.stateMachine();
         if (group.hasSessions) {
             ApplicationStateMachine application = new ApplicationStateMachine(own, group.limits);
             replica.state = application;
@@ -58,7 +77,9 @@ final class HostApplications implements GroupApplication.Factory {
 
     @Override
     public void delete(ReplicaId id) {
-        databases.remove(id);
+        if (databases.containsKey(id)) {
+            databases.get(id).delete();
+        }
     }
 
     @Override

@@ -9,10 +9,9 @@ import dev.seaworthy.engine.link.OutboundFrame;
 import dev.seaworthy.engine.wire.FrameCodec;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
-import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.network.InFlightFrame;
-import dev.seaworthy.sim.network.SimLink;
-import dev.seaworthy.sim.network.SimNetwork;
+import dev.seaworthy.sim.world.SimLink;
+import dev.seaworthy.sim.world.World;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -21,56 +20,47 @@ import java.util.TreeMap;
 /**
  * The links of one process of a host. Without a fault, each bundle arrives once, within the network's longest delay.
  */
-final class HostNetwork implements BundleTransport, SimLink.Sender {
-    private final GroupWorld world;
-    private final HostProcess process;
+final class HostNetwork implements BundleTransport {
+    private final World world;
+    private final HostCluster cluster;
+
     private final int from;
     private final Map<Integer, SimLink> links = new TreeMap<>();
 
-    HostNetwork(GroupWorld world, HostProcess process) {
-        this.world = world;
-        this.process = process;
+    HostNetwork(HostCluster cluster, HostProcess process) {
+        this.cluster = cluster;
+        world = cluster.world();
+
         from = process.machine.id;
     }
 
     /** Frames for a lost disk still reach the machine. */
     @Override
     public void send(Member to, List<Bundle.Item> items, Bundler bundler) {
-        links.computeIfAbsent((int) to.nodeId(), peer -> new SimLink(world.network, world.scenario, from, peer, this))
+        links.computeIfAbsent(
+                        (int) to.nodeId(), peer -> new SimLink(world, from, peer, bundle -> transmit(peer, bundle)))
                 .send(queue -> queue.add(items, bundler));
     }
 
-    @Override
-    public int transmit(int to, OutboundFrame bundle) {
-        SimNetwork network = world.network;
+    private int transmit(int to, OutboundFrame bundle) {
         ByteBuffer frame = InFlightFrame.joined(bundle.parts());
-        world.hash.add(frame.remaining());
-        int copies = network.route(now(), from, to, 0, frame.remaining());
+        SimLink.Transmission sent = new SimLink.Transmission(frame, frame.remaining(), 0, true, frame.remaining());
+        int copies = SimLink.transmit(world, from, to, sent, (bytes, damaged) -> {
+            cluster.host(to).receive(bytes);
+            return true;
+        });
         if (world.isTraced()) {
             trace(to, frame, copies);
         }
-        int connection = network.connection(from, to);
         for (int i = 0; i < copies; i++) {
-            long nanos = network.deliveryNanos(i) - now();
-            boolean late = nanos > world.spec.frameNanos();
-            // On an ordered link, it holds up all later frames, also after its fault has ended.
-            boolean blocks = late && network.lastInOrderNanos(from, to) >= network.deliveryNanos(i);
-            ByteBuffer bytes = network.isDamaged(i)
-                    ? InFlightFrame.damaged(frame, world.random, to, now() + i)
-                    : frame.duplicate();
-            if (blocks) {
-                world.disturbances.begin();
+            long atNanos = world.network().deliveryNanos(i);
+            if (atNanos - world.now() > cluster.spec.frameNanos()) {
+                world.checkAfter(atNanos - world.now(), world.disturbances()::occur);
+                // On an ordered link, it holds up all later frames, also after its fault has ended.
+                if (world.network().lastInOrderNanos(from, to) >= atNanos) {
+                    world.disturbances().occurUntil(atNanos);
+                }
             }
-            world.after(nanos, () -> {
-                if (blocks) {
-                    world.disturbances.end();
-                } else if (late) {
-                    world.disturbances.occur();
-                }
-                if (connection == network.connection(from, to)) {
-                    world.host(to).receive(bytes);
-                }
-            });
         }
         return copies;
     }
@@ -80,7 +70,7 @@ final class HostNetwork implements BundleTransport, SimLink.Sender {
             try {
                 if (!ServiceFrame.is(frame.parts()[0])) {
                     long number = numberOf(FrameCodec.decode(frame.parts()[0]).message());
-                    world.emit(frame.groupId(), () -> world.network.routed(from, to, number, copies));
+                    cluster.emit(frame.groupId(), () -> world.network().routed(from, to, number, copies));
                 }
             } catch (FrameException e) {
                 throw new IllegalStateException("a replica has sent a malformed frame", e);
@@ -91,24 +81,5 @@ final class HostNetwork implements BundleTransport, SimLink.Sender {
     /** Connects the events of a message by its checksum, because the hosts' frames have no room for a number. */
     static long numberOf(Message message) {
         return Integer.toUnsignedLong(FrameCodec.encode(message, Capabilities.NONE)[0].getInt(Integer.BYTES));
-    }
-
-    @Override
-    public long now() {
-        return world.now();
-    }
-
-    @Override
-    public void at(long nanos, Runnable task) {
-        world.after(nanos - now(), () -> {
-            if (!process.hasEnded()) {
-                task.run();
-            }
-        });
-    }
-
-    @Override
-    public void found(Violated violated) {
-        world.found(violated);
     }
 }

@@ -10,6 +10,7 @@ import dev.seaworthy.sim.group.served.JoinRequests;
 import dev.seaworthy.sim.group.served.OperatorCalls;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Predicate;
@@ -19,7 +20,8 @@ final class HostOperator {
     /** So long after the heal, no call from before it is left in any host. */
     private static final int JOIN_TIMEOUTS_MAX = 60;
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final GroupGhost catalog;
     private final OperatorCalls calls;
     private final DrawSequence draws;
@@ -33,13 +35,14 @@ final class HostOperator {
     private boolean calling;
 
     /** @param wanted a view of the hosts that the cluster is to have */
-    HostOperator(GroupWorld world, SortedSet<Long> wanted) {
-        this.world = world;
+    HostOperator(HostCluster cluster, SortedSet<Long> wanted) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.wanted = wanted;
-        catalog = world.groups.get(GroupCatalog.GROUP_ID);
-        calls = new OperatorCalls(world.clients);
+        catalog = cluster.groups.get(GroupCatalog.GROUP_ID);
+        calls = new OperatorCalls(cluster.clients);
         draws = world.draws(RandomStream.OPERATOR, 1, 0);
-        undecided = new int[world.hosts.size() + 1];
+        undecided = new int[cluster.hosts.size() + 1];
     }
 
     /** @param change 1 when a placement on these hosts is requested, and -1 when its outcome is known */
@@ -50,9 +53,9 @@ final class HostOperator {
     /** Takes the next step. Returns whether the catalog's members are as they should be. */
     boolean inspect() {
         Configuration current = catalog.oracles.committedConfiguration();
-        RemovedHostOracle.checkRemovalRule(world);
+        new RemovedHostOracle(cluster).checkRemovalRule();
         boolean done = !calling && !current.isJoint() && !changeNext(current);
-        for (SimHost host : world.hosts) {
+        for (SimHost host : cluster.hosts) {
             if (host.isInService()
                     && !wanted.contains((long) host.id)
                     && !current.contains(host.member())
@@ -69,20 +72,20 @@ final class HostOperator {
      */
     private boolean changeNext(Configuration current) {
         for (Member member : current.members()) {
-            if (!member.equals(world.host(member.nodeId()).member())) {
+            if (!member.equals(cluster.host(member.nodeId()).member())) {
                 remove(member.nodeId(), /* isLost= */ true);
                 return true;
             }
         }
         for (long node : wanted) {
-            Member member = world.host(node).member();
+            Member member = cluster.host(node).member();
             if (!current.isVoter(member)) {
                 addOrPromote(node, current.contains(member));
                 return true;
             }
         }
         for (Member member : current.members()) {
-            SimHost host = world.host(member.nodeId());
+            SimHost host = cluster.host(member.nodeId());
             if (!wanted.contains(member.nodeId()) && isUnused(host)) {
                 remove(member.nodeId(), /* isLost= */ false);
                 return true;
@@ -137,11 +140,11 @@ final class HostOperator {
         };
         calls.changeHosts(name, draws.percent(60) ? catalog.oracles.leader() : 0, noted, effect, () -> calling = false);
         // Other operators' calls meet the change.
-        world.after(draws.logUniform(1, 8 * world.spec.frameNanos()), () -> calls.listHosts(0));
+        world.after(draws.logUniform(1, 8 * cluster.spec.frameNanos()), () -> calls.listHosts(0));
         if (draws.percent(30)) {
             world.after(
-                    draws.logUniform(1, 8 * world.spec.frameNanos()),
-                    () -> new InvalidCalls(world.clients).makeAboutHosts(catalog.oracles.leader(), draws));
+                    draws.logUniform(1, 8 * cluster.spec.frameNanos()),
+                    () -> new InvalidCalls(cluster.clients).makeAboutHosts(catalog.oracles.leader(), draws));
         }
     }
 
@@ -151,7 +154,7 @@ final class HostOperator {
 
     /** A placement of unknown outcome must not keep a host that was never admitted asking to join for good. */
     private boolean hasWaitedInVain(SimHost host) {
-        return !host.hasRun() && world.now() > world.scenario.healNanos() + JOIN_TIMEOUTS_MAX * world.timeoutNanos;
+        return !host.hasRun() && world.now() > world.scenario().healNanos() + JOIN_TIMEOUTS_MAX * world.timeoutNanos();
     }
 
     private boolean isUnused(SimHost host) {
@@ -159,7 +162,7 @@ final class HostOperator {
     }
 
     private boolean hasNoGroups(SimHost host) {
-        return world.groups.values().stream()
+        return cluster.groups.values().stream()
                 .allMatch(
                         group -> group.placement() == null || group.placement().replicaOn(host.member()) == null);
     }

@@ -15,12 +15,19 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.server.group.RunningApplications;
+import dev.seaworthy.server.health.Health;
+import dev.seaworthy.server.health.ProcessHealth;
+import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.group.served.ClientPort;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.world.EventKind;
+import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.group.GroupStorage;
 import java.util.ArrayDeque;
@@ -54,45 +61,50 @@ final class HostProcess implements HostObserver {
 
     ClientPort port;
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final int number;
     private final ArrayDeque<Consumer<GroupHost>> inbox = new ArrayDeque<>();
     private GroupStorage storage;
     private GroupHost host;
-    private int pauses;
+    private boolean paused;
     private boolean ended;
     private long busyUntilNanos;
     private long timerNanos = Long.MAX_VALUE;
 
-    HostProcess(GroupWorld world, SimHost machine, int number) {
-        this.world = world;
+    HostProcess(HostCluster cluster, SimHost machine, int number) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.machine = machine;
         this.number = number;
-        applications = new RunningApplications(world.answerBytesMax());
-        workers = new SimWorkers(world, this, number);
-        budget = new TurnBudget(world.spec, world.draws(RandomStream.PACE, machine.id, number));
-        snapshotRate = new SnapshotRateOracle(world, machine.id);
+        applications = new RunningApplications(cluster.answerBytesMax());
+        workers = new SimWorkers(cluster, this, number);
+        budget = new TurnBudget(cluster.spec, world.draws(RandomStream.PACE, machine.id, number));
+        snapshotRate = new SnapshotRateOracle(cluster, machine.id);
     }
 
     /** @throws AmnesiaException if the storage refuses the data */
     void open() {
-        storage = machine.disk.open(world.spec, workers);
+        storage = machine.disk.open(cluster.spec, workers);
         machine.lifeCycle.onDiskChanged();
 
         host = new GroupHost(
                 machine.member(),
-                world.random.bits(RandomStream.CORE, machine.id, number, 0),
-                world.spec.options(),
-                new HostPorts(storage, new HostNetwork(world, this), machine.applications, this));
-        Oracles catalog = world.groups.get(GroupCatalog.GROUP_ID).oracles;
+                world.draws().bits(RandomStream.CORE, machine.id, number, 0),
+                cluster.spec.options(),
+                new HostPorts(storage, new HostNetwork(cluster, this), machine.applications, this));
+        Oracles catalog = cluster.groups.get(GroupCatalog.GROUP_ID).oracles;
         port = new ClientPort(
-                world.clients,
+                cluster.clients,
                 new ClientPort.Owner(
-                        machine.id, host, applications, task -> execute(it -> task.run()), world.outcomes, catalog));
+                        machine.id, host, applications, task -> execute(it -> task.run()), world.outcomes(), catalog));
     }
 
     void start() {
         host.start(localNanos());
+        if (machine.disk.volume.usableBytes() == 0) {
+            HealthOracle.requireUnready(machine.id, health(), "its disk is full", world);
+        }
         afterRun();
     }
 
@@ -101,12 +113,13 @@ final class HostProcess implements HostObserver {
         return host;
     }
 
-    long localNanos() {
-        return machine.clock.localAt(world.now());
+    /** What its probes would answer. */
+    ProcessHealth health() {
+        return new ProcessHealth(ProcessHealth.Phase.RUNNING, Health.ofHost(host.health()), 0);
     }
 
-    boolean hasEnded() {
-        return ended;
+    long localNanos() {
+        return machine.hardware.clock().now();
     }
 
     /** Null unless a replica of the group is running. */
@@ -118,36 +131,37 @@ final class HostProcess implements HostObserver {
     /** Runs a task on the host's thread, and the host after it. It is dropped if the process ends first. */
     void execute(Consumer<GroupHost> task) {
         inbox.add(task);
-        runAt(world.now() + world.spec.hosts().wakeNanos());
+        runAt(world.now() + cluster.spec.hosts().wakeNanos());
     }
 
     void pause() {
-        pauses++;
-        machine.emit(() -> new MachineEvent.Paused(machine.id));
+        paused = true;
+        world.emit(() -> new MachineEvent.Paused(machine.id));
     }
 
-    /** @param timersFirst whether the host runs once before it gets what has arrived in the meantime */
-    void resume(boolean timersFirst) {
-        if (--pauses == 0 && !ended) {
-            machine.emit(() -> new MachineEvent.Resumed(machine.id));
-            world.outcomes.resumed(machine.id, world.now());
-            run(!timersFirst);
+    /** The host may run once before it gets what has arrived in the meantime. */
+    void resume() {
+        if (paused) {
+            paused = false;
+            world.emit(() -> new MachineEvent.Resumed(machine.id));
+            world.outcomes().resumed(machine.id, world.now());
+            run(machine.draws.percent(50));
         }
     }
 
     private void runAt(long wantedNanos) {
         long atNanos = Math.max(wantedNanos, busyUntilNanos);
         // A later deadline is picked up when the earlier timer fires, so the queue mostly holds one timer per host.
-        if (atNanos < timerNanos && pauses == 0 && !ended) {
+        if (atNanos < timerNanos && !paused && !ended) {
             timerNanos = atNanos;
-            world.after(atNanos - world.now(), this::onTimer);
+            world.schedule(atNanos, EventKind.TIMER, machine.id, number, this::onTimer);
         }
     }
 
     private void onTimer() {
         if (world.now() == timerNanos) {
             timerNanos = Long.MAX_VALUE;
-            if (pauses == 0 && !ended) {
+            if (!paused && !ended) {
                 run(true);
             }
         }
@@ -163,19 +177,19 @@ final class HostProcess implements HostObserver {
 
     private void afterRun() {
         busyUntilNanos = world.now() + RUN_NANOS + budget.takeSpentNanos();
-        world.outcomes.ran(machine.id, world.now());
-        world.clients.catalog().pollHosts();
+        world.outcomes().ran(machine.id, world.now());
+        cluster.clients.catalog().pollHosts();
         machine.lifeCycle.askForStatus(host);
         checkCatalogOnFullDisk();
         if (host.failure() != null) {
             onFailure(host.failure());
         } else {
-            runAt(inbox.isEmpty() ? machine.clock.trueAt(host.nextDeadlineNanos()) : world.now());
+            runAt(inbox.isEmpty() ? machine.hardware.clock().trueAt(host.nextDeadlineNanos()) : world.now());
         }
     }
 
     private void checkCatalogOnFullDisk() {
-        Status catalog = machine.fullDisks > 0 && !machine.disk.wasOutOfSpace
+        Status catalog = machine.disk.volume.usableBytes() < Long.MAX_VALUE && !machine.disk.volume.wasExhausted()
                 ? host.status(GroupCatalog.GROUP_ID).replica()
                 : null;
         if (catalog != null && catalog.disk() == DiskCondition.FULL) {
@@ -192,16 +206,22 @@ final class HostProcess implements HostObserver {
         ReplicaMonitor catalog = replicas.get(GroupCatalog.GROUP_ID);
         boolean catalogHalted = catalog != null && catalog.hasHalted();
         if (host.failureCode() == HaltCode.REMOVED) {
-            RemovedHostOracle.onStopped(world, machine);
-        } else if (!catalogHalted && !(expectsWriteError && isInjected(failure))) {
+            new RemovedHostOracle(cluster).onStopped(machine);
+        } else if (!catalogHalted
+                && !failure.contains(LevelDbModel.BLOCK_DAMAGE)
+                && !(expectsWriteError && isInjected(failure))) {
             world.report(HALT, "HOST_HALTED", Sentence.node(machine.id), " halted: ", failure);
         }
+        if (expectsWriteError && isInjected(failure)) {
+            world.faults()
+                    .countFault(failure.contains("a snapshot:") ? FaultKind.SNAPSHOT_ERROR : FaultKind.WRITE_ERROR);
+        }
         host.stop();
-        machine.kill();
+        machine.terminate();
         if (catalogHalted && machine.lifeCycle.isDamaged(catalog.id)) {
             machine.replaceDisk();
         }
-        machine.startAfter(machine.draws.logUniform(RUN_NANOS, 2 * world.timeoutNanos));
+        machine.startAfter(machine.draws.logUniform(RUN_NANOS, 2 * world.timeoutNanos()));
     }
 
     private static boolean isInjected(String evidence) {
@@ -217,7 +237,7 @@ final class HostProcess implements HostObserver {
             if (storage.failure() == null && !expectsWriteError) {
                 machine.disk.syncMark();
             }
-            machine.kill();
+            machine.terminate();
         }
     }
 
@@ -227,7 +247,6 @@ final class HostProcess implements HostObserver {
         workers.interrupt();
         machine.applications.onProcessEnded(powerFails);
         replicas.values().forEach(ReplicaMonitor::end);
-        world.outcomes.ended(machine.id);
     }
 
     void onLogJobEnded() {
@@ -238,14 +257,14 @@ final class HostProcess implements HostObserver {
     @Override
     public ReplicaObserver onOpening(HostStorage.Stored stored) {
         long groupId = stored.id().groupId();
-        world.trace(
+        cluster.trace(
                 machine.id,
                 groupId,
                 () -> ("opens " + MemberName.of(stored.id().member()) + ", " + stored.verdict() + " "
                                 + stored.evidence())
                         .strip());
         machine.lifeCycle.onOpening(stored);
-        ReplicaMonitor replica = new ReplicaMonitor(world, this, stored.id());
+        ReplicaMonitor replica = new ReplicaMonitor(cluster, this, stored.id());
         replicas.put(groupId, replica);
         if (stored.restored() != null) {
             replica.onOpening(stored.restored());
@@ -267,10 +286,11 @@ final class HostProcess implements HostObserver {
     @Override
     public void onHalted(ReplicaId id, HaltCode code, String evidence) {
         ReplicaMonitor replica = replicas.get(id.groupId());
-        world.trace(machine.id, id.groupId(), () -> "halts: " + evidence);
+        cluster.trace(machine.id, id.groupId(), () -> "halts: " + evidence);
         replica.onHalted();
         if (expectsReadError && isInjected(evidence)) {
-            world.disturbances.occur();
+            world.faults().countFault(FaultKind.READ_ERROR);
+            world.disturbances().occur();
         } else if (!replica.hasThrown && !machine.lifeCycle.isDamaged(id)) {
             replica.group.report(HALT, code.name(), Sentence.node(machine.id), " halted: ", evidence);
         }
@@ -278,11 +298,11 @@ final class HostProcess implements HostObserver {
 
     @Override
     public void onPeerChanged(long nodeId, boolean up) {
-        world.trace(machine.id, GroupWorld.NO_GROUP, () -> "regards n" + nodeId + (up ? " as up" : " as down"));
+        cluster.trace(machine.id, HostCluster.NO_GROUP, () -> "regards n" + nodeId + (up ? " as up" : " as down"));
     }
 
     @Override
     public void onProbe(HostProbe probe) {
-        world.probes.hit(probe);
+        world.probes().hit(probe);
     }
 }

@@ -1,16 +1,17 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.host.ShutdownSequence;
-import dev.seaworthy.sim.SimShutdown;
-import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.world.SimShutdown;
+import dev.seaworthy.sim.world.World;
 import java.util.List;
 
 /** The orderly stop of a host's process. It also checks that a settled cluster needs no failover afterwards. */
-final class HostShutdown implements SimShutdown.Target {
+final class HostShutdown {
     private static final int PHASE_TIMEOUTS = 2;
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final HostProcess process;
     private final long downNanos;
 
@@ -19,31 +20,32 @@ final class HostShutdown implements SimShutdown.Target {
 
     private long disturbances;
 
-    HostShutdown(GroupWorld world, HostProcess process, long downNanos) {
-        this.world = world;
+    HostShutdown(HostCluster cluster, HostProcess process, long downNanos) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.process = process;
         this.downNanos = downNanos;
     }
 
     void begin() {
-        transferable = world.groups.values().stream()
-                .filter(group -> world.timing.isSettled(group, now()) && isTransferable(group))
+        transferable = cluster.groups.values().stream()
+                .filter(group -> cluster.timing.isSettled(group, world.now()) && isTransferable(group))
                 .toList();
-        world.disturbances.begin();
-        disturbances = world.disturbances.count();
-        world.after(PHASE_TIMEOUTS * world.timeoutNanos + 1, world.disturbances::end);
-        process.machine.emit(() -> new MachineEvent.ShutdownBegun(process.machine.id));
-        SimShutdown.begin(this, PHASE_TIMEOUTS * world.timeoutNanos);
+        world.disturbances().begin();
+        disturbances = world.disturbances().count();
+        world.after(2 * PHASE_TIMEOUTS * world.timeoutNanos() + 1, world.disturbances()::end);
+        SimShutdown.begin(world, process.machine.id, PHASE_TIMEOUTS * world.timeoutNanos(), this::perform);
     }
 
     private boolean isTransferable(GroupGhost group) {
         return group.oracles.leader() == process.machine.id && TimingOracle.canElectWithout(group, process.machine.id);
     }
 
-    @Override
-    public void perform(ShutdownSequence.Phase phase, Runnable done) {
+    private void perform(ShutdownSequence.Phase phase, Runnable done) {
         switch (phase) {
-            case CALLS, FORWARDED_WRITES, PROPOSALS -> done.run();
+            // As in production, the port stays open, and a host forwards nothing.
+            case CALLS, FORWARDED_WRITES -> done.run();
+            case PROPOSALS -> process.port.drain(done);
             case LEADERSHIP -> process.execute(host -> host.drain(done));
             case STOP -> {
                 checkLeaderships();
@@ -55,7 +57,7 @@ final class HostShutdown implements SimShutdown.Target {
 
     private void checkLeaderships() {
         for (GroupGhost group : transferable) {
-            if (disturbances == world.disturbances.count() && isTransferable(group)) {
+            if (disturbances == world.disturbances().count() && isTransferable(group)) {
                 group.report(
                         "Failover",
                         "STOPPED_AS_LEADER",
@@ -63,19 +65,5 @@ final class HostShutdown implements SimShutdown.Target {
                         " stops in an orderly way without transferring its leadership");
             }
         }
-    }
-
-    @Override
-    public long now() {
-        return world.now();
-    }
-
-    @Override
-    public void after(long nanos, Runnable task) {
-        world.after(nanos, () -> {
-            if (!process.hasEnded()) {
-                task.run();
-            }
-        });
     }
 }

@@ -10,6 +10,7 @@ import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.world.World;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +28,8 @@ final class LifeCycleOracle {
     /** What a replica held before it was damaged. */
     private record Intact(HardState hardState, long lastIndex) {}
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final SharedDisk disk;
     private final Sentence.Name host;
     private final Set<ReplicaId> created = new LinkedHashSet<>();
@@ -42,8 +44,9 @@ final class LifeCycleOracle {
     private boolean sharedDamage;
     private Runnable trigger = () -> {};
 
-    LifeCycleOracle(GroupWorld world, SharedDisk disk) {
-        this.world = world;
+    LifeCycleOracle(HostCluster cluster, SharedDisk disk) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.disk = disk;
         host = Sentence.node(disk.member.nodeId());
         present = disk.registered();
@@ -55,19 +58,19 @@ final class LifeCycleOracle {
     }
 
     void onChange(long groupId, Supplier<String> what) {
-        world.trace((int) disk.member.nodeId(), groupId, what);
+        cluster.trace((int) disk.member.nodeId(), groupId, what);
         trigger.run();
         trigger = () -> {};
     }
 
     boolean isDamaged(ReplicaId id) {
-        return damaged.containsKey(id);
+        return damaged.containsKey(id) || disk.replica(id).isUnreadable();
     }
 
     /** A fault is about to damage this replica. */
     void onDamage(StoredReplica replica) {
-        if (damaged.putIfAbsent(replica.id, new Intact(replica.hardState(), replica.lastIndex())) == null) {
-            world.groups.get(replica.id.groupId()).onDamage(replica);
+        if (damaged.putIfAbsent(replica.id, new Intact(replica.log.hardState(), replica.log.lastIndex())) == null) {
+            cluster.groups.get(replica.id.groupId()).onDamage(replica);
         }
     }
 
@@ -79,7 +82,7 @@ final class LifeCycleOracle {
         created.stream()
                 .map(disk::replica)
                 .filter(replica -> !replica.exists())
-                .forEach(replica -> world.groups.get(replica.id.groupId()).onDamage(replica));
+                .forEach(replica -> cluster.groups.get(replica.id.groupId()).onDamage(replica));
     }
 
     /** The disk has lost commits, which may have created and removed replicas, and have recorded deletions. */
@@ -104,7 +107,8 @@ final class LifeCycleOracle {
     private void onCreated(StoredReplica replica) {
         onChange(replica.id.groupId(), () -> "creates " + MemberName.of(replica.id.member()));
         opened.remove(replica.id);
-        if (!created.add(replica.id) && !(sharedDamage && replica.hardState().recovering())) {
+        if (!created.add(replica.id)
+                && !(sharedDamage && replica.log.hardState().recovering())) {
             report(replica.id, LIFE_CYCLE, "CREATED_TWICE", "creates", "again, without its votes and entries");
         }
     }
@@ -122,7 +126,7 @@ final class LifeCycleOracle {
     }
 
     private void requireRetired(ReplicaId id, String code, String verb) {
-        GroupPlacement placement = world.groups.get(id.groupId()).placement();
+        GroupPlacement placement = cluster.groups.get(id.groupId()).placement();
         GroupPlacement.Assignment assigned = placement == null ? null : placement.replicaOn(disk.member);
         if (assigned != null && assigned.member().equals(id.member())) {
             report(id, LIFE_CYCLE, code, verb, "although the catalog has not retired it");
@@ -131,7 +135,7 @@ final class LifeCycleOracle {
 
     /** Asks the host about every deleted group, as an operator might at any moment. */
     void askForStatus(GroupHost process) {
-        for (long groupId : world.catalog.deleted()) {
+        for (long groupId : cluster.catalog.deleted()) {
             if (!reportedDeleted.contains(groupId) && process.status(groupId).state() == GroupStatus.State.DELETED) {
                 onReportedDeleted(groupId);
             }
@@ -140,7 +144,7 @@ final class LifeCycleOracle {
 
     /** The host has told a client that the group is deleted. */
     void onReportedDeleted(long groupId) {
-        if (!world.catalog.deleted().contains(groupId)) {
+        if (!cluster.catalog.deleted().contains(groupId)) {
             world.report(LIFE_CYCLE, "NOT_DELETED", host, " reports group ", groupId, " as deleted, which it is not");
         }
         if (reportedDeleted.add(groupId)) {
@@ -157,7 +161,7 @@ final class LifeCycleOracle {
         // After a loss, the host cannot know whether a new replica is one that it had before.
         boolean mayBeLost = opened.add(id) && sharedDamage;
         Intact before = damaged.get(id);
-        if (before == null && !mayBeLost && !stored.evidence().isEmpty()) {
+        if (!isDamaged(id) && !mayBeLost && !stored.evidence().isEmpty()) {
             report(
                     id,
                     VERDICT,
@@ -183,7 +187,7 @@ final class LifeCycleOracle {
     }
 
     private void report(ReplicaId id, String property, String code, String verb, String rest) {
-        world.groups
+        cluster.groups
                 .get(id.groupId())
                 .report(property, code, host, " ", verb, " its replica ", MemberName.in(id.member()), " ", rest);
     }

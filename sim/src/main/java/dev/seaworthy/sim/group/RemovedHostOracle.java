@@ -3,12 +3,11 @@ package dev.seaworthy.sim.group;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.HostRemoval;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
 import java.util.List;
-import java.util.function.LongConsumer;
 
 /** Checks that a removed host, when it is started again, stops its old replicas and causes no election. */
 final class RemovedHostOracle {
@@ -19,11 +18,17 @@ final class RemovedHostOracle {
 
     private static final int TIMEOUTS = 3;
 
-    private RemovedHostOracle() {}
+    private final World world;
+    private final HostCluster cluster;
+
+    RemovedHostOracle(HostCluster cluster) {
+        this.cluster = cluster;
+        world = cluster.world();
+    }
 
     /** The host has stopped, because it regards itself as removed. */
-    static void onStopped(GroupWorld world, SimHost machine) {
-        if (world.groups
+    void onStopped(SimHost machine) {
+        if (cluster.groups
                 .firstEntry()
                 .getValue()
                 .oracles
@@ -33,59 +38,62 @@ final class RemovedHostOracle {
         }
     }
 
-    /**
-     * Starts each removed host for a while. The cluster must be at rest.
-     *
-     * @param runUntil advances the run to a time
-     */
-    static void check(GroupWorld world, LongConsumer runUntil) {
-        for (SimHost machine : world.hosts) {
-            if (machine.hasRun() && !machine.isInService() && world.violation() == null && start(world, machine)) {
-                long elections = electionsOfLiveGroups(world);
-                runUntil.accept(world.now() + TIMEOUTS * world.timeoutNanos);
-                GroupHost host = machine.process == null ? null : machine.process.host();
-                if (host != null && host.status().groups() > 0) {
-                    world.report(REMOVED_HOST, "STILL_RUNS", Sentence.node(machine.id), " runs its old replicas");
-                } else if (electionsOfLiveGroups(world) != elections) {
-                    world.report(REMOVED_HOST, "ELECTION", Sentence.node(machine.id), " has caused an election");
-                }
-            }
+    /** Starts each removed host from this node on, one after the other. The cluster must be at rest. */
+    void check(int node, Runnable done) {
+        if (node > cluster.hosts.size()) {
+            done.run();
+            return;
         }
+        SimHost machine = cluster.host(node);
+        if (!machine.hasRun() || machine.isInService() || !start(machine)) {
+            check(node + 1, done);
+            return;
+        }
+        long elections = electionsOfLiveGroups();
+        world.checkAfter(TIMEOUTS * world.timeoutNanos(), () -> {
+            if (machine.process != null && machine.process.host().status().groups() > 0) {
+                world.report(REMOVED_HOST, "STILL_RUNS", Sentence.node(node), " runs its old replicas");
+            } else if (electionsOfLiveGroups() != elections) {
+                world.report(REMOVED_HOST, "ELECTION", Sentence.node(node), " has caused an election");
+            } else {
+                check(node + 1, done);
+            }
+        });
     }
 
-    private static boolean start(GroupWorld world, SimHost machine) {
-        HostProcess process = new HostProcess(world, machine, PROCESS_NUMBER);
+    private boolean start(SimHost machine) {
+        HostProcess process = new HostProcess(cluster, machine, PROCESS_NUMBER);
         try {
             process.open();
         } catch (AmnesiaException damaged) {
-            machine.disk.close();
+            world.machine(machine.id).endProcess();
             return false;
         }
         machine.trace("starts, although it was removed");
         // Its bundles wake the leaders of the groups that it once had.
-        world.disturbances.occur();
+        world.disturbances().occur();
         machine.process = process;
         process.start();
         return true;
     }
 
     /** The only replica of a deleted group may elect itself at once. */
-    private static long electionsOfLiveGroups(GroupWorld world) {
-        return world.groups.values().stream()
+    private long electionsOfLiveGroups() {
+        return cluster.groups.values().stream()
                 .filter(group -> !group.isDeleted())
                 .mapToLong(group -> group.oracles.elections())
                 .sum();
     }
 
     /** The catalog's leader must refuse to remove a stopped host on which the majority of a group depends. */
-    static void checkRemovalRule(GroupWorld world) {
-        int leader = world.groups.get(GroupCatalog.GROUP_ID).oracles.leader();
-        HostProcess judge = leader == 0 ? null : world.host(leader).process;
-        for (SimHost host : world.hosts) {
+    void checkRemovalRule() {
+        int leader = cluster.groups.get(GroupCatalog.GROUP_ID).oracles.leader();
+        HostProcess judge = leader == 0 ? null : cluster.host(leader).process;
+        for (SimHost host : cluster.hosts) {
             if (judge == null || host.process != null) {
                 continue;
             }
-            for (GroupGhost group : world.groups.values()) {
+            for (GroupGhost group : cluster.groups.values()) {
                 if (needs(group, host)
                         && group.placement()
                                 .equals(judge.host().status(group.id).placement())

@@ -35,6 +35,8 @@ import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.world.ProtocolTriggers;
+import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -57,10 +59,12 @@ final class ReplicaMonitor implements ReplicaObserver {
     boolean mustThrow;
     boolean hasThrown;
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final int node;
     private final Oracles oracles;
     private final StoredReplica stored;
+    private final ProtocolTriggers triggers;
 
     /** Null unless the run is traced. */
     private final EventEmitter emitter;
@@ -68,7 +72,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     private Replica replica;
     private boolean running;
     private boolean halted;
-    private boolean leading;
+
     private boolean transferring;
     private boolean diskFull;
     private long appliedIndex;
@@ -77,16 +81,18 @@ final class ReplicaMonitor implements ReplicaObserver {
     /** Whether it has changed its hard state or removed entries, and its disk may not show that yet. */
     private boolean awaitsDisk;
 
-    ReplicaMonitor(GroupWorld world, HostProcess process, ReplicaId id) {
-        this.world = world;
+    ReplicaMonitor(HostCluster cluster, HostProcess process, ReplicaId id) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.process = process;
         this.id = id;
         node = process.machine.id;
-        group = world.groups.get(id.groupId());
+        group = cluster.groups.get(id.groupId());
         oracles = group.oracles;
         stored = process.machine.disk.replica(id);
         emitter = world.isTraced() ? new EventEmitter(node) : null;
         turns = new TurnMonitor(this);
+        triggers = new ProtocolTriggers(event -> world.faults().onEvent(event, node));
         if (group.isCatalog()) {
             state = () -> new StateDigest(0, placements().hashCode());
         }
@@ -110,8 +116,9 @@ final class ReplicaMonitor implements ReplicaObserver {
 
     void onOpening(Restored restored) {
         running = true;
+        triggers.onStarted(id.member(), restored.hardState());
         group.onChange();
-        emit(() -> StoredEntries.started(node, stored.withAllPayloads(restored), command -> Optional.empty()));
+        emit(() -> StoredEntries.started(node, stored.log.withAllPayloads(restored), command -> Optional.empty()));
         group.onOpening(node, stored, restored);
     }
 
@@ -133,8 +140,8 @@ final class ReplicaMonitor implements ReplicaObserver {
     void end() {
         if (running) {
             running = false;
-            if (leading) {
-                world.timing.onLeaderLost(group, node);
+            if (triggers.isLeading()) {
+                cluster.timing.onLeaderLost(group, node);
             }
             group.onChange();
             oracles.onCrashed(node);
@@ -146,13 +153,13 @@ final class ReplicaMonitor implements ReplicaObserver {
             oracles.onDurable(node);
             GhostState ghost = oracles.ghost();
             long last = ghost.logs().last(node);
-            awaitsDisk = !stored.hardState().equals(ghost.hardState(node))
+            awaitsDisk = !stored.log.hardState().equals(ghost.hardState(node))
                     || !ghost.holds(node, last, ghost.tree().term(ghost.logs().newest(node)));
         }
     }
 
     void onPersisted(long ioSeq) {
-        emit(() -> StoredEntries.synced(node, ioSeq, stored.hardState()));
+        emit(() -> StoredEntries.synced(node, ioSeq, stored.log.hardState()));
     }
 
     @Override
@@ -169,6 +176,7 @@ final class ReplicaMonitor implements ReplicaObserver {
             trace(emitter.decided(effect, replica.core()));
         }
         beforeEffect(effect);
+        triggers.onEffect(effect);
         oracles.onEffect(node, effect);
         turns.onEffect(effect);
         if (effect instanceof Effect.AdvanceCommit && group.durable != null) {
@@ -215,25 +223,24 @@ final class ReplicaMonitor implements ReplicaObserver {
 
     private void onRoleChanged(Effect.ChangeRole change) {
         if (change.role() == RoleName.CANDIDATE) {
-            world.timing.onCandidate(group);
-        } else if (leading && change.role() != RoleName.LEADER) {
-            world.timing.onLeaderLost(group, node);
+            cluster.timing.onCandidate(group);
+        } else if (triggers.isLeading() && change.role() != RoleName.LEADER) {
+            cluster.timing.onLeaderLost(group, node);
         }
-        if (leading || change.role() == RoleName.LEADER || change.role() == RoleName.CANDIDATE) {
+        if (triggers.isLeading() || change.role() == RoleName.LEADER || change.role() == RoleName.CANDIDATE) {
             group.onChange();
         }
         if (change.reason() == Reason.DISK_STALLED) {
             group.calm.onSteppedDownForItsDisk(node, electedNanos);
         }
-        leading = change.role() == RoleName.LEADER;
-        electedNanos = leading ? world.now() : electedNanos;
+        electedNanos = change.role() == RoleName.LEADER ? world.now() : electedNanos;
     }
 
     @Override
     public void onAppended(LogEntry entry) {
         group.onActivity();
         oracles.onAppended(node, entry);
-        if (leading) {
+        if (triggers.isLeading()) {
             oracles.onLed(node, entry, process.localNanos());
             if (diskFull && entry.kind() == EntryKind.COMMAND) {
                 group.report(
@@ -260,6 +267,7 @@ final class ReplicaMonitor implements ReplicaObserver {
             trace(new MessageEvent.Queued(node, (int) message.to().nodeId(), HostNetwork.numberOf(message)));
         }
         oracles.onSent(node, message);
+        triggers.onSent(message);
         if (message instanceof Message.InstallSnapshot chunk) {
             group.onChange();
             group.snapshotBytes.merge(chunk.to(), chunk.snapshot().bytes(), Math::max);
@@ -271,7 +279,7 @@ final class ReplicaMonitor implements ReplicaObserver {
             group.onChange();
         }
         noteUndeliveredTransfer();
-        world.timing.onSent(group, node, message);
+        cluster.timing.onSent(group, node, message);
     }
 
     /** The request is sent once. If the network has lost it, the group is disturbed until the transfer times out. */
@@ -342,11 +350,11 @@ final class ReplicaMonitor implements ReplicaObserver {
         if (!oracles.onApplied(node, entry, known, digest.high(), digest.low())) {
             return;
         }
-        world.hash.add(id.groupId()).add(entry.term()).add(entry.payload());
+        world.hash().add(id.groupId()).add(entry.term()).add(entry.payload());
         if (entry.kind() == EntryKind.CONFIGURATION) {
             group.onConfigurationCommitted();
         } else if (result != null && group.isCatalog()) {
-            world.catalog.onExecuted(CatalogBatch.decode(entry.payload()), placements());
+            cluster.catalog.onExecuted(CatalogBatch.decode(entry.payload()), placements());
         } else if (result != null && group.durable == null) {
             group.history.onExecuted(entry, result);
         }
@@ -359,6 +367,6 @@ final class ReplicaMonitor implements ReplicaObserver {
     }
 
     void emit(Supplier<RunEvent> event) {
-        world.emit(group.id, event);
+        cluster.emit(group.id, event);
     }
 }

@@ -2,27 +2,30 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.event.MachineEvent;
-import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.group.served.JoinRequests;
 import dev.seaworthy.sim.kernel.DrawSequence;
-import dev.seaworthy.sim.kernel.LocalClock;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
-import dev.seaworthy.sim.scenario.MachineSpec;
+import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.world.Machine;
+import dev.seaworthy.sim.world.Node;
+import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.StoreException;
 import java.nio.ByteBuffer;
-import java.util.function.Supplier;
 
 /** One machine, through all its processes and disks. */
-final class SimHost {
+final class SimHost implements Node {
 
     private static final int INTERRUPTED_START_PERCENT = 10;
     private static final int WRITES_OF_START_MAX = 16;
 
     final int id;
-    LocalClock clock;
+    final Machine hardware;
 
     /** Decides what crashes leave behind. */
     final DrawSequence draws;
@@ -34,39 +37,36 @@ final class SimHost {
     /** Null while the machine is down. */
     HostProcess process;
 
-    // The number of active faults of each kind.
-    int slowDisks;
-    int stalledDisks;
-    int fullDisks;
-
     boolean hadReadError;
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
 
     /** False before it is added to the cluster, and after it was removed. */
     private boolean inService;
 
     private boolean commissioned;
     private int starts;
+    private int powerFailures;
 
     /** Null unless the disk is empty, and no host has admitted it yet. */
     private JoinRequests joining;
 
-    SimHost(GroupWorld world, int id, Configuration hosts) {
-        this.world = world;
+    SimHost(HostCluster cluster, int id, Configuration hosts) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.id = id;
         draws = world.draws(RandomStream.CRASH, id, 0);
-        MachineSpec spec = world.scenario.machines().get(id - 1);
-        clock = new LocalClock(spec.offsetNanos(), spec.driftPpm());
+        hardware = world.machine(id);
         format(MemberName.first(id), hosts);
     }
 
     private void format(Member member, Configuration hosts) {
-        disk = new SharedDisk(member, hosts);
-        lifeCycle = new LifeCycleOracle(world, disk);
-        applications = new HostApplications(world, this);
+        disk = new SharedDisk(hardware, member, hosts);
+        lifeCycle = new LifeCycleOracle(cluster, disk);
+        applications = new HostApplications(cluster, this);
         stopJoining();
-        joining = hosts.contains(member) ? null : new JoinRequests(world.clients, member, this::onAdmitted);
+        joining = hosts.contains(member) ? null : new JoinRequests(cluster.clients, member, this::onAdmitted);
     }
 
     private void stopJoining() {
@@ -100,15 +100,15 @@ final class SimHost {
     void commission() {
         inService = true;
         commissioned = true;
-        world.disturbances.begin();
+        world.disturbances().begin();
         start();
     }
 
     void decommission() {
-        kill();
+        terminate();
         stopJoining();
         inService = false;
-        world.disturbances.end();
+        world.disturbances().end();
     }
 
     void receive(ByteBuffer frame) {
@@ -122,7 +122,8 @@ final class SimHost {
     }
 
     /** Starts a process unless there is one. With an empty disk, it does so when it has been admitted. */
-    void start() {
+    @Override
+    public void start() {
         if (process != null || !inService) {
             return;
         }
@@ -133,72 +134,116 @@ final class SimHost {
         if (starts > 0 && draws.percent(INTERRUPTED_START_PERCENT)) {
             interruptStart();
         }
-        HostProcess started = new HostProcess(world, this, ++starts);
+        HostProcess started = new HostProcess(cluster, this, ++starts);
         try {
             started.open();
-        } catch (AmnesiaException refusal) {
-            disk.close();
-            lifeCycle.onCatalogUnusable(refusal.getMessage());
+        } catch (AmnesiaException | DamagedStoreException refusal) {
+            hardware.endProcess();
+            if (!refusal.getMessage().contains(LevelDbModel.BLOCK_DAMAGE)) {
+                lifeCycle.onCatalogUnusable(refusal.getMessage());
+            }
             replaceDisk();
             start();
             return;
         }
         trace("starts");
-        world.disturbances.endSilently();
+        world.disturbances().endSilently();
         process = started;
         started.start();
     }
 
     private void interruptStart() {
-        disk.failAfter(draws.below(WRITES_OF_START_MAX));
+        disk.volume.failAfter(draws.below(WRITES_OF_START_MAX));
         try {
-            disk.open(world.spec, (lane, work, done) -> {});
+            disk.open(cluster.spec, (lane, work, done) -> {});
         } catch (StoreException interrupted) {
             // A refusal of the data is repeated by the next start, which reports it.
         }
         trace("loses power while it starts");
-        disk.failPower(world.spec, draws);
+        hardware.failPower(++powerFailures);
     }
 
     /** The machine, which is down, gets an empty disk and is another member from now on. */
     void replaceDisk() {
 
-        world.disturbances.occur();
+        world.disturbances().occur();
         format(new Member(id, member().diskId() + 1), Configuration.NONE);
-        emit(() -> new MachineEvent.DiskReplaced(id, MemberName.in(member())));
+        world.emit(() -> new MachineEvent.DiskReplaced(id, MemberName.in(member())));
     }
 
-    void kill() {
+    @Override
+    public void terminate() {
         if (process != null) {
-            emit(() -> new MachineEvent.Killed(id, 0));
+            world.emit(() -> new MachineEvent.Killed(id, 0));
             end(false);
-            disk.close();
+            hardware.endProcess();
         }
     }
 
-    void failPower() {
+    @Override
+    public void crash() {
 
         if (process != null) {
             end(true);
         }
-        MachineEvent.Crashed crashed = disk.failPower(world.spec, draws);
-        emit(() -> crashed);
+        hardware.failPower(++powerFailures);
         lifeCycle.onDiskChanged();
     }
 
     private void end(boolean powerFails) {
-        world.disturbances.begin();
-        world.timing.onHostLost(id);
+        world.disturbances().begin();
+        cluster.timing.onHostLost(id);
         HostProcess ended = process;
         process = null;
         ended.end(powerFails);
     }
 
-    void trace(String what) {
-        world.trace(id, GroupWorld.NO_GROUP, () -> what);
+    @Override
+    public boolean isUp() {
+        return process != null;
     }
 
-    void emit(Supplier<RunEvent> event) {
-        world.emit(GroupWorld.NO_GROUP, event);
+    @Override
+    public void pause() {
+        if (isUp()) {
+            process.pause();
+            cluster.timing.onHostLost(id);
+        }
+    }
+
+    @Override
+    public void resume() {
+        if (isUp()) {
+            process.resume();
+        }
+    }
+
+    @Override
+    public void loseData(Fault fault) {
+        crash();
+        new DataLossInjector(world).inject(fault, this, world.draws(RandomStream.DAMAGE, fault.id(), 0));
+    }
+
+    @Override
+    public void onErrorArmed(FaultKind kind) {
+        if (kind == FaultKind.READ_ERROR) {
+            process.expectsReadError = true;
+            hadReadError = true;
+            disk.volume.failNextRead(true);
+        } else {
+            process.expectsWriteError = true;
+        }
+    }
+
+    @Override
+    public void onClockJumped(long nanos) {
+        if (isUp()) {
+            process.snapshotRate.onClockJumped(nanos);
+            process.execute(host -> {});
+        }
+    }
+
+    void trace(String what) {
+        cluster.trace(id, HostCluster.NO_GROUP, () -> what);
     }
 }

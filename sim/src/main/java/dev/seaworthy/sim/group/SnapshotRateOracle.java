@@ -7,6 +7,7 @@ import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.network.InFlightFrame;
+import dev.seaworthy.sim.world.World;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -22,7 +23,8 @@ final class SnapshotRateOracle {
     /** The type, the position of the block, its hash and two lengths. */
     private static final int BLOCK_HEADER_BYTES = 1 + 24 + 32 + 2 * Integer.BYTES;
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final int node;
     private final double bytesPerNano;
     private final long burstNanos;
@@ -35,12 +37,13 @@ final class SnapshotRateOracle {
 
     private long heldUntilNanos;
 
-    SnapshotRateOracle(GroupWorld world, int node) {
-        this.world = world;
+    SnapshotRateOracle(HostCluster cluster, int node) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.node = node;
         sentNanos = world.now();
-        Limits limits = world.spec.limits();
-        bytesPerNano = DRIFT * (double) world.spec.options().snapshotBytesPerSecond() / NANOS_PER_SECOND;
+        Limits limits = cluster.spec.limits();
+        bytesPerNano = DRIFT * (double) cluster.spec.options().snapshotBytesPerSecond() / NANOS_PER_SECOND;
         // The time that the throttle carries over, and that for which it keeps a reservation.
         burstNanos = 2 * limits.heartbeatNanos() + limits.electionTimeoutMinNanos();
     }
@@ -77,7 +80,8 @@ final class SnapshotRateOracle {
 
     /** A fault has failed the read of a chunk. It is repeated after a pause, and the chunks behind it wait. */
     void onReadFailed() {
-        long pauseNanos = world.spec.storage().pollNanos() + world.spec.hosts().jobNanos();
+        long pauseNanos =
+                cluster.spec.storage().pollNanos() + cluster.spec.hosts().jobNanos();
         heldNanos = recentlyHeldNanos() + pauseNanos;
         heldUntilNanos = world.now() + heldNanos + burstNanos;
     }
@@ -96,7 +100,7 @@ final class SnapshotRateOracle {
         excessBytes -= bytesPerNano * (double) (world.now() - sentNanos);
         // The limit applies when a chunk is read. A pause or a slow disk holds the reads up, and they then end
         // together.
-        if (world.disturbances.calmNanos() >= world.timeoutNanos) {
+        if (world.disturbances().calmNanos() >= world.timeoutNanos()) {
             excessBytes = Math.max(-bytesPerNano * (double) recentlyHeldNanos(), excessBytes);
         }
         sentNanos = world.now();

@@ -6,6 +6,7 @@ import dev.seaworthy.sim.group.served.InvalidCalls;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.HostStep;
+import dev.seaworthy.sim.world.World;
 
 /** Carries out the steps of a scenario. */
 final class StepRunner {
@@ -20,14 +21,16 @@ final class StepRunner {
     /** A slow command takes this part of an election timeout. Each step of another group's request may wait for one. */
     private static final int SLOW_COMMAND_DIVISOR = 24;
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final GroupOperator operator;
 
     private int clients;
     private boolean flooding;
 
-    StepRunner(GroupWorld world, GroupOperator operator) {
-        this.world = world;
+    StepRunner(HostCluster cluster, GroupOperator operator) {
+        this.cluster = cluster;
+        world = cluster.world();
         this.operator = operator;
     }
 
@@ -38,10 +41,10 @@ final class StepRunner {
 
     void run(HostStep step) {
         DrawSequence draws = world.draws(RandomStream.STORM, step.choice(), 0);
-        GroupGhost group = world.groups.get(step.groupId());
-        SimHost host = world.target(step.host(), step.groupId(), draws);
-        world.count(null, step.kind().word());
-        world.trace(0, GroupWorld.NO_GROUP, () -> "the step '" + step + "' begins at n" + host.id);
+        GroupGhost group = cluster.groups.get(step.groupId());
+        SimHost host = cluster.target(step.host(), step.groupId(), draws);
+
+        cluster.trace(0, HostCluster.NO_GROUP, () -> "the step '" + step + "' begins at n" + host.id);
         switch (step.kind()) {
             case CREATE -> operator.create(step.groupId(), host, draws);
             case MOVE -> operator.move(step.groupId(), host, draws);
@@ -49,7 +52,7 @@ final class StepRunner {
             case CHANGE_MEMBERS -> operator.changeMembers(step.groupId(), draws);
             case INSPECT -> operator.read(step.groupId(), host, draws);
             case INVALID_CALL ->
-                new InvalidCalls(world.clients)
+                new InvalidCalls(cluster.clients)
                         .make(step.groupId(), group != null && group.hasSessions, host.id, draws);
             case TRIGGERED_CRASH -> crashOnChange(step, host, draws);
             case ADD_HOST -> operator.addHost();
@@ -62,7 +65,7 @@ final class StepRunner {
             }
             case DRAIN -> {
                 if (host.process != null) {
-                    new HostShutdown(world, host.process, world.untilHeal(step.forNanos())).begin();
+                    new HostShutdown(cluster, host.process, world.untilHeal(step.forNanos())).begin();
                 }
             }
         }
@@ -71,12 +74,12 @@ final class StepRunner {
     private void crashOnChange(HostStep step, SimHost host, DrawSequence draws) {
         long endNanos = world.now() + world.untilHeal(step.forNanos());
         host.lifeCycle.onNextChange(() -> world.after(
-                draws.percent(50) ? 0 : draws.between(0, world.spec.hosts().jobNanos()), () -> {
+                draws.percent(50) ? 0 : draws.between(0, cluster.spec.hosts().jobNanos()), () -> {
                     if (world.now() < endNanos && host.process != null) {
                         if (draws.percent(50)) {
-                            host.kill();
+                            host.terminate();
                         } else {
-                            host.failPower();
+                            host.crash();
                         }
                         host.startAfter(draws.between(0, endNanos - world.now()));
                     }
@@ -92,10 +95,10 @@ final class StepRunner {
             flood(step, group);
         } else if (step.kind() == HostStep.Kind.TRIGGERED_MOVE) {
             group.onNextTargetCommitted(() -> world.after(
-                    draws.between(0, 2 * world.spec.limits().heartbeatNanos()),
+                    draws.between(0, 2 * cluster.spec.limits().heartbeatNanos()),
                     () -> operator.move(group.id, host, draws)));
         } else if (host.process != null) {
-            GroupGhost chosen = draws.percent(20) ? world.groups.get(GroupCatalog.GROUP_ID) : group;
+            GroupGhost chosen = draws.percent(20) ? cluster.groups.get(GroupCatalog.GROUP_ID) : group;
             switch (step.kind()) {
                 case TRANSFER -> operator.transfer(chosen, host, draws);
                 case SNAPSHOT -> operator.snapshot(chosen, host);
@@ -106,7 +109,7 @@ final class StepRunner {
 
     private void addClient(GroupGhost group, int calls, long forNanos, long pauseNanos, Runnable done) {
         clients++;
-        new GroupCaller(world, group, group.flooders > 0 ? FLOOD_SHARED_PERCENT : SHARED_PERCENT)
+        new GroupCaller(cluster, group, group.flooders > 0 ? FLOOD_SHARED_PERCENT : SHARED_PERCENT)
                 .call(calls, forNanos, pauseNanos, () -> {
                     clients--;
                     done.run();
@@ -120,8 +123,8 @@ final class StepRunner {
         }
         flooding = true;
         boolean slow = step.kind() == HostStep.Kind.SLOW_GROUP;
-        group.commandNanos = slow ? world.timeoutNanos / SLOW_COMMAND_DIVISOR : 0;
-        group.flooders = (int) (3 * world.spec.options().memoryPartBytes() / 2 / FairShare.REQUEST_OVERHEAD_BYTES);
+        group.commandNanos = slow ? world.timeoutNanos() / SLOW_COMMAND_DIVISOR : 0;
+        group.flooders = (int) (3 * cluster.spec.options().memoryPartBytes() / 2 / FairShare.REQUEST_OVERHEAD_BYTES);
         for (int left = group.flooders; left > 0; left--) {
             addClient(group, slow ? 2 : 1, world.untilHeal(step.forNanos()), 0, () -> {
                 group.onChange();
@@ -137,7 +140,7 @@ final class StepRunner {
         ReplicaMonitor replica = process.running(group.id);
         if (replica != null) {
             replica.mustThrow = true;
-            addClient(group, 3, world.timeoutNanos, 0, () -> {});
+            addClient(group, 3, world.timeoutNanos(), 0, () -> {});
             world.after(world.untilHeal(step.forNanos()), () -> replica.mustThrow = false);
         }
     }

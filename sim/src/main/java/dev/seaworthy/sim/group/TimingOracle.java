@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.world.World;
 import java.util.TreeMap;
 
 /**
@@ -19,19 +20,21 @@ final class TimingOracle {
 
     private static final String ISOLATION = "Isolation";
 
-    private final GroupWorld world;
+    private final World world;
+    private final HostCluster cluster;
     private final long settleNanos;
 
     /** The groups that have lost their leader and have had no candidate since, with the time of the loss. */
     private final TreeMap<Long, Long> leaderless = new TreeMap<>();
 
-    TimingOracle(GroupWorld world) {
-        this.world = world;
-        settleNanos = SETTLE_TIMEOUTS * world.timeoutNanos;
+    TimingOracle(HostCluster cluster) {
+        this.cluster = cluster;
+        world = cluster.world();
+        settleNanos = SETTLE_TIMEOUTS * world.timeoutNanos();
     }
 
     boolean isSettled(GroupGhost group, long sinceNanos) {
-        return world.disturbances.calmNanos() >= settleNanos + world.now() - sinceNanos
+        return world.disturbances().calmNanos() >= settleNanos + world.now() - sinceNanos
                 && sinceNanos - group.changedNanos >= settleNanos
                 && group.flooders == 0
                 && group.isIntact();
@@ -61,7 +64,7 @@ final class TimingOracle {
 
     private boolean isReadByMoves(GroupGhost group) {
         return group.isCatalog()
-                && world.groups.values().stream()
+                && cluster.groups.values().stream()
                         .anyMatch(it -> it.placement() != null && it.placement().moving());
     }
 
@@ -74,7 +77,7 @@ final class TimingOracle {
         if (refusal == Reason.OVERLOADED && isSettled(group, submittedNanos)) {
             group.report(
                     ISOLATION, "REFUSED", Sentence.node(node), " refuses a request of a modest load as overloaded");
-        } else if (world.now() - submittedNanos > world.timeoutNanos && isSettled(group, submittedNanos)) {
+        } else if (world.now() - submittedNanos > world.timeoutNanos() && isSettled(group, submittedNanos)) {
             group.report(
                     ISOLATION,
                     "STARVED",
@@ -87,25 +90,25 @@ final class TimingOracle {
 
     /** The host has just crashed, been paused or been cut off from all others. */
     void onHostLost(int node) {
-        world.groups.values().stream()
+        cluster.groups.values().stream()
                 .filter(group -> group.oracles.leader() == node)
                 .forEach(group -> onLeaderLost(group, node));
     }
 
     void onLeaderLost(GroupGhost group, int node) {
         long lostNanos = world.now();
-        if (world.disturbances.calmUntilNowNanos() < settleNanos
+        if (world.disturbances().calmUntilNowNanos() < settleNanos
                 || lostNanos - group.changedNanos < settleNanos
                 || !canElectWithout(group, node)) {
             return;
         }
         leaderless.put(group.id, lostNanos);
-        long disturbances = world.disturbances.count();
-        long boundNanos =
-                FAILOVER_TIMEOUTS * world.timeoutNanos + 2 * world.spec.limits().heartbeatNanos();
+        long disturbances = world.disturbances().count();
+        long boundNanos = FAILOVER_TIMEOUTS * world.timeoutNanos()
+                + 2 * cluster.spec.limits().heartbeatNanos();
         world.after(boundNanos, () -> {
             if (leaderless.remove(group.id, lostNanos)
-                    && disturbances == world.disturbances.count()
+                    && disturbances == world.disturbances().count()
                     && canElectWithout(group, node)) {
                 group.report(
                         "Failover",

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.network;
 
+import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.Fault;
@@ -57,6 +58,7 @@ public final class Partition {
             case SPLIT -> betweenNodes && groupOf(from) != groupOf(to);
             case BRIDGE -> betweenNodes && !touchesTheNode && groupOf(from) != groupOf(to);
             case RING -> betweenNodes && !areNeighbours(from, to);
+            case LINKS -> betweenNodes && Math.floorMod(Digest.mix(group + (long) from * nodes + to), 3) == 0;
             case MUTE -> from == node;
             case DEAF -> to == node;
             case CLIENTS -> touchesTheNode && !betweenNodes;
@@ -68,6 +70,9 @@ public final class Partition {
      * group.
      */
     private static long group(Fault fault, int nodes, KeyedRandom draws) {
+        if (fault.shape() == PartitionShape.LINKS) {
+            return draws.bits(RandomStream.PARTITION, fault.id(), GROUPS, 0);
+        }
         // The groups of a bridge consist of the other nodes, numbered without the bridge itself.
         int members = fault.shape() == PartitionShape.BRIDGE ? nodes - 1 : nodes;
         return members < 2 ? 0 : draws.between(1, (1L << members) - 2, RandomStream.PARTITION, fault.id(), GROUPS, 0);

@@ -141,13 +141,8 @@ public final class SimNetwork {
         return cuts.isCut(from, to);
     }
 
-    /** Whether a fault of this kind, other than a partition, affects any link. */
-    public boolean has(FaultKind kind) {
-        return storms.stream().anyMatch(storm -> storm.kind() == kind);
-    }
-
     /** When a link takes its next message without queuing it; may be in the past. */
-    long writableNanos(int from, int to) {
+    public long writableNanos(int from, int to) {
         return bandwidthLimits.writableNanos(from, to, storms);
     }
 

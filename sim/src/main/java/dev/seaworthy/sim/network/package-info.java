@@ -8,7 +8,7 @@
  * delayed.
  *
  * <p>Endpoints are numbered: the nodes from 1, then the clients, then the operator. A cut affects only messages sent
- * while it lasts; messages already in flight still arrive, however stale. This package never sees messages themselves,
- * only their identities.
+ * while it lasts; messages already in flight still arrive, however stale. A fate depends only on the identity and the
+ * size of a message.
  */
 package dev.seaworthy.sim.network;

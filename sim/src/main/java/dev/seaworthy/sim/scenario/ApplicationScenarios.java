@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.scenario;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.kernel.KeyedRandom;
@@ -7,6 +8,9 @@ import java.util.Objects;
 
 /** Adapts scenarios to a state machine that is durable, or is upgraded during the run. Deterministic. */
 public final class ApplicationScenarios {
+    /** The beginning of the profile of a scenario for a user's state machine. */
+    public static final String OF_USER = "own state machine";
+
     /** The files of real databases have 100 kB even with little data. */
     private static final int USER_BLOCK_BYTES_MIN = 64 << 10;
 
@@ -35,6 +39,21 @@ public final class ApplicationScenarios {
             scenarios.addUpgrades();
         }
         return scenarios.build(durable ? USER_BLOCK_BYTES_MIN : 1, null);
+    }
+
+    /** The scenario with a server around a user's state machine, unless it lacks sessions or has older releases. */
+    public static Scenario behindServer(Scenario scenario) {
+        if (scenario.sessions() == null
+                || scenario.machines().stream().anyMatch(it -> it.capabilities() != Capabilities.ALL)) {
+            return scenario;
+        }
+        Dice dice = new Dice(new KeyedRandom(scenario.seed()), Dice.Part.SERVER);
+        return scenario.served(
+                scenario.workload(),
+                new ServerSpecGenerator(dice, scenario.progressUnitNanos()).drawForApplication(),
+                scenario.limits().entryBytesMax(),
+                scenario.profile(),
+                scenario.faults());
     }
 
     /** The scenario for the store on disk. */

@@ -47,9 +47,11 @@ public final class Departures {
         for (int i = 0; i < scenario.machines().size(); i++) {
             departures.machine("n" + (i + 1), scenario.machines().get(i));
         }
-        if (scenario.effectiveServer() == null) {
+        // Behind a server, only a user's state machine has the scenario's sessions.
+        if (scenario.effectiveServer() == null || scenario.profile().startsWith(ApplicationScenarios.OF_USER)) {
             departures.sessions(scenario.sessions());
-        } else {
+        }
+        if (scenario.effectiveServer() != null) {
             departures.server(scenario.effectiveServer(), ServerSpec.plain(scenario.progressUnitNanos()));
         }
         return departures.words;

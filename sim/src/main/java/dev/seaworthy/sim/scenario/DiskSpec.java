@@ -13,6 +13,7 @@ package dev.seaworthy.sim.scenario;
  * @param snapshotsNeedSpace true if a full disk also affects snapshots; null or false if it affects only the log
  * @param markNanos how long the mark of a batch may stay unsynced, as in production; null if it is synced before the
  *     batch is acknowledged
+ * @param store with it, {@link FaultKind#BIT_ROT} also damages the files of the store; null if only single records
  */
 public record DiskSpec(
         long syncMinNanos,
@@ -22,7 +23,8 @@ public record DiskSpec(
         Long mergeBytesMax,
         Integer queueBatchesMax,
         Boolean snapshotsNeedSpace,
-        Long markNanos) {
+        Long markNanos,
+        StoreSpec store) {
     /** Every operation takes no time. */
     public static final DiskSpec PLAIN = new DiskSpec(0, 0, 0, 0);
 
@@ -59,6 +61,7 @@ public record DiskSpec(
                 mergeBytesMax,
                 queueBatchesMax,
                 snapshotsNeedSpace,
+                null,
                 null);
     }
 
@@ -87,7 +90,8 @@ public record DiskSpec(
                 mergeBytesMax,
                 queueBatchesMax,
                 snapshotsNeedSpace,
-                markNanos);
+                markNanos,
+                store);
     }
 
     /** Whether a full disk also affects snapshots. */

@@ -64,10 +64,29 @@ public final class GroupScenarioGenerator {
             FaultKind.RESET,
             FaultKind.STALE,
             FaultKind.BIT_FLIP,
-            FaultKind.CLOCK_JUMP);
+            FaultKind.CLOCK_JUMP,
+            FaultKind.REBOOT,
+            FaultKind.SUSPEND,
+            FaultKind.SNAPSHOT_ERROR,
+            FaultKind.FILE_SHORTAGE);
 
-    private static final List<PartitionShape> PARTIAL_SHAPES =
-            List.of(PartitionShape.MUTE, PartitionShape.DEAF, PartitionShape.SPLIT, PartitionShape.BRIDGE);
+    private static final List<TriggerEvent> TRIGGERS = List.of(
+            TriggerEvent.VOTE_SENT,
+            TriggerEvent.BECAME_LEADER,
+            TriggerEvent.APPEND_ACKED,
+            TriggerEvent.TRUNCATED,
+            TriggerEvent.CONFIGURATION_APPENDED,
+            TriggerEvent.COMPACTED,
+            TriggerEvent.SNAPSHOT_INSTALLED);
+
+    private static final List<PartitionShape> PARTIAL_SHAPES = List.of(
+            PartitionShape.MUTE,
+            PartitionShape.DEAF,
+            PartitionShape.SPLIT,
+            PartitionShape.BRIDGE,
+            PartitionShape.LINKS,
+            PartitionShape.LINKS,
+            PartitionShape.ISOLATE);
 
     private static final Set<FaultKind> OF_ALL_LINKS =
             EnumSet.of(FaultKind.LOSS, FaultKind.DUPLICATION, FaultKind.DELAY, FaultKind.STALE);
@@ -170,6 +189,17 @@ public final class GroupScenarioGenerator {
                 faults.add(fault(faults.size() + 1, it));
             }
         }
+        for (int left = details.percent(15) ? 3 : 0; left > 0; left--) {
+            Trigger trigger = new Trigger(details.oneOf(TRIGGERS), 0, (int) details.logUniform(1, 30), 0);
+            faults.add(new Fault(
+                    faults.size() + 1,
+                    FaultKind.CRASH,
+                    null,
+                    0,
+                    0,
+                    trigger,
+                    details.logUniform(timeoutNanos / 200, timeoutNanos)));
+        }
         return new Scenario(
                 Scenario.FORMAT,
                 seed,
@@ -196,6 +226,10 @@ public final class GroupScenarioGenerator {
 
     private Fault fault(int id, Planned it) {
         FaultKind kind = it.kind() instanceof FaultKind given ? given : FaultKind.PARTITION;
+        if (kind == FaultKind.LOSE_SUFFIX) {
+            // After the creation that accompanies it.
+            return new Fault(id, kind, null, it.host(), it.atNanos() + it.forNanos() / 2, null, it.forNanos() / 2);
+        }
         if (OF_ALL_LINKS.contains(kind)) {
             return new Fault(id, kind, null, 0, it.atNanos(), null, it.forNanos());
         }

@@ -42,7 +42,7 @@ final class HostSettingsGenerator {
         long mergeBytesMax = draws.logUniform(100L * groups, 100_000);
         pollNanos = draws.between(heartbeatNanos / 2, 2 * heartbeatNanos);
         long markNanos = draws.logUniform(heartbeatNanos, 20 * heartbeatNanos);
-        disk = new DiskSpec(0, 0, 0, 0, mergeBytesMax, null, null, exactMarks || draws.percent(30) ? null : markNanos);
+        Long lateMarkNanos = exactMarks || draws.percent(30) ? null : markNanos;
         groupsPerRunMax = (int) draws.logUniform(1, 64);
         appliesPerTurnMax = (int) draws.logUniform(1, 64);
         wakeNanos = draws.percent(50) ? 0 : draws.logUniform(1_000, heartbeatNanos / 50);
@@ -66,6 +66,8 @@ final class HostSettingsGenerator {
                     0,
                     Capabilities.ALL));
         }
+        StoreSpec store = new StoreSpec((int) details.logUniform(50, 1_000), (int) details.logUniform(2_000, 200_000));
+        disk = new DiskSpec(0, 0, 0, 0, mergeBytesMax, null, null, lateMarkNanos, store);
     }
 
     private static Limits drawLimits(DrawSequence draws) {

@@ -42,28 +42,8 @@ public record HostSpec(
     private static final int PACK_BYTES_MAX = 1_024;
     private static final long NANOS_MAX = 3_600_000_000_000L;
 
-    private static final Set<FaultKind> FAULTS = EnumSet.of(
-            FaultKind.CRASH,
-            FaultKind.KILL,
-            FaultKind.PAUSE,
-            FaultKind.PARTITION,
-            FaultKind.LOSS,
-            FaultKind.DUPLICATION,
-            FaultKind.DELAY,
-            FaultKind.SLOW_DISK,
-            FaultKind.STALL_DISK,
-            FaultKind.WIPE,
-            FaultKind.LOSE_SUFFIX,
-            FaultKind.BIT_ROT,
-            FaultKind.READ_ERROR,
-            FaultKind.WRITE_ERROR,
-            FaultKind.FULL_DISK,
-            FaultKind.CLOG,
-            FaultKind.BANDWIDTH,
-            FaultKind.BIT_FLIP,
-            FaultKind.RESET,
-            FaultKind.STALE,
-            FaultKind.CLOCK_JUMP);
+    private static final Set<FaultKind> ONLY_OF_MEMBERS = EnumSet.of(
+            FaultKind.UPGRADE, FaultKind.HOLE, FaultKind.IDLE, FaultKind.READ_ONLY, FaultKind.MALFORMED_COMMANDS);
 
     public HostSpec {
         steps = List.copyOf(steps);
@@ -130,18 +110,15 @@ public record HostSpec(
             throw new IllegalArgumentException("fragileHost or a step names a host that " + nodes + " nodes lack");
         }
         for (Fault fault : faults) {
-            if (!FAULTS.contains(fault.kind()) || fault.trigger() != null) {
+            if (ONLY_OF_MEMBERS.contains(fault.kind())) {
                 throw new IllegalArgumentException(
-                        "fault " + fault.id() + ": hosts have no triggers, and only the faults " + FAULTS);
+                        "fault " + fault.id() + ": hosts have none of the faults " + ONLY_OF_MEMBERS);
             }
             if (fault.kind() == FaultKind.LOSE_SUFFIX && disk.markNanos() != null) {
                 throw new IllegalArgumentException(
                         "fault " + fault.id() + " would leave no trace on a host with late marks: remove markNanos");
             }
-            if (fault.shape() == PartitionShape.CLIENTS || fault.shape() == PartitionShape.ISOLATE) {
-                throw new IllegalArgumentException(
-                        "fault " + fault.id() + ": the clients of hosts are never cut off; choose another shape");
-            }
+
             if (fault.kind().losesData() && (fragileHost == 0 || fault.node() != fragileHost)) {
                 throw new IllegalArgumentException(
                         "fault " + fault.id() + " loses data, so its node must be the fragileHost");

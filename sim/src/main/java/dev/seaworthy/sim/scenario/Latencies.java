@@ -40,7 +40,8 @@ record Latencies(NetworkSpec network, DiskSpec disk) {
                 disk.mergeBytesMax() == null ? null : Math.max(SLOW_MERGE_BYTES_MIN, disk.mergeBytesMax()),
                 disk.queueBatchesMax(),
                 disk.snapshotsNeedSpace(),
-                disk.markNanos());
+                disk.markNanos(),
+                disk.store());
     }
 
     /** These limits with timeouts that are longer by a sync and a round trip. */

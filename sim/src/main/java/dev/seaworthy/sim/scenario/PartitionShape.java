@@ -17,10 +17,12 @@ public enum PartitionShape {
     /** Messages to the node are lost; messages from it arrive. */
     DEAF,
     /** Clients cannot reach the node. */
-    CLIENTS;
+    CLIENTS,
+    /** Each direction of each link between nodes is cut or not, as drawn from the fault's id. */
+    LINKS;
 
     /** Whether the shape depends on the fault's node. */
     public boolean isAboutANode() {
-        return this != SPLIT && this != RING;
+        return this != SPLIT && this != RING && this != LINKS;
     }
 }

@@ -31,7 +31,8 @@ import java.util.TreeSet;
  * @param expect how the run is expected to fail; null for no expectation. A run of members that is expected to do harm
  *     is not ended by the oracles that judge causes
  * @param server the server that every process runs around its replica, and through which clients reach the store; then
- *     {@code sessions} does not apply. Null if clients drive the replicas directly; see {@link #effectiveServer}
+ *     {@code sessions} does not apply. For a user's state machine, only its limits apply, and {@code sessions} does.
+ *     Null if clients drive the replicas directly; see {@link #effectiveServer}
  * @param transferAtRest true if the operator's last transfer of leadership waits until the healed cluster has come to
  *     rest; null or false if it follows the heal at once, and may then hide a stall under the old leader
  * @param durable true if the store runs as a durable state machine, in files; null or false if it is in memory

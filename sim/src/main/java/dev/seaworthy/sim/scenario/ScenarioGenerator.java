@@ -192,7 +192,7 @@ public final class ScenarioGenerator {
         int nodes = wantedNodes == 0 ? Math.min(NODES_MAX, voters + settings.spares(voters)) : wantedNodes;
         Limits limits = settings.limits();
         List<MachineSpec> machines = settings.machines(nodes);
-        Latencies latencies = new Latencies(settings.network(limits), settings.disk(limits));
+        Latencies latencies = new Latencies(settings.network(limits), settings.disk(limits, seed));
         Limits timeouts = limits;
         if (profile == Profile.SLOW) {
             latencies = latencies.slowerThan(limits, randomFor(Dice.Part.LATENCY));
@@ -257,7 +257,7 @@ public final class ScenarioGenerator {
                 sameNetwork && (slow || random.chance(60))
                         ? parent.network()
                         : settings().network(limits),
-                slow || random.chance(60) ? parent.disk() : settings().disk(limits),
+                slow || random.chance(60) ? parent.disk() : settings().disk(limits, seed),
                 mutation.machines(hazards),
                 parent.sessions(),
                 mutation.isBusy() ? workload(timeouts, mutation.healNanos(), slow) : parent.workload(),

@@ -109,6 +109,7 @@ public final class ScenarioJson {
                     || type == ApplicationSpec.class
                     || type == StressSpec.class
                     || type == HostSpec.class
+                    || type == StoreSpec.class
                     || type == Integer.class
                     || type == Long.class
                     || type == Boolean.class

@@ -72,6 +72,20 @@ final class ServerSpecGenerator {
                 : drawn.with(application, null);
     }
 
+    /** Draws only the limits that do not depend on the sizes of a user's commands and answers. */
+    ServerSpec drawForApplication() {
+        ServerLimits ample = plain.limits();
+        return plain.with(
+                new ServerLimits(
+                        calls(random.chance(30)),
+                        ample.responses(),
+                        ample.forwarding(),
+                        ample.leases(),
+                        ample.users(),
+                        ample.storeBytesMax()),
+                plain.watchLimits());
+    }
+
     /** Often lowers the quota to one that bursts of writes reach. */
     private ServerSpec withSmallStore(ServerSpec spec) {
         ServerLimits limits = spec.limits();

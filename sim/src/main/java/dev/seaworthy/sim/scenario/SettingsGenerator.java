@@ -203,7 +203,8 @@ final class SettingsGenerator {
                 random.chance(25));
     }
 
-    DiskSpec disk(Limits limits) {
+    /** Only odd seeds get the files of LevelDB, because even ones are compared with a backing store. */
+    DiskSpec disk(Limits limits, long seed) {
         Dice random = randomFor(Dice.Part.DISK);
         long slowestNanos = limits.electionTimeoutMinNanos() / (movesSlowly(limits) ? 80 : 12);
         Dice queue = randomFor(Dice.Part.LOG_QUEUE);
@@ -220,6 +221,9 @@ final class SettingsGenerator {
                 /* snapshotsNeedSpace= */ true,
                 queued && queue.chance(60)
                         ? queue.logUniform(limits.heartbeatNanos(), 20 * limits.heartbeatNanos())
+                        : null,
+                queued && seed % 2 != 0 && queue.chance(60)
+                        ? new StoreSpec(queue.logUniform(50, 2_000), queue.logUniform(500, 50_000))
                         : null);
     }
 

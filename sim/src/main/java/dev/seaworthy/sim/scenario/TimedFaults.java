@@ -98,6 +98,8 @@ final class TimedFaults {
                 case ISOLATE_FROM_PEERS, SPLIT -> 2;
                 case BRIDGE -> 3;
                 case RING -> 4;
+                // It may cut none.
+                case LINKS -> Integer.MAX_VALUE;
             };
             if (nodes >= needed) {
                 shapes.add(shape);

@@ -6,7 +6,7 @@ import dev.seaworthy.sim.server.oracle.Passwords;
 import java.nio.ByteBuffer;
 
 /** Secrets from the seed, and password hashes that take no time. */
-record SimCryptography(DrawSequence draws) implements Cryptography {
+public record SimCryptography(DrawSequence draws) implements Cryptography {
     private static final int SECRET_BYTES = 32;
 
     @Override

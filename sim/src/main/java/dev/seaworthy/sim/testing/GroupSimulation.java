@@ -6,8 +6,8 @@ import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.RunResult;
+import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.campaign.CampaignResult;
-import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
 import dev.seaworthy.sim.scenario.Profile;
 import dev.seaworthy.sim.scenario.Scenario;
@@ -110,8 +110,7 @@ public final class GroupSimulation {
     /** Runs all seeds and blocks until they are done. Throws as {@link Simulation#run} does. */
     public SimulationResult run() {
         subject.requireWorkload();
-        LongFunction<RunResult> runs =
-                seed -> RaftSimulator.prepare(scenario(seed), subject, null).run();
+        LongFunction<RunResult> runs = seed -> new ScenarioRun(scenario(seed), subject, null).run();
         CampaignResult result = settings.run(runs);
         List<Failure> failures = result.findings().stream()
                 .limit(Simulation.FAILURES_MAX)

@@ -8,7 +8,6 @@ import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
-import dev.seaworthy.sim.Run;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.RunSink;
 import dev.seaworthy.sim.ScenarioRun;
@@ -17,7 +16,6 @@ import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.CrashViolation;
 import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.OutsideTheWorld;
-import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.campaign.Runs;
 import dev.seaworthy.sim.campaign.Simulator;
 import dev.seaworthy.sim.client.StoreSubject;
@@ -25,6 +23,7 @@ import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.report.ReportPage;
 import dev.seaworthy.sim.report.RunFindings;
 import dev.seaworthy.sim.report.RunRecorder;
+import dev.seaworthy.sim.scenario.ApplicationScenarios;
 import dev.seaworthy.sim.scenario.Portfolio;
 import dev.seaworthy.sim.scenario.Profile;
 import dev.seaworthy.sim.scenario.Scenario;
@@ -61,11 +60,12 @@ import java.util.function.Supplier;
  * <p>Each seed stands for one run with its own cluster, workload and faults. Clients use
  * {@linkplain dev.seaworthy.engine.session.SessionedStateMachine sessions} in odd seeds, through the
  * {@linkplain dev.seaworthy.retry.ClientCore code of the client library}; in even ones, the state machine stands alone,
- * and clients repeat no command that may have been executed. The model judges the answers. In addition, every run is
- * checked for properties that hold for any state machine: all replicas have the same state at the same index, a
- * snapshot is equivalent to the entries that it replaces, every command is executed once, and after everything is
- * healed every call is answered. A state machine that throws breaks {@code StateMachineAnswers}, and any other
- * exception breaks {@code Crash}; neither ends the simulation.
+ * and clients repeat no command that may have been executed. Every second seed with sessions runs it behind the core of
+ * a {@code RaftServer}. The model judges the answers. In addition, every run is checked for properties that hold for
+ * any state machine: all replicas have the same state at the same index, a snapshot is equivalent to the entries that
+ * it replaces, every command is executed once, and after everything is healed every call is answered. A state machine
+ * that throws breaks {@code StateMachineAnswers}, and any other exception breaks {@code Crash}; neither ends the
+ * simulation.
  *
  * <p>Immutable: every configuration method returns a new simulation. Thread safe, provided that state machines share no
  * state and that the workload and the model are stateless.
@@ -76,7 +76,7 @@ public final class Simulation {
     public static final int FAILURES_MAX = 10;
 
     /** The beginning of the profile name of scenarios that only a program with the same state machine can run. */
-    public static final String OWN = "own state machine";
+    public static final String OWN = ApplicationScenarios.OF_USER;
 
     /** How often a shrunk scenario is repeated to check that its run is deterministic. */
     private static final int REPEATS = 3;
@@ -95,7 +95,8 @@ public final class Simulation {
     /**
      * Simulates a state machine, for seeds 1 to 100. A {@link #workload} is required. Without a {@link #model},
      * everything but the content of answers is checked. An {@link InMemoryStateMachine} runs with timers, events and
-     * versions, and with sessions in every seed; this method creates one instance to find that out.
+     * versions, and with sessions and that core in all seeds without older releases; this method creates one instance
+     * to find that out.
      *
      * @param machines supplies a new state machine, which has applied nothing, for every process that starts; called by
      *     every thread that runs seeds
@@ -292,7 +293,7 @@ public final class Simulation {
      */
     public Optional<Failure> replay(Scenario scenario) {
         requireWorkload();
-        Run[] last = new Run[1];
+        ScenarioRun[] last = new ScenarioRun[1];
         Plain simulator = new Plain(started -> last[0] = started);
         TracedRun run =
                 TracedRun.of((again, listener) -> CrashViolation.orViolation(simulator, again, listener), scenario);
@@ -404,12 +405,12 @@ public final class Simulation {
 
     /** Runs scenarios individually. */
     private final class Plain implements Simulator {
-        private final Consumer<Run> start;
+        private final Consumer<ScenarioRun> start;
 
         /** Kept, because the callers turn every exception into a violation. */
         private InvalidTestException mistake;
 
-        private Plain(Consumer<Run> start) {
+        private Plain(Consumer<ScenarioRun> start) {
             this.start = start;
         }
 
@@ -420,7 +421,7 @@ public final class Simulation {
 
         @Override
         public RunResult run(Scenario scenario, RunSink listener) {
-            Run run = RaftSimulator.prepare(scenario, subject, listener);
+            ScenarioRun run = new ScenarioRun(scenario, subject, listener);
             start.accept(run);
             try {
                 return run.run();

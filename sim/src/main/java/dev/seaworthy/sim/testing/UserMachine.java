@@ -70,7 +70,11 @@ record UserMachine(
                     application instanceof ApplicationCode.Durable,
                     application.upgrades());
         }
-        return settings.tailor(
+        Scenario tailored = settings.tailor(
                 drawn, Simulation.OWN + ", " + drawn.profile(), application != null || seed % 2 != 0, false);
+        // A plain state machine may also run on a RaftNode, with or without sessions.
+        return application != null || Math.floorMod(seed, 4) == 3
+                ? ApplicationScenarios.behindServer(tailored)
+                : tailored;
     }
 }

@@ -24,7 +24,8 @@ class SegmentBackingStoreTest {
     @Test
     void aSeedIsTheSameRunOnSegments() {
         for (long seed = 1; seed <= Long.getLong("seaworthy.segments.seeds", 12); seed++) {
-            Scenario scenario = new RaftSimulator().scenario(seed, 0);
+            // Odd seeds may have packs, and then no backing store.
+            Scenario scenario = new RaftSimulator().scenario(2 * seed, 0);
             assertEquals(
                     ScenarioRun.runOn(BackingStoreFactory.NONE, scenario, null),
                     ScenarioRun.runOn(BackingStoreFactory.SEGMENTS, scenario, null));

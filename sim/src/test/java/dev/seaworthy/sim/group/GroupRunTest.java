@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.sim.RunResult;
+import dev.seaworthy.sim.ScenarioRun;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import dev.seaworthy.sim.client.StoreSubject;
@@ -49,8 +50,8 @@ class GroupRunTest {
 
         assertEquals(List.of(), result.findings());
         assertEquals(List.of(), result.totals().probesNeverHit());
-        // There are 21 kinds of faults, and partitions are counted under two names.
-        assertEquals(Kind.values().length + 22, result.totals().faults().size());
+        // There are 25 kinds of faults, and partitions are counted under two names.
+        assertEquals(Kind.values().length + 26, result.totals().faults().size());
     }
 
     @Test
@@ -68,17 +69,20 @@ class GroupRunTest {
     /** Otherwise a restarted host that replays the catalog in smaller steps creates the replica, and runs it. */
     @Test
     void hostThatSkippedTheCreationOfADeletedGroupRecordsTheDeletion() {
-        GroupRun run = prepare(
+        ScenarioRun run = prepare(
                 3,
                 fault(2_000, FaultKind.KILL, 3, 8_000),
                 List.of(step(4_000, Kind.CREATE, 1), step(6_000, Kind.DELETE, 1)));
         assertEquals(Optional.empty(), run.run().violation());
-        SimHost host = run.world().host(3);
+        SimHost host = ((HostCluster) run.cluster()).host(3);
         assertEquals(GroupStatus.State.DELETED, host.process.host().status(1).state());
 
-        host.failPower();
+        host.crash();
 
-        assertTrue(host.disk.open(run.world().spec, (lane, work, done) -> {}).catalogVersion() >= 2);
+        assertTrue(host.disk
+                        .open(((HostCluster) run.cluster()).spec, (lane, work, done) -> {})
+                        .catalogVersion()
+                >= 2);
     }
 
     /** The other hosts regard the old disk as up when the new one is added, which sends nothing by itself. */
@@ -100,7 +104,7 @@ class GroupRunTest {
             steps.add(new HostStep(3_000 * MILLIS, Kind.CREATE, 1, group, 0, group));
         }
         steps.add(step(7_000, Kind.REMOVE_HOST, 4));
-        GroupRun run = prepare(4, fault(6_000, FaultKind.KILL, 4, 30_000), steps);
+        ScenarioRun run = prepare(4, fault(6_000, FaultKind.KILL, 4, 30_000), steps);
 
         assertEquals(Optional.empty(), run.run().violation());
         assertTrue(lines.stream().anyMatch(line -> line.toString().contains("has been removed from the cluster")));
@@ -149,7 +153,7 @@ class GroupRunTest {
     }
 
     /** A run with the settings of production. */
-    private GroupRun prepare(int hosts, Fault fault, List<HostStep> steps) {
+    private ScenarioRun prepare(int hosts, Fault fault, List<HostStep> steps) {
         HostOptions usual = HostOptions.DEFAULT;
         StorageLimits storage = StorageLimits.DEFAULT;
         int fragileHost = fault.kind().losesData() ? (int) fault.node() : 0;
@@ -177,7 +181,7 @@ class GroupRunTest {
                 usual.limits(),
                 ReplicaSpec.PLAIN,
                 new NetworkSpec(MILLIS / 4, MILLIS / 2, 0, 0, 0, 0, true, MILLIS, 1L << 24),
-                new DiskSpec(0, 0, 0, 0, storage.mergeBytesMax(), null, null, storage.markNanos()),
+                new DiskSpec(0, 0, 0, 0, storage.mergeBytesMax(), null, null, storage.markNanos(), null),
                 Collections.nCopies(hosts, MachineSpec.PLAIN),
                 null,
                 new WorkloadSpec(1, 1, 1, 0, 0, 0, 1, 1, 1),
@@ -191,7 +195,6 @@ class GroupRunTest {
                 null,
                 spec);
         lines.clear();
-        return new GroupRun(
-                scenario, new StoreSubject(), (at, event) -> lines.add(new TracedRun.Timed(at, event)), null);
+        return new ScenarioRun(scenario, new StoreSubject(), (at, event) -> lines.add(new TracedRun.Timed(at, event)));
     }
 }

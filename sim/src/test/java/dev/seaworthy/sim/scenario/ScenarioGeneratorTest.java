@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -181,7 +182,7 @@ class ScenarioGeneratorTest {
             }
         }
         assertEquals(EnumSet.allOf(FaultKind.class), kinds);
-        assertEquals(EnumSet.allOf(PartitionShape.class), shapes);
+        assertEquals(EnumSet.complementOf(EnumSet.of(PartitionShape.LINKS)), shapes);
         assertEquals(EnumSet.allOf(TriggerEvent.class), triggers);
         assertEquals(EnumSet.allOf(ActionKind.class), actions);
         assertEquals(EnumSet.allOf(Manner.class), manners);
@@ -191,6 +192,14 @@ class ScenarioGeneratorTest {
         assertEquals(seeds * 0.45, profiles.get("triggered"), seeds * 0.03);
         assertEquals("[1, 2, 3, 4, 5]", voters.keySet().toString());
         assertTrue(voters.get(3) + voters.get(5) > seeds * 0.70, voters::toString);
+    }
+
+    @Test
+    void hostsAlsoLoseSingleLinks() {
+        assertTrue(LongStream.range(0, 200)
+                .mapToObj(seed -> ScenarioGenerator.generate(seed, Portfolio.GROUPS))
+                .flatMap(scenario -> scenario.faults().stream())
+                .anyMatch(fault -> fault.shape() == PartitionShape.LINKS));
     }
 
     private static boolean isBlackout(Scenario scenario) {
@@ -231,6 +240,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("eeb25f63c6231dbf168eae05610bde8f", digest.hex());
+        assertEquals("3d70195b86a8098b1d5b4ab10e1e16f5", digest.hex());
     }
 }

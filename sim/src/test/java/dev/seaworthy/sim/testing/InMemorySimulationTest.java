@@ -11,7 +11,9 @@ import dev.seaworthy.sim.application.Mistake;
 import dev.seaworthy.sim.testing.Credits.Bug;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -78,6 +80,16 @@ class InMemorySimulationTest {
 
         assertTrue(result.isClean(), result::toString);
         assertEquals(List.of("add", "double", "none", "read", "reset ann", "reset bob"), List.copyOf(seen));
+    }
+
+    @Test
+    void followersForwardCommandsAsInARaftServer() {
+        Simulation simulation = simulation(Bug.NONE);
+        List<String> lines = new ArrayList<>();
+        assertEquals(
+                Optional.empty(),
+                simulation.runs().run(simulation.scenario(2), (at, event) -> lines.add(String.valueOf(event.line()))));
+        assertTrue(lines.stream().anyMatch(line -> line.contains("Forwarding")));
     }
 
     @Test

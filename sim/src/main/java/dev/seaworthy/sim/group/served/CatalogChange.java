@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.server.group.CatalogCalls;
 import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -39,7 +40,7 @@ public record CatalogChange(Verb verb, long groupId, List<Long> nodeIds) {
     /** @param direct whether it goes straight to the host, as on a {@code RaftHost}, if that has such a method */
     public HostCall<Void> toCall(ClientNetwork network, Monitor monitor, boolean direct) {
         return new HostCall<>(groupId, true, toString(), (port, done) -> {
-            network.world.onActivity(GroupCatalog.GROUP_ID);
+            network.cluster.onActivity(GroupCatalog.GROUP_ID);
             Consumer<GroupReply<Void>> listener =
                     monitor.onSubmitted(port.node(), this).andThen(done);
             if (direct && !changesMembers()) {
@@ -74,13 +75,13 @@ public record CatalogChange(Verb verb, long groupId, List<Long> nodeIds) {
         }
     }
 
-    private void checkHosts(ServedWorld world, GroupReply<Void> reply, CatalogHistory.Period period) {
+    private void checkHosts(World world, GroupReply<Void> reply, CatalogHistory.Period period) {
         if (reply instanceof GroupReply.Failed<Void> failed
                 && namesNoHost(failed.message())
                 && !period.hadHosts(hosts ->
                         !hosts.members().stream().map(Member::nodeId).toList().containsAll(nodeIds))) {
             world.report(
-                    ServedWorld.REPLY,
+                    ServedHosts.REPLY,
                     "EXISTING_HOST_MISSING",
                     "'",
                     this,

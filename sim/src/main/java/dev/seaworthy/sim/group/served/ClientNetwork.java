@@ -6,34 +6,34 @@ import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.world.World;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * The connections between clients and hosts. Partitions do not affect them, so clients reach hosts that are cut off.
- * While frames are lost or late, so are calls and replies; no call arrives twice.
- */
+/** The connections between clients and hosts. All clients share one endpoint of the network. No call arrives twice. */
 public final class ClientNetwork {
     static final long CLUSTER_ID = 1;
 
-    private static final int LOSS_PERCENT = 10;
-    private static final int LATE_PERCENT = 15;
-    private static final int LATE_TIMEOUTS_MAX = 4;
+    /** The assumed size of calls and replies, which travel as objects. */
+    private static final int CALL_BYTES = 120;
 
-    final ServedWorld world;
+    final World world;
+    final ServedHosts cluster;
+    private final int endpoint;
 
     private final CatalogHistory catalog;
-    private final DrawSequence draws;
+
     private int clients;
 
     /** Requests without an outcome, and calls and replies in flight. */
     private int busy;
 
     /** @param hosts yields the committed configuration of the catalog */
-    public ClientNetwork(ServedWorld world, Supplier<Configuration> hosts) {
+    public ClientNetwork(World world, ServedHosts cluster, Supplier<Configuration> hosts) {
         this.world = world;
         catalog = new CatalogHistory(hosts);
-        draws = world.draws(RandomStream.CONNECTION, 0, 0);
+        this.cluster = cluster;
+        endpoint = world.scenario().nodes() + 1;
     }
 
     /** The states that the catalog has had. */
@@ -61,31 +61,34 @@ public final class ClientNetwork {
      */
     <T> void send(int node, HostCall<T> call, Consumer<GroupReply<T>> client, Consumer<MemberReply> broken) {
         // A change of the hosts that arrives late would apply to whatever disk has the node id by then.
-        carry(call.groupId() != GroupCatalog.GROUP_ID || !call.writes(), () -> {
-            ClientPort port = world.port(node);
+        carry(endpoint, node, call.groupId() != GroupCatalog.GROUP_ID || !call.writes(), () -> {
+            ClientPort port = cluster.port(node);
             if (port == null) {
-                carry(false, () -> broken.accept(new MemberReply.Failed(true, "connection refused")));
+                carry(node, endpoint, true, () -> broken.accept(new MemberReply.Failed(true, "connection refused")));
             } else {
                 port.serve(
                         call,
-                        reply -> carry(true, () -> client.accept(reply)),
-                        () -> carry(false, () -> broken.accept(new MemberReply.Failed(false, "connection reset"))));
+                        reply -> carry(node, endpoint, true, () -> client.accept(reply)),
+                        () -> carry(
+                                node,
+                                endpoint,
+                                true,
+                                () -> broken.accept(new MemberReply.Failed(false, "connection reset"))));
             }
         });
     }
 
-    private void carry(boolean mayBeLate, Runnable arrival) {
-        if (world.losesFrames() && draws.percent(LOSS_PERCENT)) {
+    private void carry(int from, int to, boolean mayBeLate, Runnable arrival) {
+        if (world.network().route(world.now(), from, to, 0, CALL_BYTES) == 0) {
             return;
         }
-        long frameNanos = world.scenario().network().delayMaxNanos();
-        long nanos = mayBeLate && world.delaysFrames() && draws.percent(LATE_PERCENT)
-                ? draws.logUniform(frameNanos, LATE_TIMEOUTS_MAX * world.timeoutNanos())
-                : draws.between(frameNanos / 4, frameNanos);
-        busy++;
-        world.after(nanos, () -> {
-            busy--;
-            arrival.run();
-        });
+        long nanos = world.network().deliveryNanos(0) - world.now();
+        if (mayBeLate || nanos <= world.scenario().network().delayMaxNanos()) {
+            busy++;
+            world.after(nanos, () -> {
+                busy--;
+                arrival.run();
+            });
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.group.served;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -20,6 +21,7 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
+import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +52,7 @@ public final class ClientPort {
 
     private record Monitored(ApplicationRequest<?> request, AttemptMonitor monitor) {}
 
-    private final ServedWorld world;
+    private final World world;
     private final ClientNetwork network;
     private final Owner process;
     private final GroupServerCore core;
@@ -61,6 +63,9 @@ public final class ClientPort {
     private final TreeMap<Long, Runnable> open = new TreeMap<>();
 
     private long calls;
+
+    /** Null until the process shuts down. */
+    private Runnable onDrained;
 
     /** Creates the port of a process that starts. */
     public ClientPort(ClientNetwork network, Owner process) {
@@ -97,29 +102,47 @@ public final class ClientPort {
         open.clear();
     }
 
+    /** Refuses new calls, and calls back when none is pending. */
+    public void drain(Runnable done) {
+        onDrained = done;
+        notifyIfDrained();
+    }
+
+    private void notifyIfDrained() {
+        if (onDrained != null && open.isEmpty()) {
+            onDrained.run();
+        }
+    }
+
     void execute(Runnable task) {
         process.thread().accept(task);
     }
 
     /** @param broken called instead of {@code client} if the process is killed first */
     <T> void serve(HostCall<T> call, Consumer<GroupReply<T>> client, Runnable broken) {
+        if (onDrained != null) {
+            client.accept(
+                    GroupReply.of(call.groupId(), new ProposalOutcome.Refused(Reason.STOPPED, 0), result -> null));
+            return;
+        }
         long number = ++calls;
         open.put(number, broken);
         execute(() -> {
-            world.trace(node(), call.groupId(), () -> "is asked for " + call.name());
+            network.cluster.trace(node(), call.groupId(), () -> "is asked for " + call.name());
             OutcomeOracle.Request request =
                     process.outcomes().asked(node(), call.name() + " in g" + call.groupId(), world.now());
             CatalogHistory.Period period = network.catalog().begin();
-            world.onActivity(call.groupId());
+            network.cluster.onActivity(call.groupId());
             if (host().status(call.groupId()).state() == GroupStatus.State.UNKNOWN) {
-                world.onActivity(GroupCatalog.GROUP_ID);
+                network.cluster.onActivity(GroupCatalog.GROUP_ID);
             }
             call.start().at(this, reply -> {
                 request.answered();
                 open.remove(number);
-                world.trace(node(), call.groupId(), () -> "ends " + call.name() + ": " + describe(reply));
+                network.cluster.trace(node(), call.groupId(), () -> "ends " + call.name() + ": " + describe(reply));
                 checkMissing(call, reply, period);
                 client.accept(reply);
+                notifyIfDrained();
             });
         });
     }
@@ -133,7 +156,7 @@ public final class ClientPort {
                 && failed.failure() == GroupReply.Failure.NO_GROUP
                 && !period.hadPlacement(call.groupId(), Optional::isEmpty)) {
             world.report(
-                    ServedWorld.REPLY,
+                    ServedHosts.REPLY,
                     "EXISTING_GROUP_MISSING",
                     Sentence.node(node()),
                     " answers '",
@@ -190,7 +213,7 @@ public final class ClientPort {
     private void onAddress(long nodeId, String address) {
         if (!address.equals(JoinRequests.addressOf(nodeId))) {
             world.report(
-                    ServedWorld.REPLY,
+                    ServedHosts.REPLY,
                     "WRONG_ADDRESS",
                     Sentence.node(node()),
                     " expects node ",

@@ -15,6 +15,7 @@ import dev.seaworthy.server.api.ApplicationRequest.Query;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
 import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -33,7 +34,7 @@ final class GroupLoop {
     record Listener(IntFunction<AttemptMonitor> monitors, Consumer<RequestOutcome> done) {}
 
     private final ClientNetwork network;
-    private final ServedWorld world;
+    private final World world;
     private final long groupId;
     private final List<Integer> nodes;
     private final ClientCore core;
@@ -60,7 +61,7 @@ final class GroupLoop {
     void close() {
         if (!listeners.isEmpty()) {
             world.report(
-                    ServedWorld.REPLY,
+                    ServedHosts.REPLY,
                     "BUSY_GROUP_EVICTED",
                     "a client evicts group ",
                     groupId,
@@ -139,7 +140,7 @@ final class GroupLoop {
     }
 
     private AttemptMonitor monitorSession(int node) {
-        return world.monitorSession(node, groupId);
+        return network.cluster.monitorSession(node, groupId);
     }
 
     private HostCall<Submitted> submission(String name, Submit request, IntFunction<AttemptMonitor> monitors) {

@@ -13,6 +13,7 @@ import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.HostMembership.Applicant;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -28,12 +29,14 @@ public final class InvalidCalls {
     /** More than a host remembers. */
     private static final int STRANGERS = 70;
 
-    private final ServedWorld world;
+    private final World world;
+    private final ServedHosts cluster;
     private final OperatorCalls calls;
 
     /** Creates the calls of one run. */
     public InvalidCalls(ClientNetwork network) {
         world = network.world;
+        cluster = network.cluster;
         calls = new OperatorCalls(network);
     }
 
@@ -154,7 +157,7 @@ public final class InvalidCalls {
                 .hosts()
                 .onJoinRequest(new Applicant(address, diskId, certified))
                 .isPresent()) {
-            world.report(ServedWorld.REPLY, "STRANGER_ADMITTED", Sentence.node(port.node()), " admits a stranger");
+            world.report(ServedHosts.REPLY, "STRANGER_ADMITTED", Sentence.node(port.node()), " admits a stranger");
         }
     }
 
@@ -178,11 +181,11 @@ public final class InvalidCalls {
 
     private <T> HostCall<T> invalid(long groupId, String name, HostCall.Start<T> start) {
         return new HostCall<>(groupId, false, name, (port, done) -> {
-            world.onActivity(CATALOG);
+            cluster.onActivity(CATALOG);
             start.at(port, reply -> {
                 if (reply instanceof GroupReply.Done) {
                     world.report(
-                            ServedWorld.REPLY,
+                            ServedHosts.REPLY,
                             "INVALID_CALL_SERVED",
                             Sentence.node(port.node()),
                             " serves the call for ",
@@ -201,7 +204,7 @@ public final class InvalidCalls {
         @Override
         public void onProposalEnded(ProposalOutcome outcome) {
             if (!(outcome instanceof ProposalOutcome.Refused)) {
-                world.report(ServedWorld.REPLY, "INVALID_CALL_SERVED", "an invalid command is appended to a log");
+                world.report(ServedHosts.REPLY, "INVALID_CALL_SERVED", "an invalid command is appended to a log");
             }
         }
 

@@ -5,6 +5,7 @@ import dev.seaworthy.server.group.HostMembership.Applicant;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.world.World;
 import java.util.List;
 
 /**
@@ -15,7 +16,7 @@ public final class JoinRequests {
     private static final int ROUNDS_PER_TIMEOUT = 3;
 
     private final ClientNetwork network;
-    private final ServedWorld world;
+    private final World world;
     private final Member member;
     private final Applicant applicant;
     private final Runnable onAdmitted;
@@ -57,7 +58,7 @@ public final class JoinRequests {
             return;
         }
         for (int node = 1; node <= world.scenario().nodes(); node++) {
-            ClientPort port = world.port(node);
+            ClientPort port = network.cluster.port(node);
             if (port != null) {
                 port.execute(() -> port.core().hosts().onJoinRequest(applicant).ifPresent(id -> onAdmission(port, id)));
             }
@@ -68,7 +69,7 @@ public final class JoinRequests {
     private void onAdmission(ClientPort port, long nodeId) {
         if (nodeId != member.nodeId() || !network.catalog().whole().hadHosts(hosts -> hosts.contains(member))) {
             world.report(
-                    ServedWorld.REPLY,
+                    ServedHosts.REPLY,
                     "STRANGER_ADMITTED",
                     Sentence.node(port.node()),
                     " admits ",

@@ -10,6 +10,7 @@ import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -29,7 +30,7 @@ public final class OperatorCalls {
     }
 
     private final ClientNetwork network;
-    private final ServedWorld world;
+    private final World world;
 
     /** Creates the calls of one run. */
     public OperatorCalls(ClientNetwork network) {
@@ -169,13 +170,13 @@ public final class OperatorCalls {
 
     private <T> HostCall<T> checked(long groupId, String name, HostCall.Start<T> start, Check<T> check) {
         return new HostCall<>(groupId, false, name, (port, done) -> {
-            world.onActivity(CATALOG);
+            network.cluster.onActivity(CATALOG);
             CatalogHistory.Period period = network.catalog().begin();
             start.at(port, reply -> {
                 if (reply instanceof GroupReply.Done<T> answer) {
                     check.of(answer.value(), period, port.node())
                             .ifPresent(code -> world.report(
-                                    ServedWorld.REPLY,
+                                    ServedHosts.REPLY,
                                     code,
                                     Sentence.node(port.node()),
                                     " answers the call for ",

@@ -7,6 +7,7 @@ import dev.seaworthy.retry.RetryPolicy;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class SimGroupClient {
     public record Caller(long deadlineNanos, Consumer<RequestOutcome> done) {}
 
     private final ClientNetwork network;
-    private final ServedWorld world;
+    private final World world;
     private final GroupTable<GroupLoop> loops;
 
     /** @param nearest the first host of its list; 0 for any */

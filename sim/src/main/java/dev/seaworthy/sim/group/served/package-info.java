@@ -5,7 +5,7 @@
  * connections and status codes.
  *
  * <p>A call passes through {@code SimGroupClient}, {@code GroupLoop}, {@code ClientNetwork} and {@code ClientPort}. The
- * package sees the rest of the run only as a {@link dev.seaworthy.sim.group.served.ServedWorld}. Nothing in it is
+ * package sees the rest of the run only as a {@link dev.seaworthy.sim.group.served.ServedHosts}. Nothing in it is
  * thread safe. It checks the property Reply, with {@code CatalogHistory} as the truth about the catalog.
  */
 package dev.seaworthy.sim.group.served;

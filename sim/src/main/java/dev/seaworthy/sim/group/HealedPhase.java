@@ -1,0 +1,115 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.sim.group.ConvergenceOracle.Defect;
+import dev.seaworthy.sim.oracle.LivenessOracle;
+import dev.seaworthy.sim.world.World;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * What hosts must do after the heal: come to rest without any request, answer a client in every group, come to rest
+ * again, and ignore the removed hosts.
+ */
+final class HealedPhase {
+    /** A transfer that has failed keeps the leader of its group for 30 of these. */
+    private static final int CONVERGENCE_TIMEOUTS_MAX = 120;
+
+    private static final int INSPECTIONS_PER_TIMEOUT = 4;
+
+    private static final int FINAL_CALLS = 2;
+
+    private static final int SHARED_CLIENT_PERCENT = 30;
+
+    private final World world;
+    private final HostCluster cluster;
+    private final GroupOperator operator;
+    private final StepRunner steps;
+    private final ConvergenceOracle convergence;
+    private final TreeSet<Long> unanswered = new TreeSet<>();
+    private boolean repaired;
+    private boolean finished;
+
+    HealedPhase(HostCluster cluster, GroupOperator operator, StepRunner steps) {
+        this.cluster = cluster;
+        world = cluster.world();
+        this.operator = operator;
+        this.steps = steps;
+        convergence = new ConvergenceOracle(cluster);
+    }
+
+    /** Lets the operator look for repairs, now and periodically. */
+    void inspect() {
+        repaired = operator.inspect();
+        world.after(world.timeoutNanos() / INSPECTIONS_PER_TIMEOUT, this::inspect);
+    }
+
+    void onHealed() {
+        Runnable last = () -> new RemovedHostOracle(cluster).check(1, () -> finished = true);
+        awaitRest(world.now(), () -> {
+            callEveryGroup();
+            awaitRest(world.now(), () -> world.after(world.scenario().hosts().restNanos(), last));
+        });
+    }
+
+    boolean isFinished() {
+        return finished;
+    }
+
+    private void awaitRest(long sinceNanos, Runnable then) {
+        world.checkAfter(world.timeoutNanos() / INSPECTIONS_PER_TIMEOUT, () -> {
+            Defect defect = firstDefect().orElse(null);
+            if (defect == null) {
+                then.run();
+            } else if (world.now() - sinceNanos < CONVERGENCE_TIMEOUTS_MAX * world.timeoutNanos() + snapshotNanos()) {
+                awaitRest(sinceNanos, then);
+            } else {
+                defect.sink()
+                        .report(
+                                LivenessOracle.LIVENESS,
+                                defect.code(),
+                                defect.story(),
+                                ", ",
+                                CONVERGENCE_TIMEOUTS_MAX,
+                                " election timeouts after the last fault");
+            }
+        });
+    }
+
+    /** How long the rate limit needs for one snapshot to each member that is sent any. Repetitions get no time. */
+    private long snapshotNanos() {
+        long bytes = cluster.groups.values().stream()
+                .flatMap(group -> group.snapshotBytes.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
+        return bytes * 1_000_000_000L / cluster.spec.options().snapshotBytesPerSecond();
+    }
+
+    private Optional<Defect> firstDefect() {
+        if (world.disturbances().calmNanos() == 0
+                || steps.hasClients()
+                || unanswered.isEmpty() && !cluster.clients.isIdle()) {
+            return Optional.of(new Defect(world, "STILL_DISTURBED", "a host or a client has not come to rest"));
+        }
+        unanswered.removeIf(groupId -> cluster.groups.get(groupId).isDeleted());
+        if (!unanswered.isEmpty()) {
+            return Optional.of(
+                    new Defect(cluster.groups.get(unanswered.first()), "NOT_SERVING", "a client gets no answer"));
+        }
+        return convergence
+                .firstDefect()
+                .or(() -> repaired
+                        ? Optional.empty()
+                        : Optional.of(
+                                new Defect(world, "NOT_REPAIRED", "the operator cannot replace a host or a replica")));
+    }
+
+    private void callEveryGroup() {
+        for (GroupGhost group : cluster.groups.values()) {
+            if (group.placement() != null && world.violation() == null) {
+                unanswered.add(group.id);
+                new GroupCaller(cluster, group, SHARED_CLIENT_PERCENT)
+                        .finish(FINAL_CALLS, () -> unanswered.remove(group.id));
+            }
+        }
+    }
+}

@@ -1,0 +1,256 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.checker.History;
+import dev.seaworthy.checker.Operation;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.group.HostProbe;
+import dev.seaworthy.sim.client.StoreSubject;
+import dev.seaworthy.sim.client.Subject;
+import dev.seaworthy.sim.event.GroupEvent;
+import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.event.OperatorEvent;
+import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.event.Violated;
+import dev.seaworthy.sim.group.served.AttemptMonitor;
+import dev.seaworthy.sim.group.served.ClientNetwork;
+import dev.seaworthy.sim.group.served.ClientPort;
+import dev.seaworthy.sim.group.served.ServedHosts;
+import dev.seaworthy.sim.group.served.SimGroupClient;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
+import dev.seaworthy.sim.scenario.HostStep;
+import dev.seaworthy.sim.scenario.PartitionShape;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.world.Cluster;
+import dev.seaworthy.sim.world.EventKind;
+import dev.seaworthy.sim.world.Node;
+import dev.seaworthy.sim.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/** A cluster of hosts with many groups, and the ghost state of its oracles. Not thread safe. */
+public final class HostCluster implements Cluster, ServedHosts {
+    /** The group of a line or a violation that concerns a whole host. */
+    static final long NO_GROUP = -1;
+
+    final HostSettings spec;
+    final Subject subject;
+    final List<SimHost> hosts = new ArrayList<>();
+    final TreeMap<Long, GroupGhost> groups = new TreeMap<>();
+    final CatalogOracle catalog;
+    final TimingOracle timing;
+    final ClientNetwork clients;
+
+    /** The instance of the client library that callers of all groups share. */
+    final SimGroupClient sharedClient;
+
+    private final World world;
+    private final Scenario scenario;
+    private final StepRunner steps;
+    private final HealedPhase healed;
+
+    /** The faults and steps, by the names that scripts read in the results of {@code sim --groups}. */
+    private final TreeMap<String, Long> counts = new TreeMap<>();
+
+    private long violatedGroupId = NO_GROUP;
+
+    /** Formats the disks. Every group runs the subject's state machine. */
+    public HostCluster(World world, Subject subject) {
+        this.world = world;
+        this.subject = subject;
+        scenario = world.scenario();
+        spec = HostSettings.of(scenario);
+        world.probes().declare(HostProbe.class);
+        catalog = new CatalogOracle(this);
+        timing = new TimingOracle(this);
+        Configuration founders = world.initialConfiguration();
+        groups.put(GroupCatalog.GROUP_ID, new GroupGhost(this, GroupCatalog.GROUP_ID, founders));
+        clients = new ClientNetwork(world, this, groups.get(GroupCatalog.GROUP_ID).oracles::committedConfiguration);
+        sharedClient = new SimGroupClient(clients, 0);
+        for (int node = 1; node <= scenario.nodes(); node++) {
+            hosts.add(new SimHost(this, node, node <= scenario.voters() ? founders : Configuration.NONE));
+        }
+        GroupOperator operator = new GroupOperator(this);
+        steps = new StepRunner(this, operator);
+        healed = new HealedPhase(this, operator, steps);
+    }
+
+    World world() {
+        return world;
+    }
+
+    @Override
+    public void start() {
+        hosts.subList(0, scenario.voters()).forEach(SimHost::commission);
+        world.faults().start(this);
+        for (HostStep step : scenario.hosts().steps()) {
+            if (step.atNanos() < scenario.healNanos()) {
+                world.schedule(step.atNanos(), EventKind.ACTION, step.host(), step.groupId(), () -> {
+                    counts.merge(step.kind().word(), 1L, Long::sum);
+                    steps.run(step);
+                });
+            }
+        }
+        healed.inspect();
+    }
+
+    @Override
+    public Node node(int id) {
+        return host(id);
+    }
+
+    SimHost host(long node) {
+        return hosts.get((int) node - 1);
+    }
+
+    /** The host that a fault or a step means: this node, or else the leader of the group, or else any founder. */
+    SimHost target(long node, long groupId, DrawSequence draws) {
+        GroupGhost group = groups.get(groupId);
+        long chosen = node == HostStep.LEADER && group != null ? group.oracles.leader() : node;
+        return host(chosen == 0 ? 1 + draws.below(scenario.voters()) : chosen);
+    }
+
+    @Override
+    public int target(Fault fault, int node) {
+        return fault.group() == null
+                ? node
+                : target(node, fault.group(), world.draws(RandomStream.DAMAGE, fault.id(), 0)).id;
+    }
+
+    /** The operator places every group so that it survives the loss of this one host. */
+    @Override
+    public boolean toleratesLoss(FaultKind kind, int node) {
+        return node == scenario.hosts().fragileHost();
+    }
+
+    @Override
+    public void onFaultBegun(Fault fault, int node) {
+        counts.merge(counterOf(fault), 1L, Long::sum);
+        PartitionShape shape = fault.shape();
+        if (shape == PartitionShape.ISOLATE
+                || shape == PartitionShape.ISOLATE_FROM_PEERS
+                || shape == PartitionShape.MUTE) {
+            timing.onHostLost(node);
+        }
+    }
+
+    private static String counterOf(Fault fault) {
+        return switch (fault.kind()) {
+            case CRASH -> "power_failure";
+            case STALL_DISK -> "stalled_disk";
+            case BIT_ROT -> "bit_flip";
+            case BIT_FLIP -> "damaged_bundles";
+            case LOSE_SUFFIX -> "lost_commits";
+            case WIPE -> "lost_disk";
+            default ->
+                fault.shape() == PartitionShape.MUTE || fault.shape() == PartitionShape.DEAF
+                        ? "one_way_partition"
+                        : fault.kind().name().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    @Override
+    public void onHealed() {
+        healed.onHealed();
+    }
+
+    @Override
+    public boolean isFinished() {
+        return healed.isFinished();
+    }
+
+    @Override
+    public void close() {
+        hosts.forEach(host -> host.applications.close());
+        groups.values().stream()
+                .map(group -> group.durable)
+                .filter(Objects::nonNull)
+                .forEach(DurableGroup::close);
+    }
+
+    @Override
+    public Counts finish(BiConsumer<History, int[]> judged) {
+        List<Operation> operations = new ArrayList<>();
+        for (GroupGhost group : groups.tailMap(GroupCatalog.GROUP_ID, false).values()) {
+            if (world.violation() == null) {
+                group.history.checkLinearizability();
+            }
+            operations.addAll(group.history.history().operations());
+        }
+        return new Counts(
+                groups.values().stream()
+                        .mapToLong(group -> group.oracles.elections())
+                        .sum(),
+                groups.values().stream()
+                        .mapToLong(group -> group.oracles.committedIndex())
+                        .sum(),
+                operations.size(),
+                operations.stream().filter(Operation::isInfo).count(),
+                scenario.profile().equals(GroupScenarioGenerator.IN_MIXTURE)
+                        ? world.faults().counts()
+                        : counts);
+    }
+
+    @Override
+    public History history() {
+        GroupGhost group = groups.get(violatedGroupId);
+        return group == null || group.isCatalog() ? History.builder().build() : group.history.history();
+    }
+
+    @Override
+    public ClientPort port(int node) {
+        return host(node).process == null ? null : host(node).process.port;
+    }
+
+    @Override
+    public void onActivity(long groupId) {
+        GroupGhost group = groups.get(groupId);
+        if (group != null) {
+            group.onActivity();
+        }
+    }
+
+    @Override
+    public AttemptMonitor monitorSession(int node, long groupId) {
+        return new CallMonitor(this, node, groups.get(groupId), null, 0);
+    }
+
+    /** @param node 0 for the operator, the network and the oracles */
+    @Override
+    public void trace(int node, long groupId, Supplier<String> what) {
+        if (world.isTraced()) {
+            emit(
+                    groupId,
+                    () -> node == 0
+                            ? new OperatorEvent.HostsStep(what.get())
+                            : new MachineEvent.ApplicationStep(node, what.get()));
+        }
+    }
+
+    /** The hosts' budget for the answers in sessions. In some runs of the store, it is small enough to be reached. */
+    long answerBytesMax() {
+        DrawSequence budget = world.draws(RandomStream.DATABASE, NO_GROUP, 1);
+        return subject instanceof StoreSubject && budget.percent(10) ? budget.logUniform(10, 500) : Long.MAX_VALUE;
+    }
+
+    void emit(long groupId, Supplier<RunEvent> event) {
+        if (world.isTraced()) {
+            world.emit(groupId == NO_GROUP ? event.get() : new GroupEvent(groupId, event.get()));
+        }
+    }
+
+    void found(long groupId, Violated violated) {
+        if (world.found(violated, new GroupEvent(groupId, violated))) {
+            violatedGroupId = groupId;
+        }
+    }
+}

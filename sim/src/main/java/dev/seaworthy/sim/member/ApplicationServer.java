@@ -1,0 +1,94 @@
+package dev.seaworthy.sim.member;
+
+import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.session.SessionCommand;
+import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.server.ServerCore;
+import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.Call;
+import dev.seaworthy.server.api.CallHandle;
+import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.port.ServerObserver;
+import dev.seaworthy.server.port.ServerOptions;
+import dev.seaworthy.server.port.ServerPorts;
+import dev.seaworthy.sim.client.ClientReply;
+import dev.seaworthy.sim.client.ClientRequest;
+import dev.seaworthy.sim.client.LibraryClient;
+import dev.seaworthy.sim.kernel.DrawSequence;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.server.SimCryptography;
+import dev.seaworthy.sim.world.World;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Production's server core around a user's state machine in one process, as in a {@code RaftServer}. */
+final class ApplicationServer implements ServerObserver {
+    private final World world;
+    private final ServerCore core;
+
+    ApplicationServer(World world, SimNode node, int incarnation) {
+        this.world = world;
+        DrawSequence draws = world.draws(RandomStream.SERVER, node.id(), incarnation);
+        ServerOptions options = new ServerOptions(
+                LibraryClient.CLUSTER_ID,
+                draws.between(1, Long.MAX_VALUE),
+                world.scenario().server().limits(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                ServerOptions.Advertised.DEFAULT,
+                false,
+                null);
+        // The calls of an application need no workers, passwords or URLs, and no leader is so old that it needs a
+        // relay.
+        ServerPorts ports = new ServerPorts(null, null, new SimCryptography(draws), url -> null, this);
+        core = new ServerCore(
+                options,
+                new CompositeStateMachine(records -> {}, node.application().hosted()),
+                ports);
+    }
+
+    ServerCore core() {
+        return core;
+    }
+
+    /** Submits a client's request as a call. */
+    void submit(ClientRequest request, Consumer<ClientReply> done) {
+        if (request.kind() == ClientRequest.Kind.PROPOSAL) {
+            ApplicationCommand.Submit command = (ApplicationCommand.Submit) ApplicationCommand.decode(request.body());
+            submit(
+                    request,
+                    new ApplicationRequest.Submit(
+                            SessionCommand.decode(command.sessionCommand()),
+                            LibraryClient.CLUSTER_ID,
+                            command.version()),
+                    response -> response.reply().encode(),
+                    done);
+        } else {
+            submit(
+                    request,
+                    new ApplicationRequest.Query(request.body(), request.kind() == ClientRequest.Kind.LOCAL_READ),
+                    answer -> answer,
+                    done);
+        }
+    }
+
+    private <R> void submit(
+            ClientRequest request, ApplicationRequest<R> call, Function<R, byte[]> encode, Consumer<ClientReply> done) {
+        CallHandle[] handle = new CallHandle[1];
+        handle[0] = core.submit(Call.of(call, Credentials.NONE, request.client()), (outcome, reserved) -> {
+            if (reserved) {
+                core.close(handle[0]);
+            }
+            done.accept(ClientReply.of(request, outcome.map(encode)));
+        });
+    }
+
+    @Override
+    public void onBug(RuntimeException bug) {
+        // Reported like every other exception of the code under test.
+        world.after(0, () -> {
+            throw bug;
+        });
+    }
+}

@@ -1,0 +1,399 @@
+package dev.seaworthy.sim.member;
+
+import dev.seaworthy.checker.Budget;
+import dev.seaworthy.checker.History;
+import dev.seaworthy.checker.Verdict;
+import dev.seaworthy.engine.core.ClockBound;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.CoreOptions;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.InternalLimits;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
+import dev.seaworthy.engine.durable.DurableProbe;
+import dev.seaworthy.engine.host.LogStart;
+import dev.seaworthy.engine.host.ReplicaOptions;
+import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.client.Clients;
+import dev.seaworthy.sim.client.HistoryRecorder;
+import dev.seaworthy.sim.client.HistoryVerdict;
+import dev.seaworthy.sim.client.StoreSubject;
+import dev.seaworthy.sim.client.Subject;
+import dev.seaworthy.sim.disk.BackingStoreFactory;
+import dev.seaworthy.sim.durable.JournaledStore;
+import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.HealthOracle;
+import dev.seaworthy.sim.oracle.LivenessOracle;
+import dev.seaworthy.sim.oracle.Oracles;
+import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
+import dev.seaworthy.sim.oracle.conformance.SnapshotScheduleOracle;
+import dev.seaworthy.sim.oracle.ghost.DurableView;
+import dev.seaworthy.sim.scenario.FailureSignature;
+import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.ReplicaSpec;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ServerSpec;
+import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.world.Cluster;
+import dev.seaworthy.sim.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+
+/**
+ * A cluster with one replica per process. After the heal it must come to rest, with every operation answered and all
+ * replicas in the same state, and again after a transfer of leadership. At the end the clients' history is judged.
+ */
+public final class MemberCluster implements Cluster {
+    private static final long CHECK_INTERVAL_NANOS = 20_000_000;
+
+    private final World world;
+    private final Scenario scenario;
+    private final Subject subject;
+    private final BackingStoreFactory backingStores;
+    private final Oracles oracles;
+    private final HistoryRecorder history;
+    private final Proposals proposals;
+    private final MalformedCommands malformedCommands;
+    private final CalmMonitor calm;
+    private final OperatorDriver operatorDriver;
+    private final ServedCluster served;
+    private final ApplicationDriver application;
+    private final List<SimNode> nodes = new ArrayList<>();
+    private final Clients clients;
+    private final LivenessOracle liveness;
+
+    /** Null unless requested. */
+    private ProtocolStates states;
+
+    private long frames;
+    private boolean settled;
+
+    /** Formats the disks. */
+    public MemberCluster(World world, Subject subject, BackingStoreFactory backingStores) {
+        this.world = world;
+        this.subject = subject;
+        this.backingStores = backingStores;
+        scenario = world.scenario();
+        ApplicationCode code = subject instanceof StoreSubject && Boolean.TRUE.equals(scenario.durable())
+                ? JournaledStore.code(scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.UPGRADE))
+                : subject.application();
+        if (code == null && scenario.server() != null && !(subject instanceof StoreSubject)) {
+            code = new ApplicationCode.InMemory(null);
+        }
+        world.probes().declare(ReplicaProbe.class);
+        world.probes().declare(subject.probes());
+        if (code instanceof ApplicationCode.Durable
+                || scenario.server() != null && scenario.server().hasDurableApplication()) {
+            world.probes().declare(DurableProbe.class);
+        }
+        proposals = new Proposals(scenario.sessions() == null);
+        oracles = new Oracles(new Disks(), world.initialConfiguration(), world.timeoutNanos(), world);
+        history = new HistoryRecorder(subject.specification(world), world.draws(), Budget.SMALL, world);
+        malformedCommands = new MalformedCommands(this);
+        calm = new CalmMonitor(this);
+        operatorDriver = new OperatorDriver(this);
+        ServerSpec server = subject instanceof StoreSubject ? scenario.effectiveServer() : null;
+        served = server == null ? null : new ServedCluster(this, server);
+        application = code == null ? null : new ApplicationDriver(this, code);
+        for (int id = 1; id <= scenario.nodes(); id++) {
+            nodes.add(new SimNode(id, this));
+            node(id).format(id <= scenario.voters() ? world.initialConfiguration() : Configuration.NONE);
+        }
+        clients = new ClientDriver(this).clients();
+        liveness = new LivenessOracle(
+                new LivenessOracle.Bounds(
+                        scenario.nodes(),
+                        scenario.progressUnitNanos(),
+                        scenario.workload().retryNanos(),
+                        scenario.healNanos(),
+                        logEntriesMax(scenario)),
+                world);
+    }
+
+    private static long logEntriesMax(Scenario scenario) {
+        ReplicaSpec replica = scenario.replica();
+        long byCost =
+                Objects.requireNonNullElse(replica.snapshotLogBytesMax(), 0L) / SnapshotScheduleOracle.ENTRY_BYTES;
+        return Math.max(replica.snapshotEntries(), byCost) + scenario.limits().trailingEntries();
+    }
+
+    /** Reports a digest of each abstract state of the protocol that the run enters. */
+    public void reportStates(LongConsumer reached) {
+        states = new ProtocolStates(this, reached);
+    }
+
+    @Override
+    public void start() {
+        if (application != null) {
+            application.start(clients);
+        }
+        if (world.violation() != null) {
+            return;
+        }
+        nodes.forEach(SimNode::start);
+        world.faults().start(this);
+        operatorDriver.start();
+        if (served == null) {
+            clients.start(0);
+        } else {
+            served.clients().start();
+            served.checkProgress();
+        }
+        world.checkAfter(scenario.healNanos(), this::checkSettled);
+        if (judgesCauses()) {
+            calm.checkUntilHeal();
+        }
+        if (judgesCause(HealthOracle.FALSELY_READY)) {
+            checkHealth();
+        }
+    }
+
+    private void checkHealth() {
+        for (SimNode node : nodes) {
+            if (node.isUp() && oracles.isRecovering(node.id())) {
+                HealthOracle.requireUnready(
+                        node.id(), node.process().health(), "it has not recovered its lost entries", world);
+            }
+        }
+        world.checkAfter(world.timeoutNanos() / 2, this::checkHealth);
+    }
+
+    private void checkSettled() {
+        settled = liveness.isSettled(world.now(), new ClusterSnapshot(this, clients))
+                && (served == null || served.isIdle())
+                && (application == null || application.isAtRest());
+        if (settled && operatorDriver.onRest()) {
+            settled = false;
+            liveness.restartConvergence(world.now());
+            if (served != null) {
+                served.restartIdleWait();
+            }
+        }
+        world.checkAfter(CHECK_INTERVAL_NANOS, this::checkSettled);
+    }
+
+    @Override
+    public boolean isFinished() {
+        return settled;
+    }
+
+    @Override
+    public boolean toleratesLoss(FaultKind kind, int node) {
+        // A server that promotes or removes a member cannot know that another has just lost its disk.
+        boolean unsafeChanges =
+                kind == FaultKind.WIPE && served != null && served.spec().memberPpm() > 0;
+        return !unsafeChanges && new DataLossLimiter(this).allows(node(node).member());
+    }
+
+    @Override
+    public void onFaultBegun(Fault fault, int node) {
+        if (fault.kind() == FaultKind.MALFORMED_COMMANDS) {
+            malformedCommands.propose(fault.id());
+        }
+    }
+
+    @Override
+    public void onHealed() {
+        nodes.forEach(node -> node.storage().disk().files().restoreTable());
+        operatorDriver.heal();
+    }
+
+    @Override
+    public void afterEvent(int id) {
+        SimNode node = node(id);
+        if (node.isUp()) {
+            RaftCore core = node.core();
+            world.hash()
+                    .add(core.term())
+                    .add(core.commitIndex())
+                    .add(core.lastEntry().index())
+                    .add(core.nextDeadlineNanos())
+                    .add(node.appliedIndex());
+            if (states != null) {
+                states.onStep(node);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        if (application != null) {
+            application.close();
+        } else if (served != null && served.databases() != null) {
+            served.databases().close();
+        }
+    }
+
+    @Override
+    public Counts finish(BiConsumer<History, int[]> judged) {
+        for (SimNode node : nodes) {
+            if (node.isUp()) {
+                node.core().digestTo(world.hash());
+                StateDigest state = node.process().stateDigest();
+                world.hash().add(state.high()).add(state.low());
+            }
+        }
+        if (settled && served != null && oracles.leader() != 0) {
+            served.oracles().settled(served.server(oracles.leader()).machine());
+        }
+        HistoryVerdict judgement = history.checkHistory();
+        if (judgement.verdict() == Verdict.UNKNOWN) {
+            world.report(
+                    "Undecided", "UNDECIDED", "the checker could not decide the history: ", judgement.explanation());
+        }
+        if (judged != null) {
+            judged.accept(history.judgedHistory(), history.numbers());
+        }
+        return new Counts(
+                oracles.elections(),
+                oracles.committedIndex(),
+                served == null ? judgement.operations() : served.clients().operations(),
+                judgement.unknownOperations(),
+                world.faults().counts());
+    }
+
+    @Override
+    public History history() {
+        return history.history();
+    }
+
+    HistoryRecorder recorder() {
+        return history;
+    }
+
+    World world() {
+        return world;
+    }
+
+    @Override
+    public SimNode node(int id) {
+        return nodes.get(id - 1);
+    }
+
+    List<SimNode> nodes() {
+        return nodes;
+    }
+
+    /**
+     * The options of a replica.
+     *
+     * @param incarnation how often the machine's process has been started, this time included
+     */
+    ReplicaOptions options(Member member, int incarnation, int capabilities) {
+        int id = (int) member.nodeId();
+        ReplicaSpec spec = scenario.replica();
+        CoreOptions core = new CoreOptions(
+                member,
+                scenario.limits(),
+                world.draws().bits(RandomStream.CORE, id, incarnation, 0),
+                scenario.machines().get(id - 1).electionPriority(),
+                spec.hasLeases() ? new ClockBound(spec.leaseDriftPpm()) : null,
+                capabilities,
+                Objects.requireNonNullElse(spec.internalLimits(), InternalLimits.DEFAULT));
+        return new ReplicaOptions(
+                core,
+                spec.snapshotEntries(),
+                spec.logCacheBytesMax(),
+                Objects.requireNonNullElse(spec.snapshotLogBytesMax(), 0L));
+    }
+
+    /** The subject of the test. */
+    Subject subject() {
+        return subject;
+    }
+
+    /** The real stores behind the disks. */
+    BackingStoreFactory backingStores() {
+        return backingStores;
+    }
+
+    Oracles oracles() {
+        return oracles;
+    }
+
+    Proposals proposals() {
+        return proposals;
+    }
+
+    MalformedCommands malformedCommands() {
+        return malformedCommands;
+    }
+
+    CalmMonitor calm() {
+        return calm;
+    }
+
+    /** Whether causes are judged. A scenario that expects harm runs on past the broken rule that leads to it. */
+    boolean judgesCauses() {
+        return scenario.expect() == null
+                || ProtocolConformanceOracles.PROPERTIES.contains(
+                        scenario.expect().property());
+    }
+
+    /** The same for a cause whose property also names harm. */
+    boolean judgesCause(FailureSignature cause) {
+        return judgesCauses() || cause.equals(scenario.expect());
+    }
+
+    OperatorDriver operatorDriver() {
+        return operatorDriver;
+    }
+
+    /** The servers and their clients; null if clients drive the replicas directly. */
+    ServedCluster served() {
+        return served;
+    }
+
+    /** Null for the store in memory, and for a plain state machine without a server. */
+    ApplicationDriver application() {
+        return application;
+    }
+
+    /** An event has happened at a node; it may trigger faults and actions. */
+    void onEvent(TriggerEvent event, int node) {
+        world.faults().onEvent(event, node);
+        operatorDriver.onEvent(event, node);
+        if (served != null) {
+            served.calm().onEvent(event);
+        }
+    }
+
+    /** The number of a frame that is sent now. */
+    long nextFrame() {
+        return ++frames;
+    }
+
+    /** What would survive on each disk if the power failed now. */
+    private final class Disks implements DurableView {
+        @Override
+        public int nodes() {
+            return scenario.nodes();
+        }
+
+        @Override
+        public Member member(int node) {
+            return node(node).member();
+        }
+
+        @Override
+        public HardState hardState(int node) {
+            return node(node).storage().durable().hardState();
+        }
+
+        @Override
+        public LogStart start(int node) {
+            return node(node).storage().durable().start();
+        }
+
+        @Override
+        public long termAt(int node, long index) {
+            return node(node).storage().durable().termAt(index);
+        }
+    }
+}

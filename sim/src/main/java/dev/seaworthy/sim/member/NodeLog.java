@@ -1,0 +1,12 @@
+package dev.seaworthy.sim.member;
+
+import dev.seaworthy.engine.host.LogStore;
+
+/** The log of one process, in virtual time. */
+interface NodeLog extends LogStore {
+    /** The last index that was reported durable to the process, or that it has found at its start. */
+    long acknowledgedIndex();
+
+    /** The process has started, or the free space may have changed. */
+    default void checkFreeSpace() {}
+}

@@ -1,0 +1,232 @@
+package dev.seaworthy.sim.member;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.host.LogStore;
+import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.engine.host.SnapshotStore;
+import dev.seaworthy.sim.disk.BackingStore;
+import dev.seaworthy.sim.disk.SimBlobs;
+import dev.seaworthy.sim.disk.SimDisk;
+import dev.seaworthy.sim.disk.SimStore;
+import dev.seaworthy.sim.disk.StoredLog;
+import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.scenario.DiskSpec;
+import dev.seaworthy.sim.world.DiskQueue;
+import dev.seaworthy.sim.world.Machine;
+import dev.seaworthy.sim.world.World;
+import dev.seaworthy.storage.BlobStore;
+import dev.seaworthy.storage.DamagedStoreException;
+import dev.seaworthy.storage.DurableLogStore;
+import dev.seaworthy.storage.KeyLayout;
+import dev.seaworthy.storage.MarkSync;
+import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.PackedStore;
+import dev.seaworthy.storage.SnapshotArchive;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.Verdict;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+
+/**
+ * A machine's disk, on which each of its processes opens the same log store and snapshot archive as in production. Not
+ * thread safe.
+ */
+final class NodeStorage {
+
+    private static final byte[] FIRST_ENTRY = KeyLayout.entryKey(0);
+    private static final byte[] AFTER_ENTRIES = KeyLayout.entryKey(Long.MAX_VALUE);
+
+    private final SimNode node;
+    private final World world;
+    private final MemberCluster cluster;
+    private final Machine machine;
+    private final DiskFaultInjector errors;
+
+    private SimDisk disk;
+    private StoredLog durable;
+
+    private DurableLogStore store;
+    private NodeLog log;
+    private SnapshotArchive archive;
+
+    NodeStorage(SimNode node, MemberCluster cluster) {
+        this.node = node;
+        this.cluster = cluster;
+        world = cluster.world();
+        machine = world.machine(node.id());
+        replaceDisk();
+        errors = new DiskFaultInjector(node, world);
+    }
+
+    DiskQueue work() {
+        return machine.work();
+    }
+
+    LogStore logStore() {
+        return log;
+    }
+
+    SnapshotStore snapshotStore() {
+        return new NodeSnapshots(node, cluster, archive);
+    }
+
+    DiskFaultInjector errors() {
+        return errors;
+    }
+
+    long usableBytes() {
+        return machine.volume().usableBytes();
+    }
+
+    int unsynced() {
+        return disk.unsynced();
+    }
+
+    /** Initializes an empty disk, durably. */
+    void format(Configuration initial) {
+        try (var fresh = disk.open()) {
+            DurableLogStore.init(fresh, disk.slots(), initial);
+            disk.syncThrough(disk.written());
+        }
+        // Losing the first batches would be the same as losing the disk.
+        disk.files().writeTable();
+    }
+
+    /** Replaces the disk with an empty one. */
+    void replaceDisk() {
+        BackingStore backing =
+                cluster.backingStores().create(node.id(), node.member().diskId());
+        boolean fits = world.scenario().disk().store() == null || backing != null && backing.holdsPacks();
+        disk = SimDisk.withDeferredSyncs(fits ? backing : null);
+        machine.replaceDisk(disk);
+        durable = new StoredLog(disk, new byte[0], disk::durableValue);
+    }
+
+    /**
+     * Opens the storage for a process that starts, which finds out by itself what became of its data.
+     *
+     * @throws StoreException if the data on the disk is unusable
+     */
+    Restored open() {
+        try {
+            return machine.volume().open(this::open);
+        } catch (DamagedStoreException refused) {
+            if (!disk.files().hasDamagedBlock()) {
+                throw refused;
+            }
+            // The refusal must have changed nothing, so a sound copy of the table is a complete repair.
+            world.emit(() -> new MachineEvent.StartRefused(node.id(), refused.reason()));
+            machine.endProcess();
+            disk.files().restoreTable();
+            return open();
+        }
+    }
+
+    private Restored open(SimStore opened, BlobStore blobs) {
+        DiskSpec spec = world.scenario().disk();
+        MarkSync markSync = spec.markNanos() == null ? MarkSync.BEFORE_ACKNOWLEDGING : MarkSync.LATER;
+        long loadedBytesMax =
+                Objects.requireNonNullElse(world.scenario().replica().loadedBytesMax(), Long.MAX_VALUE);
+        OrderedStore entries = spec.store() == null
+                ? opened
+                : new PackedStore(opened, 2 * spec.store().blockBytes());
+        store = DurableLogStore.open(entries, disk.slots(), opened.verdict(), markSync, loadedBytesMax);
+        Restored restored = store.restored();
+        LogDevice device = new LogDevice(node, cluster, store, restored.lastIndex());
+
+        log = spec.mergeBytesMax() == null
+                ? new UnqueuedLog(node, device)
+                : new QueuedLog(node, cluster, device, store);
+        archive = new SnapshotArchive(blobs);
+        verifyNewestSnapshot();
+        archive.keepSnapshotOf(restored);
+        return restored;
+    }
+
+    /** Production does this while it opens the log. */
+    private void verifyNewestSnapshot() {
+        try {
+            archive.setVerified(archive.verifyNewest());
+        } catch (StoreException damaged) {
+            // If the snapshot is needed, opening it reports the failure.
+            archive.setVerified(null);
+        }
+    }
+
+    /** The process exits. */
+    void close() {
+        store.close();
+        archive.close();
+    }
+
+    void onProcessEnded() {
+        store = null;
+        archive = null;
+        errors.onProcessEnded();
+    }
+
+    SimDisk disk() {
+        return disk;
+    }
+
+    /** What would survive a power failure now. */
+    StoredLog durable() {
+        return durable;
+    }
+
+    SimBlobs blobs() {
+        return machine.volume().blobs();
+    }
+
+    /** Why a process would refuse to start now; null if it would start. The disk cannot be used afterwards. */
+    String refusal() {
+        try {
+            Restored restored = open();
+            if (restored.start() != null) {
+                archive.open(restored.start().snapshot()).close();
+            }
+            return null;
+        } catch (StoreException e) {
+            return e.getMessage();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            onProcessEnded();
+            machine.endProcess();
+        }
+    }
+
+    /** Lets the process, if there is one, check for space. */
+    void checkFreeSpace() {
+        if (store != null) {
+            log.checkFreeSpace();
+        }
+    }
+
+    /** What opening found out about the state of the data. */
+    Verdict verdict() {
+        return store.verdict();
+    }
+
+    /** The index of the first entry of the log on the disk; greater than {@link #lastIndex} if the log is empty. */
+    long firstIndex() {
+        return durable.base() + 1;
+    }
+
+    /** The index of the last entry on the disk; 0 if there is none. */
+    long lastIndex() {
+        byte[] key = disk.lastKey(FIRST_ENTRY, AFTER_ENTRIES);
+        return key == null ? 0 : KeyLayout.indexOf(key);
+    }
+
+    /** No entry after this index was reported durable to the newest process, or found by it. */
+    long acknowledgedIndex() {
+        return log == null ? 0 : log.acknowledgedIndex();
+    }
+
+    /** Damages the log by erasing the entries from {@code index} (inclusive) on. */
+    void loseFrom(long index) {
+        disk.erase(KeyLayout.entryKey(index), AFTER_ENTRIES);
+    }
+}

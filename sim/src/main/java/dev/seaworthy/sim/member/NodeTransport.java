@@ -1,0 +1,130 @@
+package dev.seaworthy.sim.member;
+
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.host.ExtensionMessage;
+import dev.seaworthy.engine.host.Transport;
+import dev.seaworthy.engine.link.OutboundFrame;
+import dev.seaworthy.engine.wire.FrameException;
+import dev.seaworthy.engine.wire.ServiceFrame;
+import dev.seaworthy.sim.event.MessageEvent;
+import dev.seaworthy.sim.narration.PacketFactory;
+import dev.seaworthy.sim.network.InFlightFrame;
+import dev.seaworthy.sim.world.SimLink;
+import dev.seaworthy.sim.world.World;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A replica's network, which carries real frames as bytes. Frames for a lost disk still reach the machine. */
+final class NodeTransport implements Transport {
+    /** The assumed size of an application's frames, whose real size depends on its files. */
+    private static final int EXTENSION_FRAME_BYTES = 500;
+
+    private record Outgoing(ByteBuffer[] parts, int bytes, long number, long identity, boolean rare, boolean aboutRead)
+            implements OutboundFrame {}
+
+    private final Map<Integer, SimLink> links = new TreeMap<>();
+    private final int node;
+    private final World world;
+    private final MemberCluster cluster;
+
+    private final NodeMonitor monitor;
+    private final NodeProcess process;
+
+    NodeTransport(int node, MemberCluster cluster, NodeMonitor monitor, NodeProcess process) {
+        this.node = node;
+        this.cluster = cluster;
+        world = cluster.world();
+        this.monitor = monitor;
+        this.process = process;
+    }
+
+    @Override
+    public void send(Member to, ByteBuffer[] frame) {
+        ByteBuffer whole = frame.length == 1 ? frame[0] : InFlightFrame.joined(frame);
+        if (to.nodeId() > world.scenario().nodes()) {
+            // A server has added a member for which there is no machine.
+            return;
+        }
+        if (ServiceFrame.is(whole)) {
+            world.emit(() -> new MessageEvent.Sent(
+                    node, PacketFactory.ofService(cluster.node(node).member(), to, whole), null));
+            // The bytes of a native database differ between runs, so they must not decide a frame's fate.
+            long identity = cluster.application() == null
+                    ? checksumOf(whole)
+                    : ServiceFrame.isForExtension(whole)
+                            ? PacketFactory.extensionType(whole).hashCode()
+                            : 0;
+            int size = cluster.application() != null ? EXTENSION_FRAME_BYTES : whole.remaining();
+            enqueue(
+                    (int) to.nodeId(),
+                    new Outgoing(new ByteBuffer[] {whole}, size, cluster.nextFrame(), identity, true, false));
+            if (!ExtensionMessage.DISK_NOTICE.isTypeOf(whole)) {
+                monitor.serviceFrameSent();
+            }
+        } else {
+            enqueue(
+                    (int) to.nodeId(),
+                    new Outgoing(
+                            new ByteBuffer[] {whole},
+                            whole.remaining(),
+                            cluster.nextFrame(),
+                            monitor.lastSentIdentity(),
+                            monitor.wasRare(),
+                            monitor.wasAboutRead()));
+        }
+    }
+
+    /** Without newer capabilities, which would change the fate of every frame in a saved scenario. */
+    private int checksumOf(ByteBuffer frame) {
+        try {
+            int capabilities = process.capabilities() & ~Capabilities.FULL_DISK_NOTICES;
+            return ServiceFrame.decode(frame).encode(capabilities)[0].getInt(Integer.BYTES);
+        } catch (FrameException e) {
+            throw new IllegalStateException("a replica has sent a malformed frame", e);
+        }
+    }
+
+    private void enqueue(int to, Outgoing frame) {
+        if (world.scenario().network().queueBytesMax() == null) {
+            transmit(to, frame);
+            return;
+        }
+        world.emit(() -> new MessageEvent.Queued(node, to, frame.number()));
+        links.computeIfAbsent(to, peer -> new SimLink(world, node, to, queued -> transmit(to, (Outgoing) queued)))
+                .send(queue -> queue.add(frame));
+    }
+
+    private int transmit(int to, Outgoing outgoing) {
+        ByteBuffer frame = outgoing.parts()[0];
+        // What a transport in production learns about the sender from the handshake or the envelope.
+        int capabilities = process.capabilities();
+        int required = process.requiredCapabilities();
+        SimLink.Receiver receiver = (bytes, damaged) -> {
+            if (!cluster.node(to).isUp()) {
+                return true;
+            }
+            NodeProcess peer = cluster.node(to).process();
+            if (!Capabilities.areCompatible(peer.capabilities(), peer.requiredCapabilities(), capabilities, required)) {
+                world.emit(() -> new MessageEvent.Incompatible(node, to));
+                return false;
+            }
+            peer.onFrame(bytes, damaged, outgoing.number());
+            return true;
+        };
+        long checksum = cluster.application() == null ? frame.getInt(Integer.BYTES) : outgoing.number();
+        int copies = SimLink.transmit(
+                world,
+                node,
+                to,
+                new SimLink.Transmission(frame, outgoing.bytes(), outgoing.identity(), outgoing.rare(), checksum),
+                receiver);
+        world.emit(() -> world.network().routed(node, to, outgoing.number(), copies));
+        if (copies == 0 && outgoing.aboutRead() && cluster.served() != null) {
+            // Unlike entries, a read is repeated only after an election timeout, so this loss is a fault.
+            cluster.served().disturb();
+        }
+        return copies;
+    }
+}

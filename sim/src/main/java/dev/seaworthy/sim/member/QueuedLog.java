@@ -1,0 +1,212 @@
+package dev.seaworthy.sim.member;
+
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.engine.host.StorageResult;
+import dev.seaworthy.sim.disk.InjectedErrorException;
+import dev.seaworthy.sim.disk.MarkOracle;
+import dev.seaworthy.sim.scenario.DiskSpec;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.world.World;
+import dev.seaworthy.storage.DurableLogStore;
+import dev.seaworthy.storage.thread.MemberLog;
+import dev.seaworthy.storage.thread.ReplicaLogQueue;
+import dev.seaworthy.storage.thread.StorageLimits;
+import dev.seaworthy.storage.thread.StorageWorkers;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Production's {@link MemberLog}, with its threads in virtual time. A job takes effect when it starts, and ends when
+ * the disk has synced or read. Batches that are still queued are lost when the process is killed. Not thread safe.
+ */
+final class QueuedLog implements NodeLog {
+
+    private final SimNode node;
+    private final World world;
+    private final MemberCluster cluster;
+    private final NodeStorage storage;
+    private final LogDevice device;
+    private final MemberLog log;
+    private final MarkOracle marks;
+    private final ArrayDeque<Long> submittedNanos = new ArrayDeque<>();
+    private final ArrayDeque<StorageResult> results = new ArrayDeque<>();
+
+    /** Schedules the end of the job that is being started; null unless that is a read or a write of entries. */
+    private Consumer<Runnable> latency;
+
+    private FaultKind errorKind;
+    private boolean running;
+    private long timerNanos = Long.MAX_VALUE;
+
+    QueuedLog(SimNode node, MemberCluster cluster, LogDevice device, DurableLogStore store) {
+        this.node = node;
+        this.cluster = cluster;
+        world = cluster.world();
+        this.device = device;
+        storage = node.storage();
+        StorageLimits limits = limits(world.scenario().disk());
+        marks = new MarkOracle(node.id(), storage.disk(), limits.markNanos(), world);
+        log = new MemberLog(
+                new MemberLog.Disk(store, new DeviceLog(), this::startJob, storage::usableBytes), limits, results::add);
+        setTimer(LogDevice.POLL_NANOS);
+    }
+
+    static StorageLimits limits(DiskSpec spec) {
+        StorageLimits usual = StorageLimits.DEFAULT;
+        return new StorageLimits(
+                Objects.requireNonNullElse(spec.mergeBytesMax(), usual.mergeBytesMax()),
+                Objects.requireNonNullElse(spec.queueBatchesMax(), usual.queueBatchesMax()),
+                usual.queueBytesMax(),
+                usual.slowNanos(),
+                usual.stalledNanos(),
+                usual.fullBytes(),
+                usual.spaceAgainBytes(),
+                spec.markNanos() == null ? LogDevice.POLL_NANOS : Math.max(LogDevice.POLL_NANOS, spec.markNanos() / 10),
+                Objects.requireNonNullElse(spec.markNanos(), usual.markNanos()),
+                usual.closePatienceNanos());
+    }
+
+    @Override
+    public long acknowledgedIndex() {
+        return device.acknowledgedIndex();
+    }
+
+    @Override
+    public void submit(StorageBatch batch) {
+        device.onSubmitted(batch);
+        submittedNanos.add(node.localNow());
+        request(() -> log.submit(batch));
+    }
+
+    @Override
+    public void read(long firstIndex, long lastIndex) {
+        device.readRequested(firstIndex);
+        request(() -> log.read(firstIndex, lastIndex));
+    }
+
+    @Override
+    public boolean hasHeadroom() {
+        return log.hasHeadroom();
+    }
+
+    private void request(Runnable task) {
+        run(task);
+        if (!results.isEmpty()) {
+            // The replica is in the middle of its turn.
+            storage.work().after(0, this::deliver);
+        }
+    }
+
+    private void complete(Runnable task) {
+        run(task);
+        deliver();
+    }
+
+    private void run(Runnable task) {
+        log.advance(world.now());
+        task.run();
+        if (hasFailed()) {
+            return;
+        }
+        long deadlineNanos = log.flush();
+        if (!running && !hasFailed()) {
+            marks.onChanceToSync(world.now());
+        }
+        if (deadlineNanos != Long.MAX_VALUE) {
+            setTimer(Math.max(0, deadlineNanos - world.now()));
+        }
+    }
+
+    private boolean hasFailed() {
+        return results.peekLast() instanceof StorageResult.Failed;
+    }
+
+    private void setTimer(long nanos) {
+        if (world.now() + nanos < timerNanos) {
+            timerNanos = world.now() + nanos;
+            storage.work().timer(nanos, () -> {
+                if (world.now() >= timerNanos) {
+                    timerNanos = Long.MAX_VALUE;
+                    complete(() -> {});
+                }
+            });
+        }
+    }
+
+    private void deliver() {
+        if (results.isEmpty()) {
+            return;
+        }
+        while (!results.isEmpty()) {
+            StorageResult result = results.element();
+            if (result instanceof StorageResult.Failed failed) {
+                storage.errors().onFailure(errorKind, failed.cause());
+                return;
+            }
+            if (results.remove() instanceof StorageResult.ConditionChanged changed) {
+                device.report(changed.condition());
+            } else {
+                result.accept(node.replica());
+            }
+        }
+        node.run();
+    }
+
+    private void startJob(StorageWorkers.Lane lane, Runnable work, Runnable done) {
+        if (lane == StorageWorkers.Lane.CHECK) {
+            work.run();
+            done.run();
+            return;
+        }
+        running = true;
+        latency = null;
+        errorKind = FaultKind.WRITE_ERROR;
+        long syncsBefore = storage.disk().requestedSyncs();
+        work.run();
+        long written = storage.disk().written();
+        Runnable end = () -> {
+            running = false;
+            marks.onJobEnded(world.now());
+            complete(done);
+        };
+        if (latency != null) {
+            latency.accept(end);
+        } else if (storage.disk().requestedSyncs() > syncsBefore) {
+            storage.work().sync(0, () -> {
+                storage.disk().syncThrough(written);
+                cluster.oracles().onDurable(node.id());
+                end.run();
+            });
+        } else {
+            storage.work().timer(0, end);
+        }
+    }
+
+    private final class DeviceLog implements ReplicaLogQueue.Log {
+        @Override
+        public void write(StorageBatch merged, int batches) {
+            marks.onChanceToSync(world.now());
+            try {
+                device.write(merged);
+            } catch (InjectedErrorException e) {
+                latency = end -> storage.work().sync(merged.ioSeq(), end);
+                throw e;
+            }
+            long oldestNanos = submittedNanos.element();
+            for (int i = 0; i < batches; i++) {
+                submittedNanos.remove();
+            }
+            latency = end -> device.sync(merged, oldestNanos, end);
+        }
+
+        @Override
+        public List<LogEntry> read(long firstIndex, long lastIndex) {
+            errorKind = FaultKind.READ_ERROR;
+            latency = end -> device.awaitRead(firstIndex, lastIndex, end);
+            return device.read(firstIndex, lastIndex);
+        }
+    }
+}

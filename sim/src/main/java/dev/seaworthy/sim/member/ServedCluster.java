@@ -1,0 +1,289 @@
+package dev.seaworthy.sim.member;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.MembershipChange;
+import dev.seaworthy.engine.core.Probes;
+import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.server.ServerUsage;
+import dev.seaworthy.sim.durable.NodeHost;
+import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.event.Violated;
+import dev.seaworthy.sim.kernel.KeyedRandom;
+import dev.seaworthy.sim.network.SimNetwork;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.scenario.ServerSpec;
+import dev.seaworthy.sim.server.Environment;
+import dev.seaworthy.sim.server.ServedDatabases;
+import dev.seaworthy.sim.server.SimServer;
+import dev.seaworthy.sim.server.client.ServedClients;
+import dev.seaworthy.sim.server.oracle.ServerOracles;
+import dev.seaworthy.sim.world.EventKind;
+import dev.seaworthy.sim.world.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Connects the servers, clients and oracles of a served run to the simulated world. Not thread safe. */
+final class ServedCluster implements Environment {
+    /** How long servers may stay busy at rest, in progress units, in addition to twice the timeout of calls. */
+    private static final int IDLE_WITHIN_UNITS = 30;
+
+    private final World world;
+    private final MemberCluster cluster;
+    private final ServerSpec spec;
+    private final CalmPeriod calm;
+    private final ServerOracles oracles;
+    private final ServedClients clients;
+    private final ServedDatabases databases;
+    private final List<MembershipChange> asked = new ArrayList<>();
+    private long restSinceNanos = -1;
+
+    ServedCluster(MemberCluster cluster, ServerSpec spec) {
+        this.cluster = cluster;
+        world = cluster.world();
+        this.spec = spec;
+        calm = new CalmPeriod(cluster);
+        world.disturbances().onBegin(calm::disturb);
+        oracles = new ServerOracles(this);
+        oracles.configured(0, world.initialConfiguration());
+        clients = new ServedClients(this);
+        databases = spec.hasDurableApplication() ? new ServedDatabases(this, cluster.oracles()::committedEntry) : null;
+    }
+
+    @Override
+    public ServedDatabases databases() {
+        return databases;
+    }
+
+    @Override
+    public void blockFetched(int node) {
+        cluster.node(node).monitor().countChunk();
+    }
+
+    @Override
+    public void checkpointFailed(int node) {
+        long timeoutNanos = cluster.node(node).core().quorumTimeoutNanos();
+        world.disturbances().occurUntil(now() + NodeHost.CHECKPOINT_RETRY_TIMEOUTS * timeoutNanos);
+    }
+
+    @Override
+    public long restoredNanos(int node) {
+        return cluster.node(node).monitor().restoredNanos();
+    }
+
+    ServedClients clients() {
+        return clients;
+    }
+
+    CalmPeriod calm() {
+        return calm;
+    }
+
+    /** Every membership change that a server has asked for. */
+    List<MembershipChange> asked() {
+        return asked;
+    }
+
+    /** Checks what must happen in time, now and periodically from now on. */
+    void checkProgress() {
+        calm.check();
+        oracles.checkProgress();
+        world.checkAfter(scenario().progressUnitNanos() / 2 + 1, this::checkProgress);
+    }
+
+    /** Whether the clients have finished and their leases have ended. Called repeatedly after the heal. */
+    boolean finishClients() {
+        return clients.finish() && oracles.leases().haveEnded();
+    }
+
+    /** The servers were idle and are given new work: the time for {@link #isIdle} begins again. */
+    void restartIdleWait() {
+        restSinceNanos = -1;
+    }
+
+    /**
+     * Whether the watchers have seen everything and all members are idle. Called repeatedly while everything else is at
+     * rest; reports a violation if that takes too long.
+     */
+    boolean isIdle() {
+        if (!clients.stopWatchers()) {
+            return false;
+        }
+        restSinceNanos = restSinceNanos < 0 ? now() : restSinceNanos;
+        long withinNanos = 2 * spec.limits().calls().timeoutNanos()
+                + IDLE_WITHIN_UNITS * scenario().progressUnitNanos();
+        for (int node = 1; node <= scenario().nodes(); node++) {
+            if (isMember(node) && !server(node).isIdle()) {
+                if (now() - restSinceNanos > withinNanos) {
+                    report(
+                            "Idle",
+                            "NOT_IDLE",
+                            Sentence.node(node),
+                            " has no clients any more, but still holds ",
+                            server(node).load());
+                }
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void found(Violated violated) {
+        world.found(violated);
+    }
+
+    @Override
+    public Scenario scenario() {
+        return world.scenario();
+    }
+
+    @Override
+    public Probes probes() {
+        return world.probes();
+    }
+
+    @Override
+    public ServerSpec spec() {
+        return spec;
+    }
+
+    @Override
+    public long now() {
+        return world.now();
+    }
+
+    @Override
+    public long countInDatabases() {
+        return databases == null ? 0 : databases.count();
+    }
+
+    @Override
+    public long committedIndex() {
+        return cluster.oracles().committedIndex();
+    }
+
+    @Override
+    public long appliedIndex(int node) {
+        return cluster.node(node).appliedIndex();
+    }
+
+    @Override
+    public long leaderKnownTo(int node) {
+        return cluster.node(node).core().leaderId();
+    }
+
+    @Override
+    public boolean missesHeartbeats(int node) {
+        return leaderKnownTo(node) == 0 && world.network().mayStallHeartbeats(now());
+    }
+
+    @Override
+    public ServerUsage usage(int node) {
+        return server(node).core().usage();
+    }
+
+    @Override
+    public boolean wasAskedByServer(Configuration target) {
+        return asked.stream().anyMatch(change -> change.target().equals(target));
+    }
+
+    @Override
+    public boolean isMember(int node) {
+        return cluster.oracles().isMember(node);
+    }
+
+    @Override
+    public long calmSinceNanos() {
+        return calm.sinceNanos();
+    }
+
+    @Override
+    public KeyedRandom draws() {
+        return world.draws();
+    }
+
+    @Override
+    public SimNetwork network() {
+        return world.network();
+    }
+
+    @Override
+    public ServerOracles oracles() {
+        return oracles;
+    }
+
+    @Override
+    public void schedule(long atNanos, int node, Runnable action) {
+        world.schedule(atNanos, node == 0 ? EventKind.CLIENT_TASK : EventKind.SERVER_TASK, node, 0, action);
+    }
+
+    @Override
+    public void emit(Supplier<RunEvent> event) {
+        world.emit(event);
+    }
+
+    @Override
+    public boolean isActive(FaultKind kind) {
+        return world.faults().isActive(kind);
+    }
+
+    @Override
+    public SimServer server(int node) {
+        return cluster.node(node).isUp() ? cluster.node(node).process().server() : null;
+    }
+
+    @Override
+    public void run(int node) {
+        cluster.node(node).run();
+    }
+
+    @Override
+    public boolean isPaused(int node) {
+        return cluster.node(node).process().isPaused();
+    }
+
+    @Override
+    public boolean runsNewestRelease(int node) {
+        return cluster.node(node).isNewest();
+    }
+
+    @Override
+    public long localNow(int node) {
+        return cluster.node(node).localNow();
+    }
+
+    @Override
+    public long trueAt(int node, long localNanos) {
+        return cluster.node(node).clock().trueAt(localNanos);
+    }
+
+    @Override
+    public Member member(int node) {
+        return cluster.node(node).member();
+    }
+
+    @Override
+    public Configuration configuration() {
+        return cluster.oracles().committedConfiguration();
+    }
+
+    @Override
+    public void membershipAsked(int node, MembershipChange change) {
+        asked.add(change);
+        cluster.node(node).monitor().changeRequested(change);
+    }
+
+    @Override
+    public void membershipAnswered(int node, MembershipChange change, ProposalOutcome outcome) {
+        cluster.oracles().membershipAnswered(node, change, outcome);
+    }
+
+    @Override
+    public void disturb() {
+        calm.disturb();
+    }
+}

@@ -1,0 +1,380 @@
+package dev.seaworthy.sim.member;
+
+import static dev.seaworthy.sim.event.Sentence.node;
+
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.sim.disk.BackingStoreException;
+import dev.seaworthy.sim.event.DiskEvent;
+import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.narration.StoredEntries;
+import dev.seaworthy.sim.oracle.ghost.MemberName;
+import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.MachineSpec;
+import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.world.Machine;
+import dev.seaworthy.sim.world.MachineClock;
+import dev.seaworthy.sim.world.Node;
+import dev.seaworthy.sim.world.World;
+import dev.seaworthy.storage.StoreException;
+
+/**
+ * One simulated machine: a disk and a clock that outlive crashes, and the processes that come and go on it. A machine
+ * that loses its disk continues as a new member.
+ */
+final class SimNode implements Node {
+
+    private final int id;
+    private final World world;
+    private final MemberCluster cluster;
+    private final Machine machine;
+    private final NodeMonitor monitor;
+    private final NodeStorage storage;
+    private final DiskCorruptionInjector damage;
+
+    private int incarnation;
+    private int disks;
+    private Member member;
+    private int capabilities;
+
+    /** Null while the machine is down. */
+    private NodeProcess process;
+
+    /** The configuration that the replica uses, or last used if the process is down. */
+    private Configuration configuration = Configuration.NONE;
+
+    private long configurationIndex;
+
+    SimNode(int id, MemberCluster cluster) {
+        this.id = id;
+        this.cluster = cluster;
+        world = cluster.world();
+        MachineSpec spec = world.scenario().machines().get(id - 1);
+        machine = world.machine(id);
+        capabilities = spec.capabilities();
+        member = MemberName.first(id);
+        monitor = new NodeMonitor(this, cluster);
+        storage = new NodeStorage(this, cluster);
+        damage = new DiskCorruptionInjector(this, cluster);
+    }
+
+    int id() {
+        return id;
+    }
+
+    /** The member that the machine is with its current disk. */
+    Member member() {
+        return member;
+    }
+
+    NodeStorage storage() {
+        return storage;
+    }
+
+    NodeMonitor monitor() {
+        return monitor;
+    }
+
+    /** The capabilities of the machine's release. */
+    int capabilities() {
+        return capabilities;
+    }
+
+    /** Null for the store in memory, and for a plain state machine without a server. */
+    NodeApplication application() {
+        return cluster.application() == null ? null : cluster.application().node(id);
+    }
+
+    boolean hasDatabase() {
+        return application() != null && application().isDurable();
+    }
+
+    boolean isNewest() {
+        return capabilities == Capabilities.ALL;
+    }
+
+    @Override
+    public boolean isUp() {
+        return process != null && process.replica() != null;
+    }
+
+    boolean isLeader() {
+        return isUp() && replica().core().role() == RoleName.LEADER;
+    }
+
+    RaftCore core() {
+        return replica().core();
+    }
+
+    Replica replica() {
+        return process.replica();
+    }
+
+    /** The process that runs or is starting; null if there is none. */
+    NodeProcess process() {
+        return process;
+    }
+
+    MachineClock clock() {
+        return machine.clock();
+    }
+
+    /** Lets the process, if there is one, handle what has arrived. */
+    void run() {
+        if (isUp()) {
+            process.run();
+        }
+    }
+
+    long appliedIndex() {
+        return isUp() ? replica().appliedIndex() : 0;
+    }
+
+    Configuration configuration() {
+        return configuration;
+    }
+
+    long configurationIndex() {
+        return configurationIndex;
+    }
+
+    /** Whether the disk has lost entries that the replica has not recovered yet. */
+    boolean isRecovering() {
+        return damage.isUnjudged() || storage.durable().hardState().recovering();
+    }
+
+    /** Initializes the empty disk. */
+    void format(Configuration initial) {
+        storage.format(initial);
+        configuration = initial;
+        configurationIndex = 0;
+    }
+
+    @Override
+    public void start() {
+        assert !isUp() : "n" + id + " runs already";
+        incarnation++;
+        Restored restored;
+        try {
+            restored = storage.open();
+            damage.checkVerdict(storage.verdict(), restored);
+            process = new NodeProcess(this, cluster, incarnation);
+            process.restore(restored);
+        } catch (StoreException | IllegalArgumentException | BackingStoreException e) {
+            world.report(
+                    "Recovery", "CANNOT_START", node(id), " cannot start from the data on its disk: ", e.getMessage());
+            return;
+        }
+        if (world.isTraced()) {
+            world.emit(StoredEntries.started(
+                    id, storage.durable().withAllPayloads(restored), cluster.recorder()::describe));
+        }
+        process.start();
+        noteConfiguration();
+        storage.checkFreeSpace();
+        if (restored.hardState().recovering()) {
+            cluster.onEvent(TriggerEvent.RECOVERY_BEGAN, id);
+        }
+        process.scheduleTimer();
+    }
+
+    @Override
+    public void crash() {
+        if (!isUp()) {
+            return;
+        }
+        endApplication(true);
+        machine.failPower(incarnation);
+        end();
+        // A crash may make unsynced writes durable: the restarted process builds on whatever survived.
+        cluster.oracles().onDurable(id);
+    }
+
+    @Override
+    public void terminate() {
+        if (isUp() && !process.beginDraining()) {
+            kill();
+        }
+    }
+
+    @Override
+    public void prepareRestart(boolean upgrades) {
+        boolean outdated = upgrades
+                && (!isNewest() || application() != null && application().runsPreviousCode());
+        if (outdated || isUp() && process.isDraining()) {
+            kill();
+        }
+        if (outdated) {
+            upgrade();
+        }
+    }
+
+    @Override
+    public void loseData(Fault fault) {
+        switch (fault.kind()) {
+            case WIPE -> wipe();
+            case LOSE_SUFFIX -> damage.loseSuffix(fault.id());
+            case HOLE -> damage.loseFromTheMidst(fault.id());
+            default -> damage.injectBitRot(fault.id());
+        }
+    }
+
+    @Override
+    public void onErrorArmed(FaultKind kind) {
+        if (kind == FaultKind.READ_ERROR) {
+            storage.errors().failNextRead(true);
+        }
+    }
+
+    @Override
+    public void onErrorsDisarmed() {
+        storage.errors().failNextRead(false);
+    }
+
+    @Override
+    public void onSpaceChanged() {
+        storage.checkFreeSpace();
+    }
+
+    @Override
+    public void onClockJumped(long nanos) {
+        if (cluster.served() != null) {
+            cluster.served().oracles().leases().onClockJump(world.now());
+            cluster.served().oracles().retention().onClockJump(id, nanos);
+        }
+        if (isUp()) {
+            process.scheduleTimer();
+        }
+    }
+
+    /** The process is killed. The machine keeps what the process wrote, but its pending syncs are no longer awaited. */
+    void kill() {
+        if (isUp()) {
+            process.shutDown();
+        }
+        if (!isUp()) {
+            return;
+        }
+        endApplication(false);
+        world.emit(() -> new MachineEvent.Killed(id, storage.unsynced()));
+        storage.close();
+        machine.endProcess();
+        end();
+    }
+
+    /** The machine loses its process and its disk, gets an empty disk, and continues as a new member. */
+    void wipe() {
+        crash();
+        replaceDisk(() -> {});
+    }
+
+    /**
+     * The machine, which must be down, gets an empty disk and continues as a new member.
+     *
+     * @param end the last use of the old disk, run after the oracles have learned that it is lost
+     */
+    void replaceDisk(Runnable end) {
+        disks++;
+        Member fresh = new Member(id, id * MemberName.DISKS_PER_NODE + disks);
+        world.emit(() -> new MachineEvent.DiskReplaced(id, MemberName.in(fresh)));
+        cluster.oracles().onWiped(id, fresh);
+        end.run();
+        member = fresh;
+        damage.reset();
+        storage.replaceDisk();
+        if (application() != null) {
+            application().wipe();
+        }
+        format(Configuration.NONE);
+    }
+
+    /** Makes sure that the machine has lost power; afterwards nothing on its disk is unsynced. */
+    void powerDown() {
+        if (isUp()) {
+            crash();
+        } else {
+            // A killed process may have left unsynced writes.
+            powerDownKeepingAll();
+        }
+    }
+
+    /** The machine loses power right after everything written has reached the disk. */
+    void powerDownKeepingAll() {
+        endApplication(true);
+        machine.failPower(incarnation, storage.unsynced());
+        if (isUp()) {
+            end();
+        }
+    }
+
+    /** The disk has failed: the replica halts, and the process ends. */
+    void onStorageFailed(String evidence) {
+        world.emit(() -> new DiskEvent.Failed(id, evidence));
+        if (storage.disk().files().hasDamagedBlock()) {
+            // The fault may have ended long ago.
+            world.disturbances().occur();
+        }
+        replica().storageFailed(evidence);
+        run();
+        crash();
+        world.faults().onProcessStopped(id);
+    }
+
+    /** The next start runs the newest release. */
+    void upgrade() {
+        if (application() != null) {
+            application().upgrade();
+        }
+        capabilities = Capabilities.ALL;
+    }
+
+    private void endApplication(boolean powerFails) {
+        if (isUp() && application() != null) {
+            application().onProcessEnding(powerFails, incarnation);
+        }
+    }
+
+    private void end() {
+        cluster.oracles().onCrashed(id);
+        storage.onProcessEnded();
+        if (process.server() != null) {
+            process.server().end();
+            cluster.served().disturb();
+        }
+        process = null;
+    }
+
+    @Override
+    public void pause() {
+        if (isUp()) {
+            process.pause();
+        }
+    }
+
+    @Override
+    public void resume() {
+        if (isUp()) {
+            process.resume();
+        }
+    }
+
+    String place() {
+        return "n" + id;
+    }
+
+    void noteConfiguration() {
+        configuration = core().configuration();
+        configurationIndex = core().configurationIndex();
+    }
+
+    /** The reading of the machine's clock. */
+    long localNow() {
+        return clock().now();
+    }
+}

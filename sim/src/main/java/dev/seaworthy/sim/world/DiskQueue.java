@@ -1,0 +1,105 @@
+package dev.seaworthy.sim.world;
+
+import dev.seaworthy.sim.disk.DiskLatencyModel;
+import dev.seaworthy.sim.event.DiskEvent;
+import java.util.ArrayDeque;
+
+/**
+ * The operations in progress on a machine's disk (syncs, reads and snapshots), each with its continuation. They are
+ * discarded when the process that started them ends. A stalled disk completes nothing. Not thread safe.
+ */
+public final class DiskQueue {
+    private final int node;
+    private final World world;
+    private final ArrayDeque<Work> held = new ArrayDeque<>();
+    private boolean stalled;
+    private long stallEndedNanos;
+    private int life;
+
+    /** An operation in progress, the life of the process that started it, and its continuation. */
+    private record Work(int life, long identity, Runnable then) {}
+
+    DiskQueue(int node, World world) {
+        this.node = node;
+        this.world = world;
+    }
+
+    public void sync(long identity, Runnable then) {
+        schedule(times().doneNanos(world.now(), node, identity), identity, then);
+    }
+
+    public void read(long identity, Runnable then) {
+        schedule(times().readNanos(world.now(), node, identity), identity, then);
+    }
+
+    public void writeSnapshot(long identity, Runnable then) {
+        schedule(times().snapshotNanos(world.now(), node, identity), identity, then);
+    }
+
+    /** An operation that takes so long unless the disk is slow, and may overtake others. */
+    public void job(long nanos, Runnable then) {
+        after(nanos + times().slownessNanos(node, nanos, 0), then);
+    }
+
+    /** Runs the continuation after a delay, as if it were a disk operation. */
+    public void after(long nanos, Runnable then) {
+        schedule(world.now() + nanos, 0, then);
+    }
+
+    /** The same for a timer, which does not keep the cluster from being calm. */
+    public void timer(long nanos, Runnable then) {
+        complete(world.now() + nanos, new Work(life, 0, then));
+    }
+
+    /** Completes an operation; false if its process has ended, or if the disk is stalled. */
+    private boolean onDone(Work done) {
+        if (done.life() != life) {
+            return false;
+        }
+        if (stalled) {
+            held.add(done);
+            return false;
+        }
+        done.then().run();
+        return true;
+    }
+
+    /** The latest time at which the disk was stalled; 0 if it never was. */
+    public long lastStalledNanos() {
+        return stalled ? world.now() : stallEndedNanos;
+    }
+
+    void stall() {
+        world.emit(() -> new DiskEvent.Stalled(node));
+        stalled = true;
+    }
+
+    /** Completes everything that the stall held up, in order. */
+    void endStall() {
+        stallEndedNanos = lastStalledNanos();
+        stalled = false;
+        while (!held.isEmpty()) {
+            complete(world.now(), held.remove());
+        }
+    }
+
+    /** The process has ended: discards its operations. */
+    void onProcessEnded() {
+        life++;
+        held.clear();
+        times().crashed(node);
+    }
+
+    private void schedule(long atNanos, long identity, Runnable then) {
+        world.disturbances().busyUntil(atNanos);
+        complete(atNanos, new Work(life, identity, then));
+    }
+
+    private void complete(long atNanos, Work work) {
+        world.attempt(atNanos, EventKind.DISK, node, work.identity(), () -> onDone(work));
+    }
+
+    private DiskLatencyModel times() {
+        return world.diskTimes();
+    }
+}

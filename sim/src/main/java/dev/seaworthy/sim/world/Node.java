@@ -1,0 +1,42 @@
+package dev.seaworthy.sim.world;
+
+import dev.seaworthy.sim.scenario.Fault;
+import dev.seaworthy.sim.scenario.FaultKind;
+
+/** The member or host on a {@link Machine}, through all its processes, as faults see it. */
+public interface Node {
+    boolean isUp();
+
+    /** Starts a process with what the disk holds. */
+    void start();
+
+    /** The machine loses power. */
+    void crash();
+
+    /** The process, if there is one, is asked to exit. It may drain its calls first. */
+    void terminate();
+
+    /** Ends a process that still drains its calls, or that is to be replaced by the newest release. */
+    default void prepareRestart(boolean upgrades) {}
+
+    /** Freezes the process, if there is one. May be repeated. */
+    void pause();
+
+    /** Lets a paused process handle what has arrived in the meantime. */
+    void resume();
+
+    /** The machine loses power, and suffers a fault that {@linkplain FaultKind#losesData loses data}. */
+    void loseData(Fault fault);
+
+    /**
+     * An error {@linkplain FaultKind#liesInWait waits} for the running process. That of a read is for the node to
+     * place.
+     */
+    void onErrorArmed(FaultKind kind);
+
+    default void onErrorsDisarmed() {}
+
+    default void onSpaceChanged() {}
+
+    void onClockJumped(long nanos);
+}
