@@ -75,6 +75,7 @@ class DependencyRulesTest {
             entry("catalog", Set.of("core", "entry", "host")),
             entry("group", Set.of("core", "entry", "wire", "host", "catalog")),
             entry("link", Set.of("wire", "host", "group")),
+            entry("health", Set.of("core", "host", "group")),
             entry("trace", Set.of("core", "entry", "host")));
 
     /** What each package of the command may use of the command; the entry point uses all, and none uses it. */

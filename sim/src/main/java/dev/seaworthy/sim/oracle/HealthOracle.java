@@ -1,8 +1,8 @@
 package dev.seaworthy.sim.oracle;
 
-import dev.seaworthy.server.health.Health;
-import dev.seaworthy.server.health.HealthCheckResult;
-import dev.seaworthy.server.health.ProcessHealth;
+import dev.seaworthy.engine.health.Health;
+import dev.seaworthy.engine.health.HealthCheckResult;
+import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.FailureSignature;

@@ -1,10 +1,10 @@
 package dev.seaworthy.service.ops;
 
+import dev.seaworthy.engine.health.Health;
+import dev.seaworthy.engine.health.HealthCheckResult;
+import dev.seaworthy.engine.health.HealthReport;
+import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.engine.host.ReadOutcome;
-import dev.seaworthy.server.health.Health;
-import dev.seaworthy.server.health.HealthCheckResult;
-import dev.seaworthy.server.health.HealthReport;
-import dev.seaworthy.server.health.ProcessHealth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.seaworthy.service.ops;
 
 import dev.seaworthy.engine.group.HostHealth;
+import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.server.health.Health;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslContext;

@@ -1,12 +1,12 @@
 package dev.seaworthy.service.ops;
 
+import dev.seaworthy.engine.health.Health;
+import dev.seaworthy.engine.health.HealthReport;
+import dev.seaworthy.engine.health.MemberHealth;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.server.health.Health;
-import dev.seaworthy.server.health.HealthReport;
-import dev.seaworthy.server.health.MemberHealth;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslContext;

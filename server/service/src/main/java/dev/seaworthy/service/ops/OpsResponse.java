@@ -1,6 +1,6 @@
 package dev.seaworthy.service.ops;
 
-import dev.seaworthy.server.health.HealthCheckResult;
+import dev.seaworthy.engine.health.HealthCheckResult;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

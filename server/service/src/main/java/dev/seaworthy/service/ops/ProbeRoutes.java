@@ -1,6 +1,6 @@
 package dev.seaworthy.service.ops;
 
-import dev.seaworthy.server.health.Health;
+import dev.seaworthy.engine.health.Health;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.HashSet;
 import java.util.List;

@@ -3,7 +3,7 @@
  * separate one.
  *
  * <ul>
- *   <li>{@link dev.seaworthy.server.health.Health} defines when a member is live, ready and healthy; pure functions.
+ *   <li>{@link dev.seaworthy.engine.health.Health} defines when a member is live, ready and healthy; pure functions.
  *   <li>{@link dev.seaworthy.service.ops.HealthProbes} collects the necessary information from a running member.
  *   <li>{@link dev.seaworthy.service.ops.Meters} records events as they happen, such as latencies and calls.
  *   <li>{@link dev.seaworthy.service.ops.NodeMetrics} converts a member's status to metrics; pure functions.

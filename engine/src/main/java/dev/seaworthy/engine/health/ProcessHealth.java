@@ -1,4 +1,4 @@
-package dev.seaworthy.server.health;
+package dev.seaworthy.engine.health;
 
 import java.util.Collection;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.seaworthy.server.health;
+package dev.seaworthy.engine.health;
 
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.HaltCode;

@@ -1,4 +1,4 @@
-package dev.seaworthy.server.health;
+package dev.seaworthy.engine.health;
 
 /**
  * The result of one health check.

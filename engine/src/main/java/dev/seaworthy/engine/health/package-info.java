@@ -1,0 +1,5 @@
+/**
+ * Decides what the probes of a member or a host answer. Start with {@link dev.seaworthy.engine.health.ProcessHealth}.
+ * Not part of the supported API.
+ */
+package dev.seaworthy.engine.health;
