@@ -22,9 +22,6 @@ final class SharedDisk {
     /** The record that changes whenever a replica is created or removed. */
     static final byte[] HOST_RECORD = {'V'};
 
-    ;
-    ;
-
     final Member member;
 
     /** A job takes effect at one moment of its duration, so its syncs take no time of their own. */

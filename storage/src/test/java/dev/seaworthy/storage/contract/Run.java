@@ -17,7 +17,7 @@ import java.util.List;
  * @param logStore where the log is at first
  * @param migrates whether the log is moved to the other kind of store after each closing
  */
-public record Run(
+record Run(
         long seed,
         int payloadBytesMax,
         int steps,
