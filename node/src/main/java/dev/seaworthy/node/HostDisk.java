@@ -6,14 +6,11 @@ import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.node.transport.Complaints;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.MarkSync;
-import dev.seaworthy.storage.RuntimeMarker;
-import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.concurrent.LaneThreads;
 import dev.seaworthy.storage.group.GroupStorage;
 import dev.seaworthy.storage.group.SharedLog;
-import dev.seaworthy.storage.platform.OperatingSystem;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import dev.seaworthy.storage.thread.StorageWorkers;
@@ -41,10 +38,14 @@ final class HostDisk implements StorageWorkers {
         StorageLimits limits = wanted.storage.withQueueBytesMax(wanted.options.memoryPartBytes());
         patienceNanos = limits.closePatienceNanos();
         HostDirectory.identityOf(wanted.directory);
-        RuntimeMarker.require(wanted.directory, wanted.runtime);
-        directory = HostDirectory.open(wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member));
+        String process = "host " + wanted.member.nodeId();
+        directory = DirectoryStartup.open(
+                wanted.directory,
+                wanted.runtime,
+                process,
+                () -> HostDirectory.open(wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member)),
+                HostDirectory::close);
         try {
-            RuntimeMarker.claim(wanted.directory, wanted.runtime);
             log = SharedLog.open(
                             directory.store(), directory.slots(), wanted.member, directory.verdict(), MarkSync.LATER)
                     .withPacks(directory.packBytesMax());
@@ -55,11 +56,7 @@ final class HostDisk implements StorageWorkers {
             directory.close();
             throw e;
         }
-        OperatingSystem.CURRENT
-                .durabilityWarning(/* usesLevelDb= */ true)
-                .ifPresent(warning -> LOG.warn("host {}: {}", wanted.member.nodeId(), warning));
-        SetAside.list(wanted.directory)
-                .forEach(path -> LOG.warn("host {}: {}", wanted.member.nodeId(), SetAside.describe(path)));
+        DirectoryStartup.warnAboutPlatform(process, /* usesLevelDb= */ true);
         lanes = new LaneThreads<>(
                 Lane.class,
                 lane -> lane == Lane.LOG || lane == Lane.CHECK ? 1 : SNAPSHOT_THREADS,

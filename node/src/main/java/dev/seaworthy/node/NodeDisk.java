@@ -11,11 +11,8 @@ import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.DirectoryLock;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.RuntimeMarker;
-import dev.seaworthy.storage.SetAside;
-import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
-import dev.seaworthy.storage.platform.OperatingSystem;
 import dev.seaworthy.storage.thread.ReplicaInbox;
 import dev.seaworthy.storage.thread.ReplicaStorage;
 import dev.seaworthy.storage.thread.SpaceBudget;
@@ -49,26 +46,22 @@ final class NodeDisk implements AutoCloseable {
                 Math.min(wanted.logCacheBytesMax, Runtime.getRuntime().maxMemory() / LOADED_HEAP_DIVISOR);
         StoreIdentity identity = new StoreIdentity(wanted.clusterId, wanted.member);
         String runtime = wanted.service == null ? RuntimeMarker.NODE : RuntimeMarker.SERVER;
+        String process = "node " + wanted.member.nodeId();
         Executor verifier = task -> new Thread(task, "seaworthy-verify-" + wanted.member.nodeId()).start();
         try (DirectoryLock own = wanted.directoryLock == null ? DataDirectory.lock(wanted.directory, identity) : null) {
-            RuntimeMarker.require(wanted.directory, runtime);
-            directory = DataDirectory.open(
-                    own == null ? wanted.directoryLock : own, identity, loadedBytesMax, verifier, wanted.logStore);
-        }
-        try {
-            RuntimeMarker.claim(wanted.directory, runtime);
-        } catch (StoreException e) {
-            directory.close();
-            throw e;
+            DirectoryLock lock = own == null ? wanted.directoryLock : own;
+            directory = DirectoryStartup.open(
+                    wanted.directory,
+                    runtime,
+                    process,
+                    () -> DataDirectory.open(lock, identity, loadedBytesMax, verifier, wanted.logStore),
+                    DataDirectory::close);
         }
         LOG.info("node {}: opened {}, {}", wanted.member.nodeId(), wanted.directory, describe(directory.verdict()));
-        SetAside.list(wanted.directory)
-                .forEach(path -> LOG.warn("node {}: {}", wanted.member.nodeId(), SetAside.describe(path)));
+
         boolean usesLevelDb =
                 wanted.logStore.isEmpty() && DataDirectory.logStoreOf(wanted.directory) == LogStoreKind.LEVELDB;
-        OperatingSystem.CURRENT
-                .durabilityWarning(usesLevelDb)
-                .ifPresent(warning -> LOG.warn("node {}: {}", wanted.member.nodeId(), warning));
+        DirectoryStartup.warnAboutPlatform(process, usesLevelDb);
         restored = directory.log().restored();
         SpaceBudget budget = new SpaceBudget(directory::leftBytes, wanted.storage);
         wanted.budgetListener.accept(budget);

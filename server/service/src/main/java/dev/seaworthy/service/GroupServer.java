@@ -34,8 +34,6 @@ import dev.seaworthy.storage.thread.SpaceBudget;
 import io.grpc.Server;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,8 +76,7 @@ public final class GroupServer implements AutoCloseable {
     private final HostPages pages;
     private final HostPort clientAddress;
 
-    /** Closes everything opened so far, the newest first. Guarded by this object's lock once the server runs. */
-    private final Deque<Runnable> ends = new ArrayDeque<>();
+    private final ServerResources resources = new ServerResources();
 
     /** Returns a builder, which configures and starts a server. */
     public static GroupServerBuilder builder() {
@@ -88,7 +85,7 @@ public final class GroupServer implements AutoCloseable {
 
     GroupServer(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
         threads = new ServerThreads(wanted.nodeId);
-        ends.push(threads::shutdown);
+        resources.add(threads::shutdown);
         // No less than a single group may keep.
         running = new RunningApplications(Math.max(
                 wanted.options.memoryPartBytes(),
@@ -98,18 +95,18 @@ public final class GroupServer implements AutoCloseable {
             HostMetrics metrics = new HostMetrics(
                     meters, () -> tls.map(it -> it.expiry().getEpochSecond()).orElse(0L));
             events = new HostEventForwarder(wanted.nodeId, wanted.listener, metrics);
-            ends.push(events::close);
+            resources.add(events::close);
             host = startHost(wanted, identity);
-            ends.push(host::stopNow);
+            resources.add(host::stopNow);
             pages = new HostPages(host, metrics);
-            ends.push(pages::close);
+            resources.add(pages::close);
             if (wanted.metricsAddress.isPresent()) {
                 pages.listen(wanted.metricsAddress.get(), tls.map(ClientTls::http), meters.refusedConnections());
             }
-            ends.push(listeners::shutdownNow);
+            resources.add(listeners::shutdownNow);
             listen(wanted, tls, newCalls(wanted, identity.clusterId(), metrics));
         } catch (IOException | RuntimeException | Error e) {
-            shutDown();
+            resources.close();
             throw e;
         }
         clientAddress = listeners.addresses().get(0);
@@ -278,12 +275,6 @@ public final class GroupServer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        shutDown();
-    }
-
-    private void shutDown() {
-        while (!ends.isEmpty()) {
-            ends.pop().run();
-        }
+        resources.close();
     }
 }

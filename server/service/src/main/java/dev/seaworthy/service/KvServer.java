@@ -49,9 +49,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -89,8 +87,7 @@ public final class KvServer implements AutoCloseable {
     private final CoreRuntime core;
     private final ClientListeners listeners = new ClientListeners();
     private final OpsPages ops;
-    /** Closes everything opened so far, the newest first. */
-    private final Deque<Runnable> ends = new ArrayDeque<>();
+    private final ServerResources resources = new ServerResources();
     /** Null unless the member serves its own process. */
     private ManagedChannel inProcessChannel;
 
@@ -162,7 +159,7 @@ public final class KvServer implements AutoCloseable {
         MemberAddresses addresses = new MemberAddresses(self, options, tuning, threads.files());
         health = new HealthTracker(addresses::onConfiguration);
         Meters meters = new Meters();
-        ends.push(threads::shutdown);
+        resources.add(threads::shutdown);
         try {
             ClientEndpoints endpoints = options.effectiveClientEndpoints();
             Optional<ClientTls> tls = endpoints.tls().isPresent()
@@ -178,12 +175,12 @@ public final class KvServer implements AutoCloseable {
             RaftNodeBuilder builder = RaftNode.builder();
             StateMachine application = openApplication(options.data(), member, builder);
             core = new CoreRuntime(options, tuning, application, member);
-            ends.push(core::close);
+            resources.add(core::close);
             ops = ops(options, tls, meters, self);
             node = node(options, tuning, member, builder);
-            ends.push(node::stopNow);
+            resources.add(node::stopNow);
 
-            ends.push(listeners::shutdownNow);
+            resources.add(listeners::shutdownNow);
             listen(options, api, member);
 
             CompletableFuture<Void> unused = node.status()
@@ -192,7 +189,7 @@ public final class KvServer implements AutoCloseable {
             ops.onStarted(
                     node, () -> application instanceof DurableApplication durable && durable.hasFailedVerification());
         } catch (IOException | RuntimeException | Error e) {
-            shutDown();
+            resources.close();
             throw e;
         }
 
@@ -209,7 +206,7 @@ public final class KvServer implements AutoCloseable {
                     durable.factory(),
                     member.meters(),
                     done -> core.calls().execute(done));
-            ends.push(runtime::close);
+            resources.add(runtime::close);
             builder.directoryLock(runtime.lock()).shareSpaceBudget(runtime::useBudget);
             return runtime.application();
         }
@@ -280,13 +277,13 @@ public final class KvServer implements AutoCloseable {
                 .addTransportFilter(calls.inProcess())
                 .intercept(calls);
         services.forEach(builder::addService);
-        ends.push(builder.build().start()::shutdownNow);
+        resources.add(builder.build().start()::shutdownNow);
         GrpcProviders.registerMissing();
         inProcessChannel = InProcessChannelBuilder.forName(name)
                 .directExecutor()
                 .disableRetry()
                 .build();
-        ends.push(inProcessChannel::shutdownNow);
+        resources.add(inProcessChannel::shutdownNow);
     }
 
     ManagedChannel inProcessChannel() {
@@ -310,7 +307,7 @@ public final class KvServer implements AutoCloseable {
                 () -> tls.map(it -> it.expiry().getEpochSecond()).orElse(0L));
         OpsPages opened =
                 OpsPages.open(options.ops(), tls.map(ClientTls::http), options.plaintextAnywhere(), meters, subject);
-        ends.push(opened::close);
+        resources.add(opened::close);
         return opened;
     }
 
@@ -426,7 +423,7 @@ public final class KvServer implements AutoCloseable {
         } catch (InterruptedException e) {
             interrupted = true;
         }
-        shutDown();
+        resources.close();
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -447,12 +444,6 @@ public final class KvServer implements AutoCloseable {
         @Override
         public void awaitForwardedWrites(long nanos) throws InterruptedException {
             core.calls().awaitDrained(nanos);
-        }
-    }
-
-    private synchronized void shutDown() {
-        while (!ends.isEmpty()) {
-            ends.pop().run();
         }
     }
 }

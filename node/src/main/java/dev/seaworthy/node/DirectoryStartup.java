@@ -1,0 +1,41 @@
+package dev.seaworthy.node;
+
+import dev.seaworthy.storage.RuntimeMarker;
+import dev.seaworthy.storage.SetAside;
+import dev.seaworthy.storage.platform.OperatingSystem;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The steps that members and hosts take around opening their data directory. */
+final class DirectoryStartup {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryStartup.class);
+
+    private DirectoryStartup() {}
+
+    /**
+     * Opens a directory unless it belongs to another runtime, reserves it for this one, and logs what needs attention.
+     *
+     * @param process its name in the log
+     */
+    static <D> D open(Path path, String runtime, String process, Supplier<D> opening, Consumer<D> closing) {
+        RuntimeMarker.require(path, runtime);
+        D directory = opening.get();
+        try {
+            RuntimeMarker.claim(path, runtime);
+            SetAside.list(path).forEach(data -> LOG.warn("{}: {}", process, SetAside.describe(data)));
+            return directory;
+        } catch (RuntimeException | Error e) {
+            closing.accept(directory);
+            throw e;
+        }
+    }
+
+    static void warnAboutPlatform(String process, boolean usesLevelDb) {
+        OperatingSystem.CURRENT
+                .durabilityWarning(usesLevelDb)
+                .ifPresent(warning -> LOG.warn("{}: {}", process, warning));
+    }
+}
