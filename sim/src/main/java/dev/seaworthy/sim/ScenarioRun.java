@@ -48,9 +48,7 @@ public final class ScenarioRun {
             Scenario scenario, Subject subject, RunSink listener, StepSink steps, BackingStoreFactory backingStores) {
         this.listener = listener;
         this.steps = steps;
-        boolean isApplication = subject.application() != null
-                || scenario.server() != null && !(subject instanceof StoreSubject)
-                || Boolean.TRUE.equals(scenario.durable());
+        boolean isApplication = MemberCluster.applicationOf(scenario, subject) != null;
         world = new World(
                 isApplication && scenario.hosts() == null ? ApplicationScenarios.withSessions(scenario) : scenario,
                 listener == null ? null : listener::event);

@@ -45,6 +45,7 @@ public final class SimDisk {
     private boolean failsRead;
     private int failsAfter = -1;
     private long version;
+    private boolean flipped;
     private long requestedSyncs;
 
     /** The newest write of a mark; null if there is none. */
@@ -231,6 +232,7 @@ public final class SimDisk {
      */
     public void flip(byte[] key, long what) {
         beginDamage();
+        flipped = true;
         byte[] value = pairs.get(key).clone();
         flipBit(value, what);
         set(new WriteBatch.Change(key, value));
@@ -244,9 +246,15 @@ public final class SimDisk {
     /** Damages the disk by flipping one bit of a slot. */
     public void flip(Slot slot, long what) {
         beginDamage();
+        flipped = true;
         byte[] value = slots.get(slot).clone();
         flipBit(value, what);
         slots.put(slot, value);
+    }
+
+    /** Whether a fault has ever flipped a bit. */
+    boolean hasFlippedBits() {
+        return flipped;
     }
 
     static void flipBit(byte[] bytes, long what) {

@@ -118,8 +118,11 @@ public final class StoredLog {
                 startRecord = record;
                 start = record == null ? null : LogStartRecord.decode(record);
             }
-        } catch (StoreException flipped) {
+        } catch (StoreException unreadable) {
             // The oracles keep what the record held before a fault damaged it.
+            if (!disk.hasFlippedBits()) {
+                throw unreadable;
+            }
         }
     }
 

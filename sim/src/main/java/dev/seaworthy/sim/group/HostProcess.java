@@ -31,6 +31,8 @@ import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.group.GroupStorage;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -58,6 +60,8 @@ final class HostProcess implements HostObserver {
     boolean expectsReadError;
 
     boolean expectsWriteError;
+
+    final List<Runnable> endListeners = new ArrayList<>();
 
     ClientPort port;
 
@@ -247,6 +251,7 @@ final class HostProcess implements HostObserver {
         workers.interrupt();
         machine.applications.onProcessEnded(powerFails);
         replicas.values().forEach(ReplicaMonitor::end);
+        endListeners.forEach(Runnable::run);
     }
 
     void onLogJobEnded() {

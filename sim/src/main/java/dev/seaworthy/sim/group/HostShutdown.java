@@ -33,7 +33,7 @@ final class HostShutdown {
                 .toList();
         world.disturbances().begin();
         disturbances = world.disturbances().count();
-        world.after(2 * PHASE_TIMEOUTS * world.timeoutNanos() + 1, world.disturbances()::end);
+        process.endListeners.add(world.disturbances()::end);
         SimShutdown.begin(world, process.machine.id, PHASE_TIMEOUTS * world.timeoutNanos(), this::perform);
     }
 

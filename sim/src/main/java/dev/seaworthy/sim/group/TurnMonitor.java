@@ -55,7 +55,7 @@ final class TurnMonitor implements TurnObserver {
         process.machine.disk.blobs.lackDescriptorAfter(-1);
         replica = opened;
         conformance = new ProtocolConformanceOracles(group.oracles, options.core(), process.localNanos());
-        snapshotSchedule = new SnapshotScheduleOracle(options, node, /* takesRequests= */ true, group);
+        snapshotSchedule = new SnapshotScheduleOracle(options, node, Integer.MAX_VALUE, group);
         snapshotSchedule.restored(restoredBytes);
     }
 

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.session.StateDigest;
@@ -16,6 +17,7 @@ import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.world.EventKind;
 import dev.seaworthy.sim.world.World;
+import java.util.Arrays;
 import java.util.function.Supplier;
 
 /** Carries the clients' requests over the network to replicas, and their outcomes back. Not thread safe. */
@@ -145,10 +147,21 @@ final class ClientDriver implements ClientWorld {
                 answer(node, request, pending, new ReadOutcome.Answered(reply.index(), reply.result()));
             } else {
                 pending.answered();
+                if (reply.kind() == ClientReply.Kind.ANSWERED) {
+                    cluster.oracles().acknowledged(reply.index(), termOf(request, reply.index()));
+                }
                 reply(node, request, reply);
             }
         });
         node.run();
+    }
+
+    /** A server names only the index. Returns 0 unless the request is committed there. */
+    private long termOf(ClientRequest request, long index) {
+        LogEntry entry = index < 1 || index > cluster.oracles().committedIndex()
+                ? null
+                : cluster.application().commandOf(cluster.oracles().committedEntry(index));
+        return entry != null && Arrays.equals(entry.payload(), request.body()) ? entry.term() : 0;
     }
 
     private void read(SimNode node, ClientRequest request, OutcomeOracle.Request pending) {

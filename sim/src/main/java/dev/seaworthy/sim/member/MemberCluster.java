@@ -80,12 +80,7 @@ public final class MemberCluster implements Cluster {
         this.subject = subject;
         this.backingStores = backingStores;
         scenario = world.scenario();
-        ApplicationCode code = subject instanceof StoreSubject && Boolean.TRUE.equals(scenario.durable())
-                ? JournaledStore.code(scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.UPGRADE))
-                : subject.application();
-        if (code == null && scenario.server() != null && !(subject instanceof StoreSubject)) {
-            code = new ApplicationCode.InMemory(null);
-        }
+        ApplicationCode code = applicationOf(scenario, subject);
         world.probes().declare(ReplicaProbe.class);
         world.probes().declare(subject.probes());
         if (code instanceof ApplicationCode.Durable
@@ -114,6 +109,19 @@ public final class MemberCluster implements Cluster {
                         scenario.healNanos(),
                         logEntriesMax(scenario)),
                 world);
+    }
+
+    /** The application of a run; null for the store in memory, and for a plain state machine without a server. */
+    public static ApplicationCode applicationOf(Scenario scenario, Subject subject) {
+        if (subject instanceof StoreSubject) {
+            return Boolean.TRUE.equals(scenario.durable())
+                    ? JournaledStore.code(
+                            scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.UPGRADE))
+                    : null;
+        }
+        return subject.application() == null && scenario.server() != null
+                ? new ApplicationCode.InMemory(null)
+                : subject.application();
     }
 
     private static long logEntriesMax(Scenario scenario) {

@@ -82,8 +82,7 @@ final class NodeMonitor implements ReplicaObserver {
         boolean serves = cluster.served() != null;
         snapshotDemand = takesSnapshots && serves ? new SnapshotDemandOracle(cluster.served(), node.id()) : null;
         snapshotSchedule = takesSnapshots && cluster.judgesCauses()
-                ? new SnapshotScheduleOracle(
-                        replica, node.id(), serves || node.process().applicationServer() != null, world)
+                ? new SnapshotScheduleOracle(replica, node.id(), snapshotRequestsMax(), world)
                 : null;
         if (InitialMembersDigest.differ(
                 InitialMembersDigest.of(restored), InitialMembersDigest.of(world.initialConfiguration()))) {
@@ -94,6 +93,14 @@ final class NodeMonitor implements ReplicaObserver {
         arrived.clear();
         emitter.started();
         triggers.onStarted(node.member(), restored.hardState());
+    }
+
+    private int snapshotRequestsMax() {
+        if (cluster.served() != null) {
+            return Integer.MAX_VALUE;
+        }
+        // One after the first command, and one after the first timer, event or version.
+        return node.process().applicationServer() == null ? 0 : 2;
     }
 
     /** The {@linkplain MessageIdentity identity} of the last message sent. */

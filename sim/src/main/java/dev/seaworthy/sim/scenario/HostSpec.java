@@ -110,6 +110,11 @@ public record HostSpec(
             throw new IllegalArgumentException("fragileHost or a step names a host that " + nodes + " nodes lack");
         }
         for (Fault fault : faults) {
+            if (fault.trigger() != null && !fault.trigger().event().occursOnHosts()) {
+                throw new IllegalArgumentException(
+                        "fault " + fault.id() + " would never strike, because hosts have no event "
+                                + fault.trigger().event() + ": choose another trigger, or a time");
+            }
             if (ONLY_OF_MEMBERS.contains(fault.kind())) {
                 throw new IllegalArgumentException(
                         "fault " + fault.id() + ": hosts have none of the faults " + ONLY_OF_MEMBERS);

@@ -73,5 +73,15 @@ public enum TriggerEvent {
     /** A replica has received the manifest or a block of a checkpoint. */
     CHECKPOINT_FETCHING,
     /** A replica is replacing its database by a checkpoint. A crash now interrupts that at any step. */
-    CHECKPOINT_INSTALLING
+    CHECKPOINT_INSTALLING;
+
+    /** Whether hosts of many groups have this moment. Their replicas share the disk, and forward nothing. */
+    boolean occursOnHosts() {
+        return switch (this) {
+            case READ_STARTED, LEASE_READ, LEASE_RENEWED, TRANSFER_STARTED, WRITE_FORWARDED -> false;
+            case SNAPSHOT_CAPTURED, SNAPSHOT_SAVED, SNAPSHOT_WRITTEN, SNAPSHOT_DELETED, CHUNK_STORED -> false;
+            case SYNC_STARTED, SYNC_DONE, RECOVERY_BEGAN -> false;
+            default -> true;
+        };
+    }
 }

@@ -18,7 +18,7 @@ public final class SnapshotScheduleOracle {
 
     private final ReplicaOptions options;
     private final int node;
-    private final boolean takesRequests;
+
     private final ViolationSink sink;
 
     // Applied since the last snapshot.
@@ -29,6 +29,7 @@ public final class SnapshotScheduleOracle {
     private long snapshotBytesMin;
     private long snapshotBytesMax;
 
+    private int requestsLeft;
     private boolean saving;
 
     /** From a capture until the end of the turn in which the replica learns that it is saved. */
@@ -37,12 +38,12 @@ public final class SnapshotScheduleOracle {
     /**
      * Creates the oracle of a process that starts, and whose release takes snapshots.
      *
-     * @param takesRequests whether a server may ask for snapshots at any time
+     * @param requestsMax how many snapshots a server may ask for at any time
      */
-    public SnapshotScheduleOracle(ReplicaOptions options, int node, boolean takesRequests, ViolationSink sink) {
+    public SnapshotScheduleOracle(ReplicaOptions options, int node, int requestsMax, ViolationSink sink) {
         this.options = options;
         this.node = node;
-        this.takesRequests = takesRequests;
+        requestsLeft = requestsMax;
         this.sink = sink;
     }
 
@@ -64,7 +65,7 @@ public final class SnapshotScheduleOracle {
 
     /** The process has captured all that it has applied. */
     public void captured() {
-        if (!takesRequests && !isDue(snapshotBytesMin)) {
+        if (!isDue(snapshotBytesMin) && requestsLeft-- <= 0) {
             report("TOO_EARLY", " takes a snapshot after only ", snapshotBytesMin);
         }
         entries = 0;
