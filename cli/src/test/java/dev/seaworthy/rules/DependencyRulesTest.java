@@ -1,5 +1,6 @@
 package dev.seaworthy.rules;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -183,7 +184,17 @@ class DependencyRulesTest {
 
     @Test
     void packagesHaveNoCycles() {
-        slices().matching(Project.BASE + ".(**)").should().beFreeOfCycles().check(Project.classes());
+        // Released classes keep their package, so two packages hold both facades and the types that their parts use.
+        slices().matching(Project.BASE + ".(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(
+                        resideInAPackage(Project.BASE + ".storage"),
+                        resideInAPackage(Project.BASE + ".storage.[codec|leveldb|log|segment|snapshot]"))
+                .ignoreDependency(
+                        resideInAPackage(Project.BASE + ".kv"),
+                        resideInAPackage(Project.BASE + ".kv.[codec|lease|mvcc|txn]"))
+                .check(Project.classes());
     }
 
     @Test

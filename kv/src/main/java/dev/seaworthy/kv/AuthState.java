@@ -3,12 +3,13 @@ package dev.seaworthy.kv;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.session.SortedTree;
 import dev.seaworthy.kv.KvReply.Reason;
+import dev.seaworthy.kv.codec.AuthCodec;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The users and roles of a store. Immutable, and thus thread-safe. */
 public final class AuthState {
-    static final AuthState NONE = new AuthState(
+    public static final AuthState NONE = new AuthState(
             false, 1, new byte[0], SortedTree.empty(String::compareTo), SortedTree.empty(String::compareTo));
 
     private final boolean enabled;
@@ -17,7 +18,7 @@ public final class AuthState {
     private final SortedTree<String, User> users;
     private final SortedTree<String, Role> roles;
 
-    AuthState(
+    public AuthState(
             boolean enabled,
             long revision,
             byte[] secret,
@@ -235,7 +236,7 @@ public final class AuthState {
     }
 
     /** Whether there was ever a user or a role. */
-    boolean isUsed() {
+    public boolean isUsed() {
         return revision > 1;
     }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.kv;
 
+import dev.seaworthy.kv.mvcc.StoredPair;
 import java.util.Arrays;
 
 /**
@@ -61,7 +62,7 @@ public record Compare(KeyRange keys, Target target, Relation relation, long numb
     }
 
     /** Whether the condition holds for a key that is present. */
-    boolean holds(StoredPair pair) {
+    public boolean holds(StoredPair pair) {
         return relation.holds(
                 switch (target) {
                     case VERSION -> Long.compare(pair.version(), number);
@@ -73,7 +74,7 @@ public record Compare(KeyRange keys, Target target, Relation relation, long numb
     }
 
     /** Whether the condition holds if no key is present. */
-    boolean holdsWithoutKeys() {
+    public boolean holdsWithoutKeys() {
         return target != Target.VALUE && relation.holds(Long.compare(0, number));
     }
 

@@ -40,7 +40,7 @@ public final class Decoder {
     }
 
     /** Reads a code and returns the constant at that position. */
-    <E> E readOneOf(List<E> names) {
+    public <E> E readOneOf(List<E> names) {
         int code = readByte();
         if (code >= names.size()) {
             throw new IllegalArgumentException(
@@ -81,7 +81,7 @@ public final class Decoder {
     }
 
     /** Reads an optional number, which is written only if it is at least 1. */
-    long readPositiveLong() {
+    public long readPositiveLong() {
         long value = readLong();
         if (value < 1) {
             throw new IllegalArgumentException(value + " at " + (in.position() - Long.BYTES) + " is not positive");
@@ -90,7 +90,7 @@ public final class Decoder {
     }
 
     /** Reads the id of a lease. */
-    long readLeaseId() {
+    public long readLeaseId() {
         long value = readLong();
         if (value == 0) {
             throw new IllegalArgumentException("lease 0 at " + (in.position() - Long.BYTES));
@@ -99,7 +99,7 @@ public final class Decoder {
     }
 
     /** Reads a list of numbers. */
-    List<Long> readLongs() {
+    public List<Long> readLongs() {
         int count = readSize();
         requireBytes(Math.multiplyExact((long) count, Long.BYTES));
         List<Long> values = new ArrayList<>(count);
@@ -140,13 +140,13 @@ public final class Decoder {
         return readList(this::readText);
     }
 
-    KeyRange readRange() {
+    public KeyRange readRange() {
         byte[] first = readSizedBytes();
         return new KeyRange(first, readSizedBytes());
     }
 
     /** Reads the number of elements or bytes that follow; each takes at least one byte. */
-    int readSize() {
+    public int readSize() {
         int size = readInt();
         if (size < 0 || size > in.remaining()) {
             throw new IllegalArgumentException(

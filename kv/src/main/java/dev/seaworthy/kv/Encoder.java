@@ -34,12 +34,12 @@ public final class Encoder {
     }
 
     /** Returns an encoder that writes nothing, only counts the bytes. */
-    static Encoder sizeCounter() {
+    public static Encoder sizeCounter() {
         return new Encoder(FIRST_BYTES, true);
     }
 
     /** Returns an encoder for exactly what another one has measured. It takes no more memory than the result. */
-    static Encoder forAll(Encoder sizeCounter) {
+    public static Encoder forAll(Encoder sizeCounter) {
         return new Encoder(sizeCounter.measured, false);
     }
 
@@ -81,12 +81,12 @@ public final class Encoder {
         return writeSizedBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    Encoder writeRange(KeyRange keys) {
+    public Encoder writeRange(KeyRange keys) {
         return writeSizedBytes(keys.first()).writeSizedBytes(keys.end());
     }
 
     /** Writes the size of a list, which precedes its elements. */
-    Encoder writeSize(List<?> list) {
+    public Encoder writeSize(List<?> list) {
         return writeInt(list.size());
     }
 
@@ -103,7 +103,7 @@ public final class Encoder {
     }
 
     /** Writes a list of numbers. */
-    Encoder writeLongs(List<Long> list) {
+    public Encoder writeLongs(List<Long> list) {
         return writeList(list, this::writeLong);
     }
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.kv;
 
+import dev.seaworthy.kv.mvcc.EventList;
 import java.util.List;
 
 /**

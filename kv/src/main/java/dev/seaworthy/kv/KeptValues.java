@@ -1,5 +1,8 @@
 package dev.seaworthy.kv;
 
+import dev.seaworthy.kv.mvcc.HistoricalVersion;
+import dev.seaworthy.kv.mvcc.LivePairs;
+import dev.seaworthy.kv.mvcc.StoredPair;
 import java.util.List;
 import java.util.function.ToLongFunction;
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.kv;
 
+import dev.seaworthy.kv.mvcc.StoredPair;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -57,21 +58,21 @@ public record KeyRange(byte[] first, byte[] end) {
     }
 
     /** Whether the range contains the key, which must not be less than {@code first}. */
-    boolean endsAfter(byte[] key) {
+    public boolean endsAfter(byte[] key) {
         return isSingle() ? Arrays.equals(first, key) : isOpen() || Arrays.compareUnsigned(key, end) < 0;
     }
 
-    boolean contains(StoredPair pair) {
+    public boolean contains(StoredPair pair) {
         return pair.compareKey(first) >= 0 && endsAfter(pair);
     }
 
     /** Whether the pair's key is in the range or before it. */
-    boolean endsAfter(StoredPair pair) {
+    public boolean endsAfter(StoredPair pair) {
         return isSingle() ? pair.compareKey(first) <= 0 : isOpen() || pair.compareKey(end) < 0;
     }
 
     /** Whether the range ends before the other one does. */
-    boolean endsBefore(KeyRange other) {
+    public boolean endsBefore(KeyRange other) {
         return !isOpen() && (other.isOpen() || Arrays.compareUnsigned(next(), other.next()) < 0);
     }
 

@@ -13,7 +13,7 @@ import java.util.Arrays;
  * @param lease the lease that the key is attached to; 0 if none
  */
 public record KeyValue(byte[] key, byte[] value, long createRevision, long modRevision, long version, long lease) {
-    static final byte[] NO_VALUE = {};
+    public static final byte[] NO_VALUE = {};
     /** The objects of a copied pair without their content, and its numbers. */
     private static final int OBJECTS_BYTES = 128;
 
@@ -23,16 +23,16 @@ public record KeyValue(byte[] key, byte[] value, long createRevision, long modRe
     }
 
     /** Returns this pair without its value. */
-    KeyValue withoutValue() {
+    public KeyValue withoutValue() {
         return new KeyValue(key, NO_VALUE, createRevision, modRevision, version, lease);
     }
 
     /** About how many bytes of memory a copy of this pair takes. */
-    long footprint() {
+    public long footprint() {
         return footprint(key.length, value.length);
     }
 
-    static long footprint(int keyLength, int valueLength) {
+    public static long footprint(int keyLength, int valueLength) {
         return OBJECTS_BYTES + (long) keyLength + valueLength;
     }
 

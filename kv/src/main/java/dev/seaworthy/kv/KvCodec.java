@@ -1,5 +1,7 @@
 package dev.seaworthy.kv;
 
+import dev.seaworthy.kv.codec.AuthCodec;
+import dev.seaworthy.kv.codec.ReplyCodec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +33,7 @@ import java.util.List;
  * bytes available before it allocates memory. Stateless and thread safe.
  */
 public final class KvCodec {
-    static final int VERSION = 2;
+    public static final int VERSION = 2;
 
     private static final int PUT = 1;
     private static final int DELETE_RANGE = 2;

@@ -1,5 +1,7 @@
 package dev.seaworthy.kv;
 
+import dev.seaworthy.kv.mvcc.Change;
+import dev.seaworthy.kv.mvcc.Versions;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -12,7 +14,7 @@ public final class LargeRevision {
     /** Watchers of the same key share its event. */
     private final TreeMap<Change, Event> built = new TreeMap<>(Change.ORDER);
 
-    LargeRevision(Versions versions, int start, int end) {
+    public LargeRevision(Versions versions, int start, int end) {
         this.versions = versions;
         this.start = start;
         this.end = end;

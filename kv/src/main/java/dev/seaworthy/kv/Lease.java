@@ -44,7 +44,7 @@ public record Lease(long id, long ttlSeconds, long deadlineNanos) {
         return Math.max(0, deadlineNanos - ttlNanos(ttlSeconds) / DRIFT_PART - nowNanos);
     }
 
-    StateDigest digest() {
+    public StateDigest digest() {
         return StateDigest.of(new Digest().add(id).add(ttlSeconds).add(deadlineNanos));
     }
 }

@@ -6,7 +6,7 @@ import java.util.Comparator;
 /** Allows to read or to write the keys of a range, whether or not they are present. */
 public record Permission(KeyRange keys, Access access) {
     /** In order of the first key, then of the end. */
-    static final Comparator<Permission> ORDER = Comparator.<Permission, byte[]>comparing(
+    public static final Comparator<Permission> ORDER = Comparator.<Permission, byte[]>comparing(
                     it -> it.keys.first(), Arrays::compareUnsigned)
             .thenComparing(it -> it.keys.end(), Arrays::compareUnsigned);
 

@@ -2,6 +2,7 @@ package dev.seaworthy.kv;
 
 import dev.seaworthy.kv.KvReply.Reason;
 import dev.seaworthy.kv.Permission.Access;
+import dev.seaworthy.kv.mvcc.StoredPair;
 import dev.seaworthy.kv.tree.CountedTree;
 import java.util.Arrays;
 import java.util.List;

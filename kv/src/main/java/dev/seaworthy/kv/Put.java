@@ -27,7 +27,7 @@ public record Put(byte[] key, byte[] value, boolean previous, long lease, boolea
     }
 
     /** Whether the command is refused if the key is absent. */
-    boolean needsKey() {
+    public boolean needsKey() {
         return value == null || keepsLease;
     }
 

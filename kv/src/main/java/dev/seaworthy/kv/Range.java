@@ -1,5 +1,7 @@
 package dev.seaworthy.kv;
 
+import dev.seaworthy.kv.mvcc.StoredPair;
+
 /**
  * Reads a range of keys.
  *
@@ -39,7 +41,7 @@ public record Range(KeyRange keys, long revision, long limit, Form form, Filter 
         public static final Order BY_KEY = new Order(Target.KEY, false);
 
         /** Whether this is {@link #BY_KEY}. Avoids {@code equals}, because it is called for every range. */
-        boolean isByKey() {
+        public boolean isByKey() {
             return target == Target.KEY && !descending;
         }
     }
@@ -56,12 +58,12 @@ public record Range(KeyRange keys, long revision, long limit, Form form, Filter 
             }
         }
 
-        boolean isNone() {
+        public boolean isNone() {
             return (minMod | maxMod | minCreate | maxCreate) == 0;
         }
 
         /** Whether the pair is within the bounds. */
-        boolean matches(StoredPair pair) {
+        public boolean matches(StoredPair pair) {
             return pair.modRevision() >= minMod
                     && (maxMod == 0 || pair.modRevision() <= maxMod)
                     && pair.createRevision() >= minCreate

@@ -1,5 +1,7 @@
 package dev.seaworthy.kv;
 
+import dev.seaworthy.kv.mvcc.PastVersions;
+
 /**
  * The bounds of a store. The first two affect the results of commands, so production always uses {@link #DEFAULT}. Only
  * tests and the simulator change them: they lower them on all replicas alike, so that small stores reach them. Not part
@@ -31,12 +33,12 @@ public record StoreLimits(long replyBytesMax, int expiriesMax, int changesPerChu
     }
 
     /** The capacity of a tree node. It follows the length of chunks, so that small stores have deep trees. */
-    int nodeCapacity() {
+    public int nodeCapacity() {
         return Math.max(3, Math.min(32, changesPerChunk));
     }
 
     /** One in this many updates of a key is in the {@link PastVersions} index. It follows the length of chunks, too. */
-    int indexStride() {
+    public int indexStride() {
         return Math.min(8, changesPerChunk);
     }
 }

@@ -3,7 +3,18 @@ package dev.seaworthy.kv;
 import dev.seaworthy.kv.KvReply.HashReply;
 import dev.seaworthy.kv.KvReply.Reason;
 import dev.seaworthy.kv.KvReply.Refusal;
+import dev.seaworthy.kv.lease.LeaseTable;
+import dev.seaworthy.kv.mvcc.ChangeQueue;
+import dev.seaworthy.kv.mvcc.EventReader;
+import dev.seaworthy.kv.mvcc.HistoricalVersion;
+import dev.seaworthy.kv.mvcc.Iterators;
+import dev.seaworthy.kv.mvcc.LivePairs;
+import dev.seaworthy.kv.mvcc.RangeSelector;
+import dev.seaworthy.kv.mvcc.StoredPair;
+import dev.seaworthy.kv.mvcc.Totals;
+import dev.seaworthy.kv.mvcc.Versions;
 import dev.seaworthy.kv.tree.CountedTree;
+import dev.seaworthy.kv.txn.Execution;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -23,7 +34,7 @@ public final class StoreView {
     private final AuthState auth;
     private final StoreLimits limits;
 
-    StoreView(Versions versions, LeaseTable leases, AuthState auth, StoreLimits limits) {
+    public StoreView(Versions versions, LeaseTable leases, AuthState auth, StoreLimits limits) {
         this.versions = versions;
         this.leases = leases;
         this.auth = auth;
@@ -192,7 +203,7 @@ public final class StoreView {
         return new EventReader(versions, limits.changesPerBatch()).read(keys, from, bytesMax);
     }
 
-    StoreLimits limits() {
+    public StoreLimits limits() {
         return limits;
     }
 
@@ -200,16 +211,16 @@ public final class StoreView {
         return leases;
     }
 
-    Versions versions() {
+    public Versions versions() {
         return versions;
     }
 
-    CountedTree<StoredPair> live() {
+    public CountedTree<StoredPair> live() {
         return versions.live();
     }
 
     /** The number of past pairs since the compaction. */
-    int pastSize() {
+    public int pastSize() {
         return Math.toIntExact(versions.pastTotals().count());
     }
 
@@ -337,12 +348,12 @@ public final class StoreView {
         return allowed - (keys.isSingle() ? 1 : LivePairs.count(live(), keys));
     }
 
-    Refusal refusal(Reason reason) {
+    public Refusal refusal(Reason reason) {
         return new Refusal(revision(), compacted(), reason);
     }
 
     /** Returns why a revision cannot be read, or null if it can. Revision 0 stands for the newest. */
-    Reason rejectionReason(long asked) {
+    public Reason rejectionReason(long asked) {
         if (asked > revision()) {
             return Reason.FUTURE_REVISION;
         }

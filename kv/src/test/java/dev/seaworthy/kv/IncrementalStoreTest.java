@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.kv.mvcc.ChangeQueue;
+import dev.seaworthy.kv.mvcc.StoredPair;
+import dev.seaworthy.kv.mvcc.Versions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -22,6 +22,7 @@ import dev.seaworthy.kv.KvReply.TransactionReply;
 import dev.seaworthy.kv.Range.Filter;
 import dev.seaworthy.kv.Range.Form;
 import dev.seaworthy.kv.Range.Order;
+import dev.seaworthy.kv.mvcc.HistoricalVersion;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

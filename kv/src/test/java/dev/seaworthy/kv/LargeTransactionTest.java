@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.kv.KvReply.Reason;
 import dev.seaworthy.kv.KvReply.Refusal;
 import dev.seaworthy.kv.KvReply.TransactionReply;
+import dev.seaworthy.kv.txn.WrittenKeys;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

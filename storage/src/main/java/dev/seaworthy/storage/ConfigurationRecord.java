@@ -2,6 +2,8 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.entry.ConfigurationCodec;
+import dev.seaworthy.storage.codec.CorruptionErrors;
+import dev.seaworthy.storage.codec.RecordChecksum;
 
 /**
  * The record of the configuration that the store was initialized with, written once; {@link Configuration#NONE} for a
@@ -17,7 +19,7 @@ import dev.seaworthy.engine.entry.ConfigurationCodec;
  */
 @Deprecated(since = "0.3.0")
 public final class ConfigurationRecord {
-    static final byte VERSION = 1;
+    public static final byte VERSION = 1;
     private static final int CONFIGURATION_AT = 1;
     private static final int OVERHEAD_BYTES = CONFIGURATION_AT + RecordChecksum.BYTES;
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.log.LogScan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

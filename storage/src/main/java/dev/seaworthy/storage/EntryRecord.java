@@ -2,6 +2,10 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.codec.CorruptionErrors;
+import dev.seaworthy.storage.codec.RecordChecksum;
+import dev.seaworthy.storage.log.LogChain;
 
 /**
  * The stored form of a log entry. Big-endian:
@@ -20,7 +24,7 @@ import dev.seaworthy.engine.entry.LogEntry;
  */
 @Deprecated(since = "0.3.0")
 public final class EntryRecord {
-    static final byte VERSION = 1;
+    public static final byte VERSION = 1;
     private static final int KIND_AT = 1;
     private static final int TERM_AT = 2;
     private static final int TIME_AT = 10;
@@ -37,7 +41,7 @@ public final class EntryRecord {
      *
      * @param before hash of the log up to the previous entry
      */
-    static byte[] encode(byte[] key, LogEntry entry, long before) {
+    public static byte[] encode(byte[] key, LogEntry entry, long before) {
         byte[] payload = entry.payload();
         byte[] value = new byte[OVERHEAD_BYTES + payload.length];
         value[0] = VERSION;
@@ -59,7 +63,7 @@ public final class EntryRecord {
         return decode(KeyLayout.entryKey(index), value);
     }
 
-    static LogEntry decode(byte[] key, byte[] value) {
+    public static LogEntry decode(byte[] key, byte[] value) {
         RecordChecksum.check(key, value, VERSION, OVERHEAD_BYTES);
         byte[] payload = new byte[payloadBytesOf(value)];
         System.arraycopy(value, PAYLOAD_AT, payload, 0, payload.length);
@@ -76,12 +80,12 @@ public final class EntryRecord {
     }
 
     /** Reads the hash of the log up to the previous entry from a value; verifies nothing. */
-    static long beforeOf(byte[] value) {
+    public static long beforeOf(byte[] value) {
         return BigEndian.getLong(value, BEFORE_AT);
     }
 
     /** Computes the hash of the log up to and including the entry in a value; verifies nothing. */
-    static long chainOf(byte[] value) {
+    public static long chainOf(byte[] value) {
         return LogChain.next(
                 beforeOf(value), termOf(value), BigEndian.getInt(value, value.length - RecordChecksum.BYTES));
     }

@@ -1,6 +1,7 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.storage.codec.SlotRecord;
 
 /**
  * The hard state in two copies. Saving overwrites and syncs one copy after the other, and nothing relies on the new
@@ -31,7 +32,7 @@ public final class HardStateCopies {
     }
 
     /** @throws AmnesiaException if neither copy can be read */
-    static HardStateCopies read(SlotStore slots) {
+    public static HardStateCopies read(SlotStore slots) {
         byte[] a = SlotRecord.readOrNull(slots, Slot.HARD_STATE_A);
         byte[] b = SlotRecord.readOrNull(slots, Slot.HARD_STATE_B);
         HardStateRecord newest = newest(a, b);
@@ -56,12 +57,12 @@ public final class HardStateCopies {
         return first.sequence() >= second.sequence() ? first : second;
     }
 
-    HardState state() {
+    public HardState state() {
         return newest.state();
     }
 
     /** Returns when both copies are durable. */
-    void save(HardState state) {
+    public void save(HardState state) {
         newest = new HardStateRecord(newest.sequence() + 1, state);
         byte[] record = newest.encode();
         for (Slot slot : order) {

@@ -2,6 +2,9 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.codec.RecordChecksum;
+import dev.seaworthy.storage.codec.SlotRecord;
 
 /**
  * One copy of the hard state. Big-endian:

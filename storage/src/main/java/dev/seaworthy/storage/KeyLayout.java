@@ -1,5 +1,7 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.log.BatchHeader;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -21,26 +23,26 @@ import java.util.HexFormat;
  */
 @Deprecated(since = "0.3.0")
 public final class KeyLayout {
-    static final byte LOG_START_PREFIX = 'B';
-    static final byte CONFIGURATION_PREFIX = 'C';
+    public static final byte LOG_START_PREFIX = 'B';
+    public static final byte CONFIGURATION_PREFIX = 'C';
     static final byte HEADER_PREFIX = 'D';
     static final byte ENTRY_PREFIX = 'L';
 
     /** Shared constants: stores never modify the keys passed to them. */
-    static final byte[] LOG_START = {LOG_START_PREFIX};
+    public static final byte[] LOG_START = {LOG_START_PREFIX};
 
-    static final byte[] CONFIGURATION = {CONFIGURATION_PREFIX};
+    public static final byte[] CONFIGURATION = {CONFIGURATION_PREFIX};
 
     /** Sorts after all records that are not entries, and before all entries. */
-    static final byte[] BEFORE_ENTRIES = {ENTRY_PREFIX};
+    public static final byte[] BEFORE_ENTRIES = {ENTRY_PREFIX};
 
     /** The letters of slot records, which have no key: their checksums cover the letter instead. */
     private static final String SLOT_LETTERS = "HM";
 
     /** Bounds of a scan over all records: none of the keys is empty or begins with 0xFF. */
-    static final byte[] BEFORE_ALL = {};
+    public static final byte[] BEFORE_ALL = {};
 
-    static final byte[] AFTER_ALL = {(byte) 0xFF};
+    public static final byte[] AFTER_ALL = {(byte) 0xFF};
 
     static final int ENTRY_KEY_BYTES = 1 + Long.BYTES;
 
@@ -57,12 +59,12 @@ public final class KeyLayout {
     }
 
     /** The key of a batch's header. The header overwrites one that is no longer needed. */
-    static byte[] headerKey(long sequence) {
+    public static byte[] headerKey(long sequence) {
         return new byte[] {HEADER_PREFIX, (byte) (sequence % BatchHeader.KEPT)};
     }
 
     /** Whether this is the key of a batch's header. */
-    static boolean isHeaderKey(byte[] key) {
+    public static boolean isHeaderKey(byte[] key) {
         return key.length == 2 && key[0] == HEADER_PREFIX && key[1] >= 0 && key[1] < BatchHeader.KEPT;
     }
 
@@ -98,7 +100,7 @@ public final class KeyLayout {
     }
 
     /** Describes a key for error messages. */
-    static String describe(byte[] key) {
+    public static String describe(byte[] key) {
         if (isEntryKey(key)) {
             return "log entry " + indexOf(key);
         }

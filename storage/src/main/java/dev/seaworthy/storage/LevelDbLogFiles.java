@@ -1,5 +1,7 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.leveldb.LevelDbFiles;
+import dev.seaworthy.storage.log.FileLossVerdicts;
 import java.nio.file.Path;
 
 /**

@@ -1,16 +1,20 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.leveldb.LevelDbFiles;
+import dev.seaworthy.storage.leveldb.LevelDbFirstUse;
+import dev.seaworthy.storage.leveldb.LevelDbGuard;
+import dev.seaworthy.storage.leveldb.LevelDbHardLinks;
+import dev.seaworthy.storage.leveldb.LevelDbLock;
+import dev.seaworthy.storage.leveldb.LevelDbPageCache;
+import dev.seaworthy.storage.leveldb.LevelDbReclaimer;
+import dev.seaworthy.storage.leveldb.LevelDbTruncator;
+import dev.seaworthy.storage.leveldb.NativeLibrary;
 import dev.seaworthy.storage.platform.LevelDbPaths;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -335,11 +339,11 @@ public final class LevelDbStore implements OrderedStore {
                 }
             }
             if (sync && unsynced) {
-                syncLogFiles();
+                guard.syncLogFiles();
             }
             LevelDbFirstUse.write(db, changes, new WriteOptions().sync(sync));
             if (sync && !OperatingSystem.CURRENT.levelDbFlushesDrive()) {
-                syncLogFiles();
+                guard.syncLogFiles();
             }
             unsynced = !sync;
         } catch (IOException | RuntimeException e) {
@@ -460,30 +464,6 @@ public final class LevelDbStore implements OrderedStore {
 
     private StoreException readFailure(Exception e) {
         return failure("could not be read", directory, e);
-    }
-
-    /**
-     * Syncs all log files. LevelDB itself syncs only the newest log file, as part of the write that follows, and begins
-     * a new one whenever a write buffer is full.
-     */
-    private void syncLogFiles() throws IOException {
-        try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "*.log")) {
-            for (Path log : logs) {
-                syncIfThere(log);
-            }
-        }
-    }
-
-    /** Syncs a log file if it still exists. LevelDB deletes it only after its contents are in a synced table. */
-    private static void syncIfThere(Path log) throws IOException {
-        try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
-            channel.force(false);
-        } catch (NoSuchFileException | AccessDeniedException e) {
-            // Windows denies access to a file whose deletion is pending.
-            if (Files.exists(log)) {
-                throw e;
-            }
-        }
     }
 
     private void requireUsable() {

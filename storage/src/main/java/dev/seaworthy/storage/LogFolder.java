@@ -1,5 +1,7 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.log.HeadRecords;
+import dev.seaworthy.storage.segment.SegmentScan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;

@@ -2,6 +2,8 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.storage.log.DurabilityMarks;
+import dev.seaworthy.storage.log.LogScan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

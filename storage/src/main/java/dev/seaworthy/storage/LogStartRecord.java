@@ -3,6 +3,10 @@ package dev.seaworthy.storage;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.LogStart;
+import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.codec.CorruptionErrors;
+import dev.seaworthy.storage.codec.RecordChecksum;
+import dev.seaworthy.storage.codec.SnapshotMetaCodec;
 
 /**
  * The record of where a compacted log begins. Big-endian:
@@ -19,7 +23,7 @@ import dev.seaworthy.engine.host.LogStart;
  */
 @Deprecated(since = "0.3.0")
 public final class LogStartRecord {
-    static final byte VERSION = 1;
+    public static final byte VERSION = 1;
     private static final int TERM_AT = 1;
     private static final int INDEX_AT = 9;
     private static final int SNAPSHOT_AT = 17;

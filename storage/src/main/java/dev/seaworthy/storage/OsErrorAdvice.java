@@ -3,7 +3,7 @@ package dev.seaworthy.storage;
 import java.util.Map;
 
 /** What the operating system's reasons for a failure mean, and what to do about them. */
-final class OsErrorAdvice {
+public final class OsErrorAdvice {
     /** Both "Too many open files" of the process and "Too many open files in system". */
     private static final String NO_DESCRIPTOR = "Too many open files";
 
@@ -21,7 +21,7 @@ final class OsErrorAdvice {
     private OsErrorAdvice() {}
 
     /** What to do about a failure whose message contains the system's reason. */
-    static String remedy(String message) {
+    public static String remedy(String message) {
         return REMEDIES.entrySet().stream()
                 .filter(known -> message.contains(known.getKey()))
                 .map(Map.Entry::getValue)
@@ -30,12 +30,12 @@ final class OsErrorAdvice {
     }
 
     /** Whether a message says that there was no free file descriptor, which passes when others are closed. */
-    static boolean isShortage(String message) {
+    public static boolean isShortage(String message) {
         return message != null && message.contains(NO_DESCRIPTOR);
     }
 
     /** Whether a failure was caused by a lack of file descriptors. */
-    static boolean isShortage(Throwable failure) {
+    public static boolean isShortage(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (isShortage(cause.getMessage())) {
                 return true;

@@ -1,5 +1,7 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.codec.CorruptionErrors;
+import dev.seaworthy.storage.log.PackRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

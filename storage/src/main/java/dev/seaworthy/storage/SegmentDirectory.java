@@ -90,7 +90,7 @@ public final class SegmentDirectory implements SegmentFiles {
     }
 
     /** The name of the file with this number. */
-    static String nameOf(long number) {
+    public static String nameOf(long number) {
         return String.format(Locale.ROOT, "%016d.segment", number);
     }
 

@@ -1,6 +1,11 @@
 package dev.seaworthy.storage;
 
-import dev.seaworthy.storage.SegmentIndex.Extent;
+import dev.seaworthy.storage.segment.Sectors;
+import dev.seaworthy.storage.segment.SegmentBatch;
+import dev.seaworthy.storage.segment.SegmentIndex;
+import dev.seaworthy.storage.segment.SegmentIndex.Extent;
+import dev.seaworthy.storage.segment.SegmentScan;
+import dev.seaworthy.storage.segment.SegmentWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;

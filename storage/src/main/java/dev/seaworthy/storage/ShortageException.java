@@ -13,7 +13,7 @@ public final class ShortageException extends StoreException {
      * @param what what could not be done
      * @param reason the reason the system gave
      */
-    ShortageException(String what, String reason) {
+    public ShortageException(String what, String reason) {
         super(what + " (" + reason + "): " + OsErrorAdvice.remedy(reason)
                 + ". Writing goes on when there are free ones");
     }

@@ -23,7 +23,8 @@
  *       is never mistaken for a new one.
  * </ul>
  *
- * <p>The package has no threads and no clock; {@code dev.seaworthy.storage.thread} adds them.
+ * <p>The package has no threads and no clock; {@code dev.seaworthy.storage.thread} adds them. The packages {@code log},
+ * {@code snapshot}, {@code leveldb} and {@code segment} have the parts of these classes.
  *
  * <p>{@link dev.seaworthy.storage.DataDirectory} creates and opens a member's data,
  * {@link dev.seaworthy.storage.Inspector} examines it, and {@link dev.seaworthy.storage.LogMigration} moves its log to

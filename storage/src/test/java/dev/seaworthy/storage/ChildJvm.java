@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs a test class in a separate JVM. */
-final class ChildJvm {
+public final class ChildJvm {
     private ChildJvm() {}
 
     /** A process that has yet to be started, with its error output inherited. */
-    static ProcessBuilder of(Class<?> type, List<String> options, String... arguments) {
+    public static ProcessBuilder of(Class<?> type, List<String> options, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);

@@ -12,6 +12,7 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;

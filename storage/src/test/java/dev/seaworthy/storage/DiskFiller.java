@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.codec.BigEndian;
 import java.nio.file.Path;
 import java.util.Random;
 

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.storage.codec.BigEndian;
+import dev.seaworthy.storage.leveldb.NativeLibrary;
 import java.io.BufferedReader;
 import java.io.OutputStream;
 import java.nio.file.Files;

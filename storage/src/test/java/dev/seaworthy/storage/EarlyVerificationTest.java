@@ -11,6 +11,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.snapshot.SnapshotFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -17,6 +17,7 @@ import dev.seaworthy.engine.entry.ConfigurationCodec;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.leveldb.NativeLibrary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

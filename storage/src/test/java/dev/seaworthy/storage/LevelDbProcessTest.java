@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.storage.leveldb.NativeLibrary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

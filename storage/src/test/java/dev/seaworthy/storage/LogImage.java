@@ -5,14 +5,14 @@ import java.util.Random;
 import java.util.zip.CRC32C;
 
 /** Builds files in LevelDB's log format, record by record. */
-final class LogImage {
+public final class LogImage {
     private static final int BLOCK_BYTES = 32 << 10;
     private static final int HEAD_BYTES = 7;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
     /** Appends a record. */
-    LogImage add(byte[] data) {
+    public LogImage add(byte[] data) {
         int from = 0;
         boolean first = true;
         boolean last;
@@ -45,16 +45,16 @@ final class LogImage {
         out.write(data, from, size);
     }
 
-    int size() {
+    public int size() {
         return out.size();
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return out.toByteArray();
     }
 
     /** Recognizable data that, like the replica's own records, does not end in zeros. */
-    static byte[] data(int seed, int size) {
+    public static byte[] data(int seed, int size) {
         byte[] data = new byte[size];
         new Random(seed).nextBytes(data);
         if (size > 0) {

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Random;
 
 /** A model of a log store as a plain list, which also generates valid batches. */
-final class LogModel {
-    static final Configuration CONFIGURATION = Configuration.ofVoters(List.of(member(1), member(2), member(3)));
+public final class LogModel {
+    public static final Configuration CONFIGURATION = Configuration.ofVoters(List.of(member(1), member(2), member(3)));
 
     private final List<LogEntry> entries = new ArrayList<>();
     private HardState hardState = HardState.INITIAL;
@@ -27,12 +27,12 @@ final class LogModel {
     private long ioSeq;
 
     /** The member of this node; null for {@link HardState#NOBODY}. */
-    static Member member(long nodeId) {
+    public static Member member(long nodeId) {
         return nodeId == HardState.NOBODY ? null : new Member(nodeId, 10 + nodeId);
     }
 
     /** A snapshot up to this entry. */
-    static SnapshotMeta snapshot(long index, long term, long digest) {
+    public static SnapshotMeta snapshot(long index, long term, long digest) {
         return new SnapshotMeta(
                 new EntryId(term, index), 3 * index, index / 2, CONFIGURATION, 7 * index, ~digest, digest);
     }
@@ -102,7 +102,7 @@ final class LogModel {
     }
 
     /** Fails unless these are the same entries. */
-    static void assertEqual(List<LogEntry> expected, List<LogEntry> actual) {
+    public static void assertEqual(List<LogEntry> expected, List<LogEntry> actual) {
         assertEquals(expected.size(), actual.size());
         for (int i = 0; i < expected.size(); i++) {
             assertEquals(expected.get(i).index(), actual.get(i).index());

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** In-memory slots that survive closing. Tests can damage them and observe the order in which they are used. */
-final class MemorySlots implements SlotStore {
+public final class MemorySlots implements SlotStore {
     private final Map<Slot, byte[]> contents = new EnumMap<>(Slot.class);
     private final List<String> steps = new ArrayList<>();
     private Slot unreadable;
@@ -20,7 +20,7 @@ final class MemorySlots implements SlotStore {
     }
 
     /** Clears a slot, as if nothing had ever been written to it. */
-    void clear(Slot slot) {
+    public void clear(Slot slot) {
         Arrays.fill(bytes(slot), (byte) 0);
     }
 

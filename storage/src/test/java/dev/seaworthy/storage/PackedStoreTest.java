@@ -13,6 +13,7 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.log.LogWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -2,6 +2,7 @@ package dev.seaworthy.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.seaworthy.storage.leveldb.NativeLibrary;
 import dev.seaworthy.storage.thread.DescriptorExhauster;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
 /** A separate in-memory file system. Only root may mount one; without root, tests that need one are skipped. */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
     private final Path directory;
 
     private SmallDisk(Path directory) {
@@ -14,7 +14,7 @@ final class SmallDisk implements AutoCloseable {
     }
 
     /** Mounts a file system on a new directory, with options such as {@code size=16m}. */
-    static SmallDisk mount(Path directory, String options) throws IOException {
+    public static SmallDisk mount(Path directory, String options) throws IOException {
         Files.createDirectory(directory);
         String refusal;
         try {
@@ -27,7 +27,7 @@ final class SmallDisk implements AutoCloseable {
         return new SmallDisk(directory);
     }
 
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 

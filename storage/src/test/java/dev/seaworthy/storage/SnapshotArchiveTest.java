@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.storage.snapshot.SnapshotFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.storage.snapshot.ContentDigest;
+import dev.seaworthy.storage.snapshot.SnapshotFormat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -12,6 +12,8 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.log.DurabilityMark;
+import dev.seaworthy.storage.log.LogWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.seaworthy.sim.disk;
 
 import dev.seaworthy.sim.scenario.StoreSpec;
 import dev.seaworthy.storage.DamagedStoreException;
-import dev.seaworthy.storage.FileLossVerdicts;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.log.FileLossVerdicts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -24,8 +24,8 @@ class CrashTest {
     void engineFramesAreReportedAtAnyStackDepth() {
         Throwable failure = new IllegalStateException("refused");
         failure.setStackTrace(new StackTraceElement[] {
-            new StackTraceElement("dev.seaworthy.storage.BatchContract", "breach", "BatchContract.java", 1),
-            new StackTraceElement("dev.seaworthy.storage.BatchContract", "check", "BatchContract.java", 2),
+            new StackTraceElement("dev.seaworthy.storage.log.BatchContract", "breach", "BatchContract.java", 1),
+            new StackTraceElement("dev.seaworthy.storage.log.BatchContract", "check", "BatchContract.java", 2),
             new StackTraceElement("dev.seaworthy.sim.member.NodeStorage", "submit", "NodeStorage.java", 3),
             new StackTraceElement("dev.seaworthy.engine.host.Replica", "flush", "Replica.java", 4),
             new StackTraceElement("dev.seaworthy.sim.member.SimNode", "run", "SimNode.java", 5),

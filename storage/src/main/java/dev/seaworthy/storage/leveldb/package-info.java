@@ -1,0 +1,5 @@
+/**
+ * What {@link dev.seaworthy.storage.LevelDbStore} adds to LevelDB: loading the native library, finding the damage and
+ * the errors that LevelDB would hide, and reclaiming space. Not part of the supported API.
+ */
+package dev.seaworthy.storage.leveldb;

@@ -1,0 +1,5 @@
+/**
+ * How a {@link dev.seaworthy.storage.DurableLogStore} writes its batches and marks, and how opening it finds out what
+ * was lost. Start with {@code LogWriter} and {@code LogScan}. Not part of the supported API.
+ */
+package dev.seaworthy.storage.log;

@@ -1,0 +1,5 @@
+/**
+ * The format, writer, scan and index of the files of a {@link dev.seaworthy.storage.SegmentStore}. Not part of the
+ * supported API.
+ */
+package dev.seaworthy.storage.segment;
