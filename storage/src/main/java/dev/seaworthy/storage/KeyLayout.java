@@ -22,6 +22,7 @@ import java.util.HexFormat;
  * @deprecated Internal to the storage module. Examine a data directory with {@link Inspector}.
  */
 @Deprecated(since = "0.3.0")
+@SuppressWarnings("MutablePublicArray") // the log shares these keys with its stores, which never modify them
 public final class KeyLayout {
     public static final byte LOG_START_PREFIX = 'B';
     public static final byte CONFIGURATION_PREFIX = 'C';
