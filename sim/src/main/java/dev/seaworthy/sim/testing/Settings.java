@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.checker.OutsideTheWorld;
+import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.campaign.Campaign;
 import dev.seaworthy.sim.campaign.CampaignPlan;
@@ -110,7 +111,7 @@ record Settings(
                 drawn.network(),
                 drawn.disk(),
                 drawn.machines(),
-                sessions ? drawn.sessions() : null,
+                !sessions ? null : store ? drawn.sessions() : usableSessions(drawn, workload.clients()),
                 workload,
                 drawn.actions().stream()
                         .filter(action -> action.trigger() != null || action.atNanos() < heal)
@@ -124,5 +125,17 @@ record Settings(
                 store ? drawn.server() : null,
                 drawn.transferAtRest(),
                 store ? drawn.durable() : null);
+    }
+
+    /** The client library opens sessions until one lasts for a command, so it would wait forever if none could. */
+    private static SessionLimits usableSessions(Scenario drawn, int clients) {
+        SessionLimits limits = drawn.sessions();
+        return limits == null
+                ? null
+                : new SessionLimits(
+                        Math.max(clients, limits.sessionsMax()),
+                        limits.outstandingMax(),
+                        limits.resultBytesMax(),
+                        Math.max(drawn.progressUnitNanos(), limits.sessionTtlNanos()));
     }
 }
