@@ -70,7 +70,8 @@ final class FullDiskPolicy implements ReplicaExtension {
 
     @Override
     public void onMessage(Member from, ExtensionMessage type, DataInputStream body) throws IOException {
-        long expiryNanos = host.now() + host.core().quorumTimeoutNanos();
+        // Latency delays notices but does not space them out, and one that is stale refuses writes until it expires.
+        long expiryNanos = host.now() + host.limits().electionTimeoutMaxNanos();
         if (type == ExtensionMessage.WRITES_RESTRICTED) {
             term = host.core().term();
             leaderRestrictedUntilNanos = expiryNanos;
