@@ -19,6 +19,8 @@ import java.util.SortedMap;
  * @param faults how often each kind of fault struck, by name; messages lost and duplicated are counted here, too
  * @param violation the first property broken, if any
  * @param probes by name, 1 for each probe that the run has hit and 0 for the others
+ * @param cases for each check with exemptions, the number of cases that it has judged, under its name, and of those
+ *     that it has excused, under {@code name: excuse}
  */
 public record RunResult(
         long seed,
@@ -31,7 +33,8 @@ public record RunResult(
         long unknownOperations,
         SortedMap<String, Long> faults,
         Optional<Violation> violation,
-        SortedMap<String, Long> probes) {
+        SortedMap<String, Long> probes,
+        SortedMap<String, Long> cases) {
     /** A result without probes. */
     public RunResult(
             long seed,
@@ -55,6 +58,34 @@ public record RunResult(
                 unknownOperations,
                 faults,
                 violation,
+                Collections.emptySortedMap());
+    }
+
+    /** A result without cases. */
+    public RunResult(
+            long seed,
+            String hash,
+            long events,
+            long virtualNanos,
+            long elections,
+            long commits,
+            long operations,
+            long unknownOperations,
+            SortedMap<String, Long> faults,
+            Optional<Violation> violation,
+            SortedMap<String, Long> probes) {
+        this(
+                seed,
+                hash,
+                events,
+                virtualNanos,
+                elections,
+                commits,
+                operations,
+                unknownOperations,
+                faults,
+                violation,
+                probes,
                 Collections.emptySortedMap());
     }
 

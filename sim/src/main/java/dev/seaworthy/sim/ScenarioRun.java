@@ -117,7 +117,8 @@ public final class ScenarioRun {
                 counts.unknownOperations(),
                 counts.faults(),
                 Optional.ofNullable(world.violation()).map(violated -> new Violation(violated, world.now())),
-                world.probes().hits());
+                world.probes().hits(),
+                world.cases().byName());
         world.emit(result::ended);
         return result;
     }

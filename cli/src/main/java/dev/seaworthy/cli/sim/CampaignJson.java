@@ -52,6 +52,8 @@ public final class CampaignJson {
         totals.faults().forEach(faults::put);
         ObjectNode probes = json.putObject("probes");
         totals.probes().forEach(probes::put);
+        ObjectNode cases = json.putObject("cases");
+        totals.cases().forEach(cases::put);
         json.put("hash", totals.hash());
         return json;
     }

@@ -8,6 +8,7 @@ import dev.seaworthy.cli.disk.DirectoryCounts;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.campaign.Finding;
 import dev.seaworthy.sim.campaign.Totals;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,15 @@ public final class CampaignSummary {
         out.println(INDENT + "probes never hit: " + missed.size() + " of "
                 + totals.probes().size());
         missed.forEach(name -> out.println(INDENT + INDENT + name));
+    }
+
+    /** Prints what the checks with exemptions have judged and excused. */
+    void printCases(Totals totals) {
+        out.println();
+        out.println("Cases judged, and excused:");
+        TwoColumnTable columns = new TwoColumnTable();
+        totals.cases().forEach((name, count) -> columns.row(name.replaceFirst(".*?" + Check.SEPARATOR, INDENT), count));
+        columns.print(out);
     }
 
     /** Prints the totals of what ran at several times or on several machines. */

@@ -23,7 +23,7 @@ public final class PortfolioOptions {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "The kind of scenarios: calm, everything, swarm, triggered, slow, durable, groups,"
+            description = "The kind of scenarios: calm, everything, swarm, triggered, degraded, slow, durable, groups,"
                     + " corpus, or default, a mixture.")
     private String profile;
 

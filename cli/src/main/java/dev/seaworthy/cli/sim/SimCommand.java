@@ -121,6 +121,11 @@ public final class SimCommand implements Callable<Integer> {
                     + "samples of the threads' stacks.")
     private boolean profileCost;
 
+    @Option(
+            names = "--cases",
+            description = "Print how many cases each check with exemptions has judged, and why it has excused others.")
+    private boolean cases;
+
     @Mixin
     private ViolationCode violationCode;
 
@@ -262,6 +267,9 @@ public final class SimCommand implements Callable<Integer> {
                 + ".." + part.toSeed() + ", " + NumberFormats.count(chunksDone) + " of "
                 + NumberFormats.count(part.ownChunks(), "chunk") + " done:");
         summary.printSum(result);
+        if (cases) {
+            summary.printCases(result.totals());
+        }
         summary.printVerdict(result, missing, this::replay);
         lines.println();
         lines.println("Written to " + out.resolve(part.fileName()) + ".");
@@ -317,6 +325,9 @@ public final class SimCommand implements Callable<Integer> {
                 .println(paint.bold(range) + " on " + NumberFormats.count(plan.jobs(), "thread") + ":");
         summary.printTotals(result, counts);
         summary.hash(result.totals().hash());
+        if (cases) {
+            summary.printCases(result.totals());
+        }
         summary.printVerdict(result, missing(plan, result), replay);
         if (out != null) {
             spec.commandLine().getOut().println();

@@ -21,6 +21,8 @@ import java.util.TreeMap;
  *     their order, and the hashes of disjoint sets of runs can be added
  * @param probes for each {@linkplain dev.seaworthy.engine.core.Probes probe}, named {@code Enum.CONSTANT}, the number
  *     of runs that have hit it
+ * @param cases for each check with exemptions, the number of cases that it has judged, under its name, and of those
+ *     that it has excused, under {@code name: excuse}
  */
 public record Totals(
         long seeds,
@@ -32,10 +34,12 @@ public record Totals(
         long unknownOperations,
         SortedMap<String, Long> faults,
         String hash,
-        SortedMap<String, Long> probes) {
+        SortedMap<String, Long> probes,
+        SortedMap<String, Long> cases) {
     public Totals {
         faults = Collections.unmodifiableSortedMap(new TreeMap<>(faults));
         probes = Collections.unmodifiableSortedMap(new TreeMap<>(probes));
+        cases = Collections.unmodifiableSortedMap(new TreeMap<>(cases));
     }
 
     /** Totals without probes. */
@@ -59,6 +63,32 @@ public record Totals(
                 unknownOperations,
                 faults,
                 hash,
+                Collections.emptySortedMap());
+    }
+
+    /** Totals without cases. */
+    public Totals(
+            long seeds,
+            long events,
+            long virtualNanos,
+            long elections,
+            long commits,
+            long operations,
+            long unknownOperations,
+            SortedMap<String, Long> faults,
+            String hash,
+            SortedMap<String, Long> probes) {
+        this(
+                seeds,
+                events,
+                virtualNanos,
+                elections,
+                commits,
+                operations,
+                unknownOperations,
+                faults,
+                hash,
+                probes,
                 Collections.emptySortedMap());
     }
 

@@ -15,6 +15,7 @@ final class TotalsAccumulator {
 
     private final TreeMap<String, Long> faults = new TreeMap<>();
     private final TreeMap<String, Long> probes = new TreeMap<>();
+    private final TreeMap<String, Long> cases = new TreeMap<>();
     private final TreeMap<Long, Finding> lowest = new TreeMap<>();
     private long seeds;
     private long events;
@@ -41,6 +42,7 @@ final class TotalsAccumulator {
         unknownOperations += run.unknownOperations();
         run.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
         run.probes().forEach((name, count) -> probes.merge(name, count, Long::sum));
+        run.cases().forEach((name, count) -> cases.merge(name, count, Long::sum));
         run.violation().ifPresent(violation -> add(new Finding(run.seed(), violation)));
     }
 
@@ -76,6 +78,7 @@ final class TotalsAccumulator {
         unknownOperations += totals.unknownOperations();
         totals.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
         totals.probes().forEach((name, count) -> probes.merge(name, count, Long::sum));
+        totals.cases().forEach((name, count) -> cases.merge(name, count, Long::sum));
         hashHigh += Long.parseUnsignedLong(totals.hash(), 0, HALF, RADIX);
         hashLow += Long.parseUnsignedLong(totals.hash(), HALF, 2 * HALF, RADIX);
         itsFindings.forEach(this::keep);
@@ -86,7 +89,17 @@ final class TotalsAccumulator {
     Totals totals() {
         String hash = HexFormat.of().toHexDigits(hashHigh) + HexFormat.of().toHexDigits(hashLow);
         return new Totals(
-                seeds, events, virtualNanos, elections, commits, operations, unknownOperations, faults, hash, probes);
+                seeds,
+                events,
+                virtualNanos,
+                elections,
+                commits,
+                operations,
+                unknownOperations,
+                faults,
+                hash,
+                probes,
+                cases);
     }
 
     List<Finding> findings() {

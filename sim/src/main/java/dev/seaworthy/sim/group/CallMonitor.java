@@ -52,11 +52,12 @@ final class CallMonitor implements AttemptMonitor {
         boolean reads = invocation != null && invocation.operation.request() == ClientRequest.Kind.READ;
         read = reads && !waitsForCatalog ? world.outcomes().read(node, arrivedNanos) : null;
         timed = waitsForCatalog;
-        world.after(PATIENCE_TIMEOUTS * world.timeoutNanos(), this::time);
+        world.after(PATIENCE_TIMEOUTS * world.timeoutNanos(), () -> time(null));
     }
 
     @Override
     public void onProposed(byte[] command) {
+        group.service.onProposed(node);
         proposal = group.history.propose(invocation, command);
     }
 
@@ -104,7 +105,7 @@ final class CallMonitor implements AttemptMonitor {
         if (reply instanceof GroupReply.Failed<?> failed && failed.failure() != GroupReply.Failure.UNKNOWN) {
             onGivenUp();
         }
-        time();
+        time(reply);
     }
 
     /** The host or the client says that this attempt was not executed, and never will be. */
@@ -114,10 +115,11 @@ final class CallMonitor implements AttemptMonitor {
         }
     }
 
-    private void time() {
+    private void time(GroupReply<?> reply) {
         if (!timed) {
             timed = true;
             cluster.timing.onRequestEnded(group, node, arrivedNanos, refusal);
+            group.service.onCallEnded(node, arrivedNanos, reply);
         }
     }
 

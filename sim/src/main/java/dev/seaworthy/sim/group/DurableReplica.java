@@ -146,7 +146,7 @@ final class DurableReplica implements NodeHost {
 
     @Override
     public void onCheckpointPostponed() {
-        world.disturbances().occurUntil(world.now() + CHECKPOINT_RETRY_TIMEOUTS * world.timeoutNanos());
+        world.disturbances().occurUntil(id(), world.now() + CHECKPOINT_RETRY_TIMEOUTS * world.timeoutNanos());
     }
 
     @Override

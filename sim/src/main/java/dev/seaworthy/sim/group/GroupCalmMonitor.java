@@ -1,18 +1,21 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.sim.oracle.conformance.CalmOracle;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.world.World;
-import java.util.ArrayList;
 import java.util.List;
 
-/** Shows one group to the {@link CalmOracle} while no host or link has a fault, and all its replicas are running. */
+/** Shows one group to the {@link CalmOracle} while a majority of its replicas is healthy. */
 final class GroupCalmMonitor {
     private final World world;
     private final GroupGhost group;
     private final CalmOracle oracle;
-    private long disturbances;
+
+    /** The healthy members at the last check. */
+    private List<Member> healthy = List.of();
 
     GroupCalmMonitor(HostCluster cluster, GroupGhost group) {
         world = cluster.world();
@@ -27,6 +30,7 @@ final class GroupCalmMonitor {
     void start() {
         world.after(world.timeoutNanos(), () -> {
             if (!group.isDeleted()) {
+                group.service.checkElection();
                 check();
                 start();
             }
@@ -41,27 +45,44 @@ final class GroupCalmMonitor {
     }
 
     private void check() {
-        boolean calm = world.disturbances().calmNanos() > 0
-                && disturbances == world.disturbances().count();
-        disturbances = world.disturbances().count();
         int node = group.oracles.leader();
-        ReplicaMonitor leader = calm && node != 0 ? group.running(group.member(node)) : null;
-        if (leader == null) {
+        ReplicaMonitor leader = node == 0 ? null : group.running(group.member(node));
+        List<Member> before = healthy;
+        healthy = leader == null
+                ? List.of()
+                : leader.core().configuration().members().stream()
+                        .filter(this::isHealthy)
+                        .toList();
+        if (!healthy.equals(before)) {
             oracle.onDisturbed();
-            return;
         }
-        List<CalmOracle.NodeProgress> followers = new ArrayList<>();
-        for (Member member : leader.core().configuration().members()) {
-            ReplicaMonitor replica = group.running(member);
-            if (replica == null || replica.core() == null) {
-                oracle.onDisturbed();
-                return;
-            }
-            if (member.nodeId() != node) {
-                followers.add(progressOf(replica, leader));
-            }
+        if (world.judges(Check.REPLICATION_PROGRESSES, excuse(leader))) {
+            List<CalmOracle.NodeProgress> followers = healthy.stream()
+                    .filter(member -> member.nodeId() != node)
+                    .map(member -> progressOf(group.running(member), leader))
+                    .toList();
+            oracle.check(world.now(), leader.core().term(), progressOf(leader, leader), followers);
+        } else {
+            oracle.onDisturbed();
         }
-        oracle.check(world.now(), leader.core().term(), progressOf(leader, leader), followers);
+    }
+
+    /** It may still lack data that it has lost. */
+    private boolean isHealthy(Member member) {
+        ReplicaMonitor replica = group.running(member);
+        return replica != null
+                && replica.core() != null
+                && world.disturbances().healthyNanos((int) member.nodeId()) >= world.timeoutNanos();
+    }
+
+    private String excuse(ReplicaMonitor leader) {
+        if (leader == null || !isHealthy(leader.id.member())) {
+            return "no healthy member leads";
+        }
+        Configuration members = leader.core().configuration();
+        return healthy.size() == members.members().size() || group.service.hasHealthyQuorum(members)
+                ? null
+                : "no majority is healthy";
     }
 
     /**

@@ -52,6 +52,7 @@ final class GroupGhost implements DurableView, ViolationSink {
     final DurableGroup durable;
 
     final GroupCalmMonitor calm;
+    final GroupServiceOracle service;
 
     /** How many turns its replicas have had. */
     long turns;
@@ -86,6 +87,10 @@ final class GroupGhost implements DurableView, ViolationSink {
     /** Null for the catalog, and after the group was deleted. */
     private GroupPlacement placement;
 
+    /** When something has last changed for all replicas, and for each. */
+    private long ledSinceNanos;
+
+    private final long[] replicaChangedNanos;
     private Runnable trigger = () -> {};
 
     GroupGhost(HostCluster cluster, long id, Configuration founders) {
@@ -93,6 +98,7 @@ final class GroupGhost implements DurableView, ViolationSink {
         world = cluster.world();
         this.id = id;
         replicas = new StoredReplica[world.scenario().nodes() + 1];
+        replicaChangedNanos = new long[replicas.length];
         targets.add(founders.voters());
         oracles = new Oracles(this, founders, world.timeoutNanos(), this);
         ApplicationCode code = isCatalog() ? null : code();
@@ -103,6 +109,7 @@ final class GroupGhost implements DurableView, ViolationSink {
                 : ApplicationLimits.OF_GROUPS;
         history = isCatalog() ? null : new GroupHistory(cluster, this);
         durable = code instanceof ApplicationCode.Durable onDisk ? new DurableGroup(this, onDisk, draws) : null;
+        service = new GroupServiceOracle(world, this);
         calm = new GroupCalmMonitor(cluster, this);
         calm.start();
     }
@@ -144,6 +151,25 @@ final class GroupGhost implements DurableView, ViolationSink {
     void onChange() {
         onActivity();
         changedNanos = world.now();
+        ledSinceNanos = world.now();
+    }
+
+    /** The same for what concerns one replica. It does not keep a majority without that replica from serving. */
+    void onChange(int node) {
+        onActivity();
+        changedNanos = world.now();
+        replicaChangedNanos[node] = world.now();
+    }
+
+    /** Whether a member runs with all its data, on a host that has had no fault for so long. */
+    boolean isHealthy(Member member, long forNanos) {
+        return isSound(member) && world.disturbances().healthyNanos((int) member.nodeId()) > forNanos;
+    }
+
+    /** Whether, for so long, it has also had no new term, snapshot or process, and its group no change. */
+    boolean isSteady(Member member, long forNanos) {
+        return isHealthy(member, forNanos)
+                && world.now() - Math.max(ledSinceNanos, replicaChangedNanos[(int) member.nodeId()]) >= forNanos;
     }
 
     /** The catalog has committed this placement; null for a deletion. */
@@ -234,6 +260,10 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     boolean isSound(Member member) {
         return running(member) != null && !oracles.isRecovering((int) member.nodeId());
+    }
+
+    boolean hasMemberOn(int node) {
+        return replicas[node] != null && oracles.isMember(node);
     }
 
     void trace(int node, Supplier<String> what) {

@@ -10,6 +10,7 @@ import dev.seaworthy.engine.wire.FrameCodec;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.sim.network.InFlightFrame;
+import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.SimLink;
 import dev.seaworthy.sim.world.World;
 import java.nio.ByteBuffer;
@@ -55,14 +56,24 @@ final class HostNetwork implements BundleTransport {
         for (int i = 0; i < copies; i++) {
             long atNanos = world.network().deliveryNanos(i);
             if (atNanos - world.now() > cluster.spec.frameNanos()) {
-                world.checkAfter(atNanos - world.now(), world.disturbances()::occur);
+                int culprit = culpritOfDelay(to);
+                world.checkAfter(
+                        atNanos - world.now(), () -> world.disturbances().occur(culprit));
                 // On an ordered link, it holds up all later frames, also after its fault has ended.
                 if (world.network().lastInOrderNanos(from, to) >= atNanos) {
-                    world.disturbances().occurUntil(atNanos);
+                    world.disturbances().occurUntil(culprit, atNanos);
                 }
             }
         }
         return copies;
+    }
+
+    private int culpritOfDelay(int to) {
+        boolean isSenderHealthy = world.disturbances().healthyNanos(from) > 0;
+        if (isSenderHealthy == world.disturbances().healthyNanos(to) > 0) {
+            return Disturbances.ALL;
+        }
+        return isSenderHealthy ? to : from;
     }
 
     private void trace(int to, ByteBuffer bundle, int copies) {

@@ -295,7 +295,7 @@ final class HostProcess implements HostObserver {
         replica.onHalted();
         if (expectsReadError && isInjected(evidence)) {
             world.faults().countFault(FaultKind.READ_ERROR);
-            world.disturbances().occur();
+            world.disturbances().occur(machine.id);
         } else if (!replica.hasThrown && !machine.lifeCycle.isDamaged(id)) {
             replica.group.report(HALT, code.name(), Sentence.node(machine.id), " halted: ", evidence);
         }

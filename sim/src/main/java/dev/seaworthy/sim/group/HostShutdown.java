@@ -31,9 +31,9 @@ final class HostShutdown {
         transferable = cluster.groups.values().stream()
                 .filter(group -> cluster.timing.isSettled(group, world.now()) && isTransferable(group))
                 .toList();
-        world.disturbances().begin();
+        world.disturbances().begin(process.machine.id);
         disturbances = world.disturbances().count();
-        process.endListeners.add(world.disturbances()::end);
+        process.endListeners.add(() -> world.disturbances().end(process.machine.id));
         SimShutdown.begin(world, process.machine.id, PHASE_TIMEOUTS * world.timeoutNanos(), this::perform);
     }
 

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.HostRemoval;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
 import java.util.List;
@@ -71,7 +72,7 @@ final class RemovedHostOracle {
         }
         machine.trace("starts, although it was removed");
         // Its bundles wake the leaders of the groups that it once had.
-        world.disturbances().occur();
+        world.disturbances().occur(Disturbances.ALL);
         machine.process = process;
         process.start();
         return true;

@@ -117,7 +117,7 @@ final class ReplicaMonitor implements ReplicaObserver {
     void onOpening(Restored restored) {
         running = true;
         triggers.onStarted(id.member(), restored.hardState());
-        group.onChange();
+        group.onChange(node);
         emit(() -> StoredEntries.started(node, stored.log.withAllPayloads(restored), command -> Optional.empty()));
         group.onOpening(node, stored, restored);
     }
@@ -143,7 +143,7 @@ final class ReplicaMonitor implements ReplicaObserver {
             if (triggers.isLeading()) {
                 cluster.timing.onLeaderLost(group, node);
             }
-            group.onChange();
+            group.onChange(node);
             oracles.onCrashed(node);
         }
     }
@@ -187,12 +187,12 @@ final class ReplicaMonitor implements ReplicaObserver {
     private void beforeEffect(Effect effect) {
         if (effect instanceof Effect.SaveHardState || effect instanceof Effect.TruncateLog) {
             awaitsDisk = true;
-            group.onChange();
+            group.onChange(node);
         } else if (effect instanceof Effect.CompactLog compaction) {
             onSnapshotUsed(compaction.snapshot());
         } else if (effect instanceof Effect.InstallSnapshot install) {
             awaitsDisk = true;
-            group.onChange();
+            group.onChange(node);
             onSnapshotUsed(install.snapshot());
         } else if (effect instanceof Effect.AppendOwn append && append.configuration() != null) {
             onConfigurationAppended(append.configuration());
@@ -269,7 +269,7 @@ final class ReplicaMonitor implements ReplicaObserver {
         oracles.onSent(node, message);
         triggers.onSent(message);
         if (message instanceof Message.InstallSnapshot chunk) {
-            group.onChange();
+            group.onChange((int) chunk.to().nodeId());
             group.snapshotBytes.merge(chunk.to(), chunk.snapshot().bytes(), Math::max);
             process.snapshotRate.onSent(chunk.chunk().bytes());
         } else if (message instanceof Message.TimeoutNow) {

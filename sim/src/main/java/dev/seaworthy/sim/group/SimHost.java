@@ -100,7 +100,7 @@ final class SimHost implements Node {
     void commission() {
         inService = true;
         commissioned = true;
-        world.disturbances().begin();
+        world.disturbances().begin(id);
         start();
     }
 
@@ -108,7 +108,7 @@ final class SimHost implements Node {
         terminate();
         stopJoining();
         inService = false;
-        world.disturbances().end();
+        world.disturbances().end(id);
     }
 
     void receive(ByteBuffer frame) {
@@ -147,7 +147,7 @@ final class SimHost implements Node {
             return;
         }
         trace("starts");
-        world.disturbances().endSilently();
+        world.disturbances().endSilently(id);
         process = started;
         started.start();
     }
@@ -166,7 +166,7 @@ final class SimHost implements Node {
     /** The machine, which is down, gets an empty disk and is another member from now on. */
     void replaceDisk() {
 
-        world.disturbances().occur();
+        world.disturbances().occur(id);
         format(new Member(id, member().diskId() + 1), Configuration.NONE);
         world.emit(() -> new MachineEvent.DiskReplaced(id, MemberName.in(member())));
     }
@@ -191,7 +191,7 @@ final class SimHost implements Node {
     }
 
     private void end(boolean powerFails) {
-        world.disturbances().begin();
+        world.disturbances().begin(id);
         cluster.timing.onHostLost(id);
         HostProcess ended = process;
         process = null;

@@ -109,6 +109,10 @@ final class ApplicationDriver {
         return limits;
     }
 
+    DurableLimits durableLimits() {
+        return durableLimits;
+    }
+
     NodeApplication node(int id) {
         return nodes.get(id - 1);
     }
@@ -193,13 +197,13 @@ final class ApplicationDriver {
 
     private void upgradeNow(SimNode node) {
         boolean wasUp = node.isUp();
-        world.disturbances().begin();
+        world.disturbances().begin(node.id());
         node.kill();
         node.upgrade();
         if (wasUp) {
             node.start();
         }
-        world.disturbances().end();
+        world.disturbances().end(node.id());
     }
 
     /**

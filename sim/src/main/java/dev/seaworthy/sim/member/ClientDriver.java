@@ -25,6 +25,9 @@ final class ClientDriver implements ClientWorld {
     /** The assumed size of the clients' requests and replies, which travel as objects. */
     private static final int REQUEST_BYTES = 120;
 
+    /** The oracles that await the outcome of a request. */
+    private record Pending(OutcomeOracle.Request outcome, RequestOracle service) {}
+
     private final World world;
     private final MemberCluster cluster;
     private final Clients clients;
@@ -118,7 +121,7 @@ final class ClientDriver implements ClientWorld {
             call(node, request);
             return;
         }
-        OutcomeOracle.Request pending = asked(node, request.kind());
+        Pending pending = new Pending(asked(node, request.kind()), new RequestOracle(cluster, node, request));
         switch (request.kind()) {
             case READ -> {
                 if (node.isLeader()) {
@@ -138,7 +141,8 @@ final class ClientDriver implements ClientWorld {
     }
 
     private void call(SimNode node, ClientRequest request) {
-        OutcomeOracle.Request pending = world.outcomes().asked(node.id(), "a call", world.now());
+        Pending pending = new Pending(
+                world.outcomes().asked(node.id(), "a call", world.now()), new RequestOracle(cluster, node, request));
         if (request.kind() == ClientRequest.Kind.READ && node.isLeader()) {
             cluster.onEvent(TriggerEvent.READ_STARTED, node.id());
         }
@@ -146,11 +150,11 @@ final class ClientDriver implements ClientWorld {
             if (reply.kind() == ClientReply.Kind.ANSWERED && request.kind() != ClientRequest.Kind.PROPOSAL) {
                 answer(node, request, pending, new ReadOutcome.Answered(reply.index(), reply.result()));
             } else {
-                pending.answered();
+                pending.outcome().answered();
                 if (reply.kind() == ClientReply.Kind.ANSWERED) {
                     cluster.oracles().acknowledged(reply.index(), termOf(request, reply.index()));
                 }
-                reply(node, request, reply);
+                reply(node, request, pending, reply);
             }
         });
         node.run();
@@ -164,12 +168,12 @@ final class ClientDriver implements ClientWorld {
         return entry != null && Arrays.equals(entry.payload(), request.body()) ? entry.term() : 0;
     }
 
-    private void read(SimNode node, ClientRequest request, OutcomeOracle.Request pending) {
+    private void read(SimNode node, ClientRequest request, Pending pending) {
         long askedNanos = world.now();
         long committedIndex = cluster.oracles().committedIndex();
         node.replica().read(request.body(), outcome -> {
             if (outcome instanceof ReadOutcome.Failed failed && failed.reason() == Reason.READ_TIMED_OUT) {
-                cluster.calm().readTimedOut(node, askedNanos, committedIndex);
+                cluster.progress().readTimedOut(node, askedNanos, committedIndex);
             }
             answer(node, request, pending, outcome);
         });
@@ -183,8 +187,8 @@ final class ClientDriver implements ClientWorld {
         };
     }
 
-    private void answer(SimNode node, ClientRequest request, OutcomeOracle.Request pending, ReadOutcome outcome) {
-        pending.answered();
+    private void answer(SimNode node, ClientRequest request, Pending pending, ReadOutcome outcome) {
+        pending.outcome().answered();
         if (outcome instanceof ReadOutcome.Answered answered) {
             // A database answers beside the replica. The specification and the history judge the index of its answer.
             notifyServed(node, request, node.hasDatabase() ? node.appliedIndex() : answered.appliedIndex());
@@ -198,7 +202,7 @@ final class ClientDriver implements ClientWorld {
                         " answered a read from before the index that it asked for");
             }
         }
-        reply(node, request, ClientReply.of(request, outcome));
+        reply(node, request, pending, ClientReply.of(request, outcome));
     }
 
     private void notifyServed(SimNode node, ClientRequest request, long appliedIndex) {
@@ -214,13 +218,13 @@ final class ClientDriver implements ClientWorld {
         }
     }
 
-    private void answer(SimNode node, ClientRequest request, OutcomeOracle.Request pending, ProposalOutcome outcome) {
-        pending.answered();
+    private void answer(SimNode node, ClientRequest request, Pending pending, ProposalOutcome outcome) {
+        pending.outcome().answered();
         if (outcome instanceof ProposalOutcome.Committed committed) {
             cluster.oracles()
                     .acknowledged(committed.id().index(), committed.id().term());
         }
-        reply(node, request, ClientReply.of(request, outcome));
+        reply(node, request, pending, ClientReply.of(request, outcome));
     }
 
     /** When what the network has just routed arrives; -1 for never. */
@@ -228,7 +232,8 @@ final class ClientDriver implements ClientWorld {
         return copies > 0 ? world.network().deliveryNanos(0) : -1;
     }
 
-    private void reply(SimNode node, ClientRequest request, ClientReply reply) {
+    private void reply(SimNode node, ClientRequest request, Pending pending, ClientReply reply) {
+        pending.service().onReply(reply);
         int copies = world.network()
                 .route(world.now(), node.id(), endpoint(request.client()), identity(request), REQUEST_BYTES);
         if (world.isTraced()) {

@@ -61,7 +61,7 @@ final class DiskCorruptionInjector {
 
     private enum Loss {
         HEADER,
-        UNACKNOWLEDGED_SUFFIX,
+        UNMARKED_SUFFIX,
         OTHER
     }
 
@@ -97,7 +97,10 @@ final class DiskCorruptionInjector {
         // Short suffixes are more likely than long ones.
         long count = world.draws().logUniform(1, last - first + 1, RandomStream.DAMAGE, node.id(), cause, SUFFIX);
         long from = firstLostWith(last - count + 1);
-        Loss loss = from > storage().acknowledgedIndex() ? Loss.UNACKNOWLEDGED_SUFFIX : Loss.OTHER;
+        Loss loss =
+                from > storage().acknowledgedIndex() || world.scenario().disk().markNanos() != null
+                        ? Loss.UNMARKED_SUFFIX
+                        : Loss.OTHER;
         if (mayLeaveNoTrace(loss)) {
             return;
         }
@@ -192,13 +195,13 @@ final class DiskCorruptionInjector {
     }
 
     /**
-     * A batch that was never acknowledged and loses both its header and its entries is gone as if the power had failed
-     * a moment earlier. No start can detect that, and none has to.
+     * A batch that has no durable mark yet, and loses both its header and its entries, is gone as if the power had
+     * failed a moment earlier. No start can detect that.
      */
     private boolean mayLeaveNoTrace(Loss next) {
         Set<Loss> all = EnumSet.of(next);
         all.addAll(losses);
-        return all.equals(EnumSet.of(Loss.HEADER, Loss.UNACKNOWLEDGED_SUFFIX));
+        return all.equals(EnumSet.of(Loss.HEADER, Loss.UNMARKED_SUFFIX));
     }
 
     /** The disk may have lost entries from {@code index} (inclusive) on. */

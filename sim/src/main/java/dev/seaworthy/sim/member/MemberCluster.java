@@ -24,7 +24,6 @@ import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.disk.BackingStoreFactory;
 import dev.seaworthy.sim.durable.JournaledStore;
 import dev.seaworthy.sim.kernel.RandomStream;
-import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.LivenessOracle;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.conformance.ProtocolConformanceOracles;
@@ -60,7 +59,10 @@ public final class MemberCluster implements Cluster {
     private final HistoryRecorder history;
     private final Proposals proposals;
     private final MalformedCommands malformedCommands;
-    private final CalmMonitor calm;
+    private final ProgressMonitor progress;
+    private final ServiceModel service;
+    private final StatusMonitor status;
+    private final LogLoad logLoad;
     private final OperatorDriver operatorDriver;
     private final ServedCluster served;
     private final ApplicationDriver application;
@@ -91,7 +93,10 @@ public final class MemberCluster implements Cluster {
         oracles = new Oracles(new Disks(), world.initialConfiguration(), world.timeoutNanos(), world);
         history = new HistoryRecorder(subject.specification(world), world.draws(), Budget.SMALL, world);
         malformedCommands = new MalformedCommands(this);
-        calm = new CalmMonitor(this);
+        service = new ServiceModel(this);
+        logLoad = new LogLoad(this);
+        progress = new ProgressMonitor(this);
+        status = new StatusMonitor(this, logEntriesMax(scenario));
         operatorDriver = new OperatorDriver(this);
         ServerSpec server = subject instanceof StoreSubject ? scenario.effectiveServer() : null;
         served = server == null ? null : new ServedCluster(this, server);
@@ -151,25 +156,20 @@ public final class MemberCluster implements Cluster {
             clients.start(0);
         } else {
             served.clients().start();
-            served.checkProgress();
         }
         world.checkAfter(scenario.healNanos(), this::checkSettled);
-        if (judgesCauses()) {
-            calm.checkUntilHeal();
-        }
-        if (judgesCause(HealthOracle.FALSELY_READY)) {
-            checkHealth();
-        }
+        progress.checkUntilHeal();
+        status.checkRecovering();
+        checkPeriodically();
     }
 
-    private void checkHealth() {
-        for (SimNode node : nodes) {
-            if (node.isUp() && oracles.isRecovering(node.id())) {
-                HealthOracle.requireUnready(
-                        node.id(), node.process().health(), "it has not recovered its lost entries", world);
-            }
+    private void checkPeriodically() {
+        service.check();
+        status.check();
+        if (served != null) {
+            served.oracles().checkProgress();
         }
-        world.checkAfter(world.timeoutNanos() / 2, this::checkHealth);
+        world.checkAfter(scenario.progressUnitNanos() / 2 + 1, this::checkPeriodically);
     }
 
     private void checkSettled() {
@@ -333,8 +333,16 @@ public final class MemberCluster implements Cluster {
         return malformedCommands;
     }
 
-    CalmMonitor calm() {
-        return calm;
+    ProgressMonitor progress() {
+        return progress;
+    }
+
+    ServiceModel service() {
+        return service;
+    }
+
+    LogLoad logLoad() {
+        return logLoad;
     }
 
     /** Whether causes are judged. A scenario that expects harm runs on past the broken rule that leads to it. */
@@ -367,9 +375,8 @@ public final class MemberCluster implements Cluster {
     void onEvent(TriggerEvent event, int node) {
         world.faults().onEvent(event, node);
         operatorDriver.onEvent(event, node);
-        if (served != null) {
-            served.calm().onEvent(event);
-        }
+        service.onEvent(event, node);
+        progress.onEvent(event);
     }
 
     /** The number of a frame that is sent now. */

@@ -211,7 +211,9 @@ final class NodeApplication implements NodeHost {
     @Override
     public void onCheckpointPostponed() {
         world.disturbances()
-                .busyUntil(world.now() + CHECKPOINT_RETRY_TIMEOUTS * node.core().quorumTimeoutNanos());
+                .busyUntil(
+                        id(),
+                        world.now() + CHECKPOINT_RETRY_TIMEOUTS * node.core().quorumTimeoutNanos());
     }
 
     @Override

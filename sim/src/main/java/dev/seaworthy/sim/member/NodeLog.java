@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.host.LogStore;
 
 /** The log of one process, in virtual time. */
@@ -9,4 +10,14 @@ interface NodeLog extends LogStore {
 
     /** The process has started, or the free space may have changed. */
     default void checkFreeSpace() {}
+
+    /** How many writes its queue holds, including those that are being synced. */
+    default int pendingWrites() {
+        return 0;
+    }
+
+    /** The condition for health checks; null if the replica knows it. */
+    default DiskCondition health() {
+        return null;
+    }
 }

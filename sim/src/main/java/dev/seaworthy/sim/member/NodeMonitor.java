@@ -61,6 +61,7 @@ final class NodeMonitor implements ReplicaObserver {
     private boolean aboutRead;
     private long turns;
     private long chunks;
+    private long heardNanos;
 
     private long electedNanos;
     private long electedLocalNanos;
@@ -121,6 +122,11 @@ final class NodeMonitor implements ReplicaObserver {
     /** How many chunks of snapshots the machine has taken. */
     long chunks() {
         return chunks;
+    }
+
+    /** When the machine has last handled a message of the protocol. */
+    long heardNanos() {
+        return heardNanos;
     }
 
     /** A part of a checkpoint has arrived, which counts as a chunk. */
@@ -260,6 +266,7 @@ final class NodeMonitor implements ReplicaObserver {
 
     @Override
     public void onReceived(Message message) {
+        heardNanos = world.now();
         cluster.oracles().onReceived(node.id(), message);
         if (conformance != null) {
             conformance.onReceived(message);
@@ -414,7 +421,7 @@ final class NodeMonitor implements ReplicaObserver {
 
     private void changed(Effect.ChangeRole change) {
         if (change.reason() == Reason.DISK_STALLED) {
-            cluster.calm().steppedDownForItsDisk(node.id(), electedNanos);
+            cluster.progress().steppedDownForItsDisk(node.id(), electedNanos);
         }
         if (change.role() == RoleName.LEADER) {
             electedNanos = world.now();

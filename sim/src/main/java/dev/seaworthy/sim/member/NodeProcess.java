@@ -36,6 +36,7 @@ import dev.seaworthy.sim.world.SimShutdown;
 import dev.seaworthy.sim.world.World;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * One process of a machine, from its start to its end: the same replica and state machine as in production, and the
@@ -68,6 +69,7 @@ final class NodeProcess {
     private boolean paused;
     private boolean leased;
     private boolean draining;
+    private boolean exiting;
 
     /** How many damaged frames the process has received; it must refuse exactly as many. */
     private long damagedFrames;
@@ -193,13 +195,22 @@ final class NodeProcess {
         return draining;
     }
 
+    boolean isStopping() {
+        return draining || exiting || replica.core().isHalted();
+    }
+
     /** What its probes would answer, without the store's quota. */
     ProcessHealth health() {
         Status status = replica.core().status();
         return new ProcessHealth(
                 draining ? ProcessHealth.Phase.STOPPING : ProcessHealth.Phase.RUNNING,
-                Health.ofMember(
-                        new MemberHealth(status, status.disk(), !replica.core().isHalted(), null, false, false)),
+                Health.ofMember(new MemberHealth(
+                        status,
+                        Objects.requireNonNullElse(node.storage().health(), status.disk()),
+                        !replica.core().isHalted(),
+                        null,
+                        false,
+                        false)),
                 0);
     }
 
@@ -211,6 +222,8 @@ final class NodeProcess {
 
     /** Lets the server, if there is one, end its calls in an orderly way before the process exits. */
     void shutDown() {
+        exiting = true;
+        cluster.service().disturb(id);
         if (exitsOrderly()) {
             core.beginShutdown();
             run();
@@ -333,6 +346,7 @@ final class NodeProcess {
         if (!paused) {
             long localNanos = node.localNow();
             node.monitor().turnBegins(localNanos);
+            cluster.logLoad().check(node);
             WorkBudget budget = turns.begin(replica.appliedIndex());
             if (core == null) {
                 replica.run(localNanos, budget);
@@ -343,6 +357,7 @@ final class NodeProcess {
                 server.ran(localNanos);
             }
             node.monitor().turnEnded();
+            cluster.logLoad().check(node);
             if (node.hasDatabase()) {
                 // A query of a database waits for the disk.
                 world.outcomes().resumed(id, node.storage().work().lastStalledNanos());

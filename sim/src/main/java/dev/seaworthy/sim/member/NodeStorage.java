@@ -1,16 +1,19 @@
 package dev.seaworthy.sim.member;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
 import dev.seaworthy.sim.disk.BackingStore;
+import dev.seaworthy.sim.disk.InjectedErrorException;
 import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.disk.SimDisk;
 import dev.seaworthy.sim.disk.SimStore;
 import dev.seaworthy.sim.disk.StoredLog;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.scenario.DiskSpec;
+import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.world.DiskQueue;
 import dev.seaworthy.sim.world.Machine;
 import dev.seaworthy.sim.world.World;
@@ -81,6 +84,14 @@ final class NodeStorage {
 
     int unsynced() {
         return disk.unsynced();
+    }
+
+    int pendingWrites() {
+        return log.pendingWrites();
+    }
+
+    DiskCondition health() {
+        return log.health();
     }
 
     /** Initializes an empty disk, durably. */
@@ -156,7 +167,12 @@ final class NodeStorage {
 
     /** The process exits. */
     void close() {
-        store.close();
+        try {
+            store.close();
+        } catch (InjectedErrorException lastSync) {
+            // The process exits anyway, and the next one must cope with the unsynced mark.
+            world.faults().countFault(FaultKind.WRITE_ERROR);
+        }
         archive.close();
     }
 

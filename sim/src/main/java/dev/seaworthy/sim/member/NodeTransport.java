@@ -101,6 +101,7 @@ final class NodeTransport implements Transport {
         // What a transport in production learns about the sender from the handshake or the envelope.
         int capabilities = process.capabilities();
         int required = process.requiredCapabilities();
+        long sentNanos = world.now();
         SimLink.Receiver receiver = (bytes, damaged) -> {
             if (!cluster.node(to).isUp()) {
                 return true;
@@ -109,6 +110,12 @@ final class NodeTransport implements Transport {
             if (!Capabilities.areCompatible(peer.capabilities(), peer.requiredCapabilities(), capabilities, required)) {
                 world.emit(() -> new MessageEvent.Incompatible(node, to));
                 return false;
+            }
+            if (world.now() - sentNanos > world.scenario().limits().heartbeatNanos()
+                    && ServiceFrame.is(frame)
+                    && ExtensionMessage.DISK_NOTICE.isTypeOf(frame)) {
+                // The leader cannot know that the network has held this back, and believes it for one timeout.
+                world.disturbances().occurUntil(node, world.now() + world.timeoutNanos());
             }
             peer.onFrame(bytes, damaged, outgoing.number());
             return true;
@@ -121,9 +128,9 @@ final class NodeTransport implements Transport {
                 new SimLink.Transmission(frame, outgoing.bytes(), outgoing.identity(), outgoing.rare(), checksum),
                 receiver);
         world.emit(() -> world.network().routed(node, to, outgoing.number(), copies));
-        if (copies == 0 && outgoing.aboutRead() && cluster.served() != null) {
+        if (copies == 0 && outgoing.aboutRead()) {
             // Unlike entries, a read is repeated only after an election timeout, so this loss is a fault.
-            cluster.served().disturb();
+            cluster.service().disturb(cluster.node(node).isLeader() ? to : node);
         }
         return copies;
     }

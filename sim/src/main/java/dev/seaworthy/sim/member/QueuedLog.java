@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.engine.host.StorageResult;
@@ -39,6 +40,7 @@ final class QueuedLog implements NodeLog {
 
     private FaultKind errorKind;
     private boolean running;
+    private int syncingWrites;
     private long timerNanos = Long.MAX_VALUE;
 
     QueuedLog(SimNode node, MemberCluster cluster, LogDevice device, DurableLogStore store) {
@@ -72,6 +74,16 @@ final class QueuedLog implements NodeLog {
     @Override
     public long acknowledgedIndex() {
         return device.acknowledgedIndex();
+    }
+
+    @Override
+    public int pendingWrites() {
+        return submittedNanos.size() + syncingWrites;
+    }
+
+    @Override
+    public DiskCondition health() {
+        return log.health();
     }
 
     @Override
@@ -169,6 +181,8 @@ final class QueuedLog implements NodeLog {
         long written = storage.disk().written();
         Runnable end = () -> {
             running = false;
+            cluster.logLoad().check(node);
+            syncingWrites = 0;
             marks.onJobEnded(world.now());
             complete(done);
         };
@@ -195,6 +209,7 @@ final class QueuedLog implements NodeLog {
                 latency = end -> storage.work().sync(merged.ioSeq(), end);
                 throw e;
             }
+            syncingWrites = batches;
             long oldestNanos = submittedNanos.element();
             for (int i = 0; i < batches; i++) {
                 submittedNanos.remove();

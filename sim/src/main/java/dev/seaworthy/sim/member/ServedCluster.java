@@ -12,6 +12,7 @@ import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.network.SimNetwork;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
@@ -34,19 +35,19 @@ final class ServedCluster implements Environment {
     private final World world;
     private final MemberCluster cluster;
     private final ServerSpec spec;
-    private final CalmPeriod calm;
+
     private final ServerOracles oracles;
     private final ServedClients clients;
     private final ServedDatabases databases;
     private final List<MembershipChange> asked = new ArrayList<>();
     private long restSinceNanos = -1;
+    private long checkpointFailedNanos = -1;
 
     ServedCluster(MemberCluster cluster, ServerSpec spec) {
         this.cluster = cluster;
         world = cluster.world();
         this.spec = spec;
-        calm = new CalmPeriod(cluster);
-        world.disturbances().onBegin(calm::disturb);
+
         oracles = new ServerOracles(this);
         oracles.configured(0, world.initialConfiguration());
         clients = new ServedClients(this);
@@ -65,8 +66,9 @@ final class ServedCluster implements Environment {
 
     @Override
     public void checkpointFailed(int node) {
+        checkpointFailedNanos = now();
         long timeoutNanos = cluster.node(node).core().quorumTimeoutNanos();
-        world.disturbances().occurUntil(now() + NodeHost.CHECKPOINT_RETRY_TIMEOUTS * timeoutNanos);
+        world.disturbances().occurUntil(node, now() + NodeHost.CHECKPOINT_RETRY_TIMEOUTS * timeoutNanos);
     }
 
     @Override
@@ -78,20 +80,9 @@ final class ServedCluster implements Environment {
         return clients;
     }
 
-    CalmPeriod calm() {
-        return calm;
-    }
-
     /** Every membership change that a server has asked for. */
     List<MembershipChange> asked() {
         return asked;
-    }
-
-    /** Checks what must happen in time, now and periodically from now on. */
-    void checkProgress() {
-        calm.check();
-        oracles.checkProgress();
-        world.checkAfter(scenario().progressUnitNanos() / 2 + 1, this::checkProgress);
     }
 
     /** Whether the clients have finished and their leases have ended. Called repeatedly after the heal. */
@@ -177,11 +168,6 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public boolean missesHeartbeats(int node) {
-        return leaderKnownTo(node) == 0 && world.network().mayStallHeartbeats(now());
-    }
-
-    @Override
     public ServerUsage usage(int node) {
         return server(node).core().usage();
     }
@@ -197,8 +183,48 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public long calmSinceNanos() {
-        return calm.sinceNanos();
+    public long servingSinceNanos() {
+        return cluster.service().servingSinceNanos();
+    }
+
+    @Override
+    public long servingSinceNanos(int node) {
+        return cluster.service().servingSinceNanos(node);
+    }
+
+    @Override
+    public String excuse(int node, long arrivedNanos) {
+        return cluster.service().excuse(node, arrivedNanos);
+    }
+
+    @Override
+    public long logFullNanos() {
+        return cluster.logLoad().fullNanos();
+    }
+
+    @Override
+    public boolean isStopping(int node) {
+        return cluster.node(node).process().isStopping();
+    }
+
+    @Override
+    public long diskFullNanos() {
+        return world.faults().lastActiveNanos(FaultKind.FULL_DISK);
+    }
+
+    @Override
+    public long checkpointFailedNanos() {
+        return checkpointFailedNanos;
+    }
+
+    @Override
+    public long localNanosMax(int node, long nanos) {
+        return cluster.node(node).clock().advanceMax(nanos);
+    }
+
+    @Override
+    public boolean judges(Check check, String excuse) {
+        return world.judges(check, excuse);
     }
 
     @Override
@@ -283,7 +309,8 @@ final class ServedCluster implements Environment {
     }
 
     @Override
-    public void disturb() {
-        calm.disturb();
+    public void disturb(int node) {
+        cluster.service().disturb(node);
+        cluster.progress().onChangeRequested();
     }
 }

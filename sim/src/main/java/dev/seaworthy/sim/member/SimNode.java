@@ -318,7 +318,7 @@ final class SimNode implements Node {
         world.emit(() -> new DiskEvent.Failed(id, evidence));
         if (storage.disk().files().hasDamagedBlock()) {
             // The fault may have ended long ago.
-            world.disturbances().occur();
+            world.disturbances().occur(id);
         }
         replica().storageFailed(evidence);
         run();
@@ -345,8 +345,8 @@ final class SimNode implements Node {
         storage.onProcessEnded();
         if (process.server() != null) {
             process.server().end();
-            cluster.served().disturb();
         }
+        cluster.service().disturb(id);
         process = null;
     }
 

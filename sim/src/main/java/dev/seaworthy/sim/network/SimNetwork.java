@@ -48,6 +48,8 @@ public final class SimNetwork {
     private final List<NetworkFaultBurst> storms = new ArrayList<>();
     private final LongCounter occurrences = new LongCounter();
     private final long[] lastDeliveryNanos;
+    private final long toleratedNanos;
+    private long stalledUntilNanos = Long.MIN_VALUE;
     private final long healNanos;
     private final long staleNanosMax;
     private final long tailEndNanos;
@@ -70,20 +72,24 @@ public final class SimNetwork {
         this.electionTimeoutMaxNanos = scenario.limits().electionTimeoutMaxNanos();
         this.cuts = new CutLinks(endpoints);
         this.lastDeliveryNanos = new long[(endpoints + 1) * (endpoints + 1)];
+
         this.healNanos = scenario.healNanos();
         this.staleNanosMax = electionTimeoutMaxNanos
                 * (scenario.hosts() == null ? STALE_ELECTION_TIMEOUTS : STALE_TIMEOUTS_OF_HOSTS);
         // On an ordered link, such a delay also holds up all heartbeats: it is a partition, and ends like one.
-        long toleratedNanos =
+        this.toleratedNanos =
                 scenario.limits().electionTimeoutMinNanos() - scenario.limits().heartbeatNanos();
         this.tailEndNanos = spec.inOrder() && spec.tailNanos() > toleratedNanos ? healNanos : Long.MAX_VALUE;
         this.bandwidthLimits = new BandwidthLimits(endpoints);
         this.connections = new Connections(endpoints);
     }
 
-    /** Whether a delayed message can hold up the heartbeats behind it for an election timeout, without any fault. */
-    public boolean mayStallHeartbeats(long nowNanos) {
-        return tailEndNanos != Long.MAX_VALUE && spec.tailPpm() > 0 && nowNanos - spec.tailNanos() < tailEndNanos;
+    /**
+     * Whether, since this time, a message between nodes was under way for most of an election timeout, without any
+     * fault.
+     */
+    public boolean hasStalled(long sinceNanos) {
+        return stalledUntilNanos > sinceNanos;
     }
 
     /** Whether the network handles faults of this kind. */
@@ -278,6 +284,9 @@ public final class SimNetwork {
         if (nowNanos < tailEndNanos
                 && draws.chance(spec.tailPpm(), RandomStream.NETWORK_DELAY, link, identity, key | TAIL)) {
             delay += spec.tailNanos();
+            if (delay > toleratedNanos && Math.max(from, to) <= nodes) {
+                stalledUntilNanos = Math.max(stalledUntilNanos, nowNanos + delay);
+            }
         }
         for (int i = 0; i < storms.size(); i++) {
             delay += stormDelay(storms.get(i), from, to, identity, key);

@@ -13,7 +13,33 @@ public final class HealthOracle {
     /** A process that cannot serve passes its readiness probe. */
     public static final FailureSignature FALSELY_READY = new FailureSignature("Health", "FALSELY_READY");
 
+    /** A probe fails without reason. */
+    public static final FailureSignature FALSE_ALARM = new FailureSignature("Health", "FALSE_ALARM");
+
     private HealthOracle() {}
+
+    /** The process serves, so it must pass all probes. */
+    public static void requireHealthy(int node, ProcessHealth health, ViolationSink sink) {
+        trouble(health)
+                .ifPresent(it -> sink.report(
+                        FALSE_ALARM.property(),
+                        FALSE_ALARM.culprit(),
+                        Sentence.node(node),
+                        " serves, but reports: ",
+                        it));
+    }
+
+    /** A restart would not help the process, so it must pass its liveness probe. */
+    public static void requireLive(int node, ProcessHealth health, ViolationSink sink) {
+        if (!health.liveness().isPassed()) {
+            sink.report(
+                    FALSE_ALARM.property(),
+                    FALSE_ALARM.culprit(),
+                    Sentence.node(node),
+                    " asks for a restart that cannot help: ",
+                    health.liveness().trouble());
+        }
+    }
 
     /** The process cannot serve, for the given reason, so it must not be ready. */
     public static void requireUnready(int node, ProcessHealth health, String reason, ViolationSink sink) {

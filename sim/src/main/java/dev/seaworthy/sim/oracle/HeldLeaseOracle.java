@@ -7,6 +7,7 @@ import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.port.ServerLimits;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.scenario.Scenario;
@@ -16,10 +17,10 @@ import java.util.TreeMap;
 
 /**
  * Checks what the holder of a lease relies on: unless it is revoked, a lease lasts for its whole time to live, counted
- * in true time from the moment at which its client began the last renewal that was acknowledged. Nothing is promised if
- * a clock runs too fast, or leaps forward in that time.
+ * in true time from the moment at which its client began the last renewal that was acknowledged. A clock that runs too
+ * fast shortens that in proportion. Nothing is promised if one leaps forward.
  *
- * <p>A lease also ends soon after its time. That time counts while the cluster is calm. Each change of leader adds the
+ * <p>A lease also ends soon after its time. That time counts while a majority serves. Each change of leader adds the
  * time since the last entry, which is at most {@link ServerLimits.Leases#idleNanosMax}, and the time without a leader.
  *
  * <p>No time counts on standby.
@@ -34,12 +35,14 @@ public final class HeldLeaseOracle {
     private static final int DRIFT_MAX_PPM = 10_000;
 
     private static final long SECOND_NANOS = 1_000_000_000;
-    /** How long an entry may take until it is applied in a calm cluster, in progress units. */
+    /** How long an entry may take until it is applied while a majority serves, in progress units. */
     private static final int COMMIT_UNITS = 2;
     /** The interval of a server's background tasks, in pauses. */
     private static final int TASK_PAUSES = 4;
 
-    private final boolean areClocksGood;
+    /** By how much the fastest clock exceeds that; a lease may be shorter by this part. */
+    private final int excessPpm;
+
     private final int slowestPpm;
     private final long idleNanosMax;
     /** How long a leader may take to notice that an entry is due, and to commit it. */
@@ -72,7 +75,7 @@ public final class HeldLeaseOracle {
 
         private long endedNanos;
         private long renewedNanos;
-        /** How much of its time has certainly passed in earlier calm periods since its renewal. */
+        /** How much of its time has certainly passed in earlier periods of service since its renewal. */
         private long spentNanos;
 
         TrackedLease(Lease lease) {
@@ -83,8 +86,13 @@ public final class HeldLeaseOracle {
 
     /** Creates the oracle of one run. */
     public HeldLeaseOracle(Scenario scenario, ServerLimits limits, ViolationSink sink) {
-        areClocksGood =
-                scenario.machines().stream().mapToInt(MachineSpec::driftPpm).allMatch(ppm -> ppm <= DRIFT_MAX_PPM);
+        excessPpm = Math.max(
+                0,
+                scenario.machines().stream()
+                                .mapToInt(MachineSpec::driftPpm)
+                                .max()
+                                .orElseThrow()
+                        - DRIFT_MAX_PPM);
         slowestPpm = Math.min(
                 0,
                 scenario.machines().stream()
@@ -156,7 +164,7 @@ public final class HeldLeaseOracle {
     /** A client library has let its user rely on a lease until now, which it had first asked for at this time. */
     public void reliedOn(long id, long begunNanos, long now) {
         TrackedLease lease = expired.get(id);
-        if (lease != null && lease.endedNanos < now && areClocksGood && leaptNanos < begunNanos) {
+        if (lease != null && lease.endedNanos + driftNanos(lease) < now && leaptNanos < begunNanos) {
             sink.report(
                     HELD_LEASE,
                     "HOLDER_NOT_NOTIFIED",
@@ -168,9 +176,9 @@ public final class HeldLeaseOracle {
 
     private void check(TrackedLease lease) {
         if (lease.endIndex != 0
-                && lease.endedNanos < lease.untilNanos
-                && areClocksGood
-                && leaptNanos < lease.sinceNanos) {
+                && lease.untilNanos != 0
+                && sink.judges(Check.LEASE_LASTS, leaptNanos < lease.sinceNanos ? null : "a clock has jumped")
+                && lease.endedNanos + driftNanos(lease) < lease.untilNanos) {
             sink.report(
                     HELD_LEASE,
                     "ENDED_EARLY",
@@ -186,10 +194,14 @@ public final class HeldLeaseOracle {
         }
     }
 
+    private long driftNanos(TrackedLease lease) {
+        return lease.ttlNanos / 1_000_000 * excessPpm;
+    }
+
     /**
      * Reports a lease that stays for too long. Called periodically.
      *
-     * @param ledNanos since when the cluster has been calm under one leader; {@link Long#MAX_VALUE} if it is not
+     * @param ledNanos since when a majority has served under one leader; {@link Long#MAX_VALUE} if none does
      */
     public void checkExpiry(long now, long ledNanos) {
         long calmNanos = Math.max(ledNanos, standbyEndNanos);
@@ -203,8 +215,10 @@ public final class HeldLeaseOracle {
         }
         for (TrackedLease lease : known.values()) {
             if (calmNanos != calmSinceNanos) {
-                lease.spentNanos += Math.max(0, clusterNanos(lease, checkedNanos) - idleNanosMax - reactionNanos);
-            } else if (calmNanos != Long.MAX_VALUE) {
+                lease.spentNanos += Math.max(
+                        0, clusterNanos(lease, Math.min(checkedNanos, calmNanos)) - idleNanosMax - reactionNanos);
+            } else if (sink.judges(
+                    Check.LEASE_EXPIRES, calmNanos == Long.MAX_VALUE ? "standby, or no majority serves" : null)) {
                 long spentNanos = lease.spentNanos + clusterNanos(lease, now);
                 if (spentNanos > lease.ttlNanos + lease.ttlNanos / 100 + reactionNanos) {
                     sink.report(
@@ -221,7 +235,7 @@ public final class HeldLeaseOracle {
         checkedNanos = now;
     }
 
-    /** How far the slowest clock has advanced for a lease in the last calm period, up to this time. */
+    /** How far the slowest clock has advanced for a lease in the last period of service, up to this time. */
     private long clusterNanos(TrackedLease lease, long untilNanos) {
         return bySlowestClock(untilNanos - Math.max(calmSinceNanos, lease.renewedNanos));
     }

@@ -6,6 +6,7 @@ import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Checks that every request to a running replica has exactly one outcome, and that a linearizable read has it within
@@ -169,6 +170,13 @@ public final class OutcomeOracle {
             return null;
         }
         return read != null ? read.what : other.what;
+    }
+
+    /** How many requests to the node have no outcome yet. */
+    public int pendingRequests(int node) {
+        return (int) Stream.concat(reads[node].stream(), others[node].stream())
+                .filter(it -> !it.answered)
+                .count();
     }
 
     /**

@@ -45,7 +45,9 @@ final class Dice {
         SERVER_FAULTS(29),
         DATABASE(50),
         DATABASE_FAULTS(51),
-        INTERNAL_LIMITS(30);
+        INTERNAL_LIMITS(30),
+        LASTING_FAULTS(52),
+        DEGRADED(53);
 
         private final int code;
 

@@ -14,15 +14,25 @@ final class FaultPlan {
     private final Limits limits;
     private final long healNanos;
     private final Hazards hazards;
-    private final List<Fault> faults = new ArrayList<>();
+    private final List<Fault> faults;
     private final List<MembershipAction> actions = new ArrayList<>();
 
     FaultPlan(int nodes, int voters, Limits limits, long healNanos, Hazards hazards) {
+        this(nodes, voters, limits, healNanos, hazards, new ArrayList<>());
+    }
+
+    private FaultPlan(int nodes, int voters, Limits limits, long healNanos, Hazards hazards, List<Fault> faults) {
+        this.faults = faults;
         this.nodes = nodes;
         this.voters = voters;
         this.limits = limits;
         this.healNanos = healNanos;
         this.hazards = hazards;
+    }
+
+    /** A view that adds its faults to this plan, and lets them begin before this time. */
+    FaultPlan until(long nanos) {
+        return new FaultPlan(nodes, voters, limits, nanos, hazards, faults);
     }
 
     int nodes() {

@@ -103,6 +103,21 @@ public final class GroupScenarioGenerator {
     /** Long enough for a request to the catalog to time out. */
     private static final int OUTAGE_TIMEOUTS = 13;
 
+    private static final int DEGRADED_PERCENT = 25;
+
+    /** Longer than the bound on an election. */
+    private static final int DEGRADED_TIMEOUTS = 24;
+
+    private static final List<Enum<?>> LASTING = List.of(
+            FaultKind.CRASH,
+            FaultKind.PAUSE,
+            PartitionShape.MUTE,
+            PartitionShape.DEAF,
+            PartitionShape.ISOLATE_FROM_PEERS,
+            FaultKind.STALL_DISK,
+            FaultKind.SLOW_DISK,
+            FaultKind.FULL_DISK);
+
     private static final List<Enum<?>> LOSES_DATA = List.of(FaultKind.BIT_ROT, FaultKind.LOSE_SUFFIX, FaultKind.WIPE);
     private static final List<Enum<?>> OF_CATALOG = List.of(Kind.CREATE, Kind.MOVE, Kind.DELETE);
 
@@ -173,6 +188,9 @@ public final class GroupScenarioGenerator {
             nowNanos = pauses && draws.percent(75) ? settled(nowNanos) : storm(nowNanos);
         }
         accompany();
+        if (new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 3, 0).percent(DEGRADED_PERCENT)) {
+            degrade(end());
+        }
         steps.sort(Comparator.comparingLong(Planned::atNanos));
         boolean removes = steps.stream().anyMatch(step -> step.kind() == Kind.REMOVE_HOST);
         int restTimeouts = removes && draws.percent(20) ? FORGET_TIMEOUTS : draws.percent(20) ? PAUSE_TIMEOUTS : 0;
@@ -275,6 +293,15 @@ public final class GroupScenarioGenerator {
             addCalls(atNanos, step.forNanos() / 2, 4);
         }
         return Math.max(end(), atNanos + 3 * timeoutNanos);
+    }
+
+    /** One host stays broken until the heal, while clients call and a group is created. */
+    private void degrade(long fromNanos) {
+        long forNanos = DEGRADED_TIMEOUTS * timeoutNanos;
+        steps.add(new Planned(fromNanos, draws.oneOf(LASTING), HostStep.LEADER, anyGroup(), forNanos, 0));
+        addCalls(fromNanos, forNanos - 2 * timeoutNanos, 12);
+        Planned creation = add(fromNanos + forNanos / 2, Kind.CREATE, groups + anyGroup());
+        add(fromNanos + forNanos * 3 / 4, Kind.CALLS, creation.groupId());
     }
 
     private long storm(long fromNanos) {

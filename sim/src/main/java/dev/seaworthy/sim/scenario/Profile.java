@@ -19,7 +19,9 @@ public enum Profile {
     /** The mixture of profiles, with the store as a durable state machine and faults aimed at its files. */
     DURABLE,
     /** Hosts of many groups, which are created, moved and deleted. */
-    GROUPS;
+    GROUPS,
+    /** A short storm, after which a minority stays broken for the rest of the run. */
+    DEGRADED;
 
     /** The name in command-line options. */
     public String word() {

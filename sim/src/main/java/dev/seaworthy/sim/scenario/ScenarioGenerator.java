@@ -22,6 +22,8 @@ import java.util.Locale;
  *       {@link Template} and {@link ServerTemplate}.
  * </ul>
  *
+ * <p>A fifth of all seeds are <b>degraded</b> instead: after a few faults, a minority stays broken.
+ *
  * <p>More than half of the seeds take their profile from a random {@link Recipe} instead, which adds four to twelve
  * templates. Rare bugs need several faults at once, and such a run has many.
  *
@@ -35,6 +37,12 @@ public final class ScenarioGenerator {
     private static final int EVERYTHING_PERCENT = 25;
     private static final int SWARM_PERCENT = 33;
     private static final int SLOW_PERCENT = 2;
+
+    /** Of the mixture's seeds that have no recipe and are not slow. */
+    private static final int DEGRADED_PERCENT = 45;
+
+    /** The storm before the lasting faults takes this part of a run. */
+    private static final int STORM_PART = 6;
 
     private static final int RECIPE_PERCENT = 55;
 
@@ -77,6 +85,8 @@ public final class ScenarioGenerator {
             profile = recipe.profile();
         } else if (!mixed) {
             profile = portfolio.profile();
+        } else if (!slow && randomFor(Dice.Part.DEGRADED).chance(DEGRADED_PERCENT)) {
+            profile = Profile.DEGRADED;
         } else if (percent < EVERYTHING_PERCENT) {
             profile = Profile.EVERYTHING;
         } else if (percent < EVERYTHING_PERCENT + SWARM_PERCENT) {
@@ -180,7 +190,10 @@ public final class ScenarioGenerator {
             template.add(random, plan);
             name += ", " + Hazards.word(template).replace('-', ' ');
         }
-        if (profile != Profile.SLOW && scenario.voters() > 2 && random.chance(LAGGING_MEMBER_PERCENT)) {
+        if (profile != Profile.SLOW
+                && profile != Profile.DEGRADED
+                && scenario.voters() > 2
+                && random.chance(LAGGING_MEMBER_PERCENT)) {
             ServerTemplate.leaveRunningMemberBehind(random, plan);
         }
         return scenario.served(workload, server, entryBytesMax, name, plan.faults());
@@ -198,11 +211,14 @@ public final class ScenarioGenerator {
             latencies = latencies.slowerThan(limits, randomFor(Dice.Part.LATENCY));
             timeouts = latencies.stretch(limits);
         }
-        long healNanos = randomFor(Dice.Part.DURATION).between(14, 30) * timeouts.electionTimeoutMaxNanos();
+        long healNanos = randomFor(Dice.Part.DURATION).between(profile == Profile.DEGRADED ? 26 : 14, 30)
+                * timeouts.electionTimeoutMaxNanos();
         FaultPlan plan = new FaultPlan(nodes, voters, timeouts, healNanos, hazards);
         addFaults(plan);
         addUpgrades(plan, machines);
-        new TimedFaults(randomFor(Dice.Part.PHASES), plan).addPhases();
+        if (profile != Profile.DEGRADED) {
+            new TimedFaults(randomFor(Dice.Part.PHASES), plan).addPhases();
+        }
         WorkloadSpec workload = workload(timeouts, healNanos, profile == Profile.SLOW);
         return new Scenario(
                 Scenario.FORMAT,
@@ -285,14 +301,14 @@ public final class ScenarioGenerator {
 
     private WorkloadSpec workload(Limits limits, long healNanos, boolean slow) {
         Dice random = randomFor(Dice.Part.WORKLOAD);
-        int operations = slow ? random.between(10, 30) : random.logUniform(40, 160);
+        int operations = slow ? random.between(10, 30) : random.logUniform(profile == Profile.DEGRADED ? 130 : 40, 160);
         long electionNanos = limits.electionTimeoutMaxNanos();
         int clients = random.between(2, 4);
         int keys = random.between(1, 4);
         int getPpm = requirements.contains(TemplateRequirement.MANY_READS)
                 ? random.between(500_000, 750_000)
                 : random.between(200_000, 700_000);
-        long thinkMeanNanos = healNanos * random.between(50, 90) / 100 / operations;
+        long thinkMeanNanos = healNanos * random.between(profile == Profile.DEGRADED ? 85 : 50, 90) / 100 / operations;
         // Clients that retry faster than a slow cluster commits would fill its log with retries.
         long retryNanos = random.logUniform(slow ? electionNanos * 2 : electionNanos / 4, electionNanos * 2);
         long giveUpNanos = random.logUniform(Math.max(electionNanos, retryNanos), electionNanos * 6);
@@ -364,6 +380,14 @@ public final class ScenarioGenerator {
                 timed.add(random.between(1, 4), someKinds(random));
                 if (acting.chance(30)) {
                     actions.add(acting.between(1, 3));
+                }
+            }
+            case DEGRADED -> {
+                FaultPlan storm = plan.until(plan.healNanos() / STORM_PART);
+                new TimedFaults(random, storm).add(random.between(0, 3), someKinds(random));
+                new LastingFaults(randomFor(Dice.Part.LASTING_FAULTS), plan).add(storm.healNanos());
+                if (acting.chance(30)) {
+                    actions.add(1);
                 }
             }
             case CALM, CORPUS, DURABLE, GROUPS ->

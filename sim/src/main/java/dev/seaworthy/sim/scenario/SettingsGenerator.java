@@ -57,7 +57,7 @@ final class SettingsGenerator {
             voters = percent < 85 ? 3 : 4;
         } else if (requirements.contains(TemplateRequirement.EVEN_VOTERS)) {
             voters = percent < 70 ? 4 : percent < 85 ? 2 : 3;
-        } else if (profile == Profile.TRIGGERED) {
+        } else if (profile == Profile.TRIGGERED || profile == Profile.DEGRADED) {
             voters = percent < 45 ? 3 : percent < 95 ? 5 : 4;
         } else {
             voters = percent < 50 ? 3 : percent < 86 ? 5 : percent < 92 ? 4 : percent < 96 ? 2 : 1;
@@ -74,7 +74,7 @@ final class SettingsGenerator {
         if (requirements.contains(TemplateRequirement.SPARES)) {
             return random.between(1, voters > 4 ? 1 : 2);
         }
-        return random.chance(40) ? random.between(1, 2) : 0;
+        return random.chance(profile == Profile.DEGRADED ? 10 : 40) ? random.between(1, 2) : 0;
     }
 
     Limits limits() {

@@ -107,6 +107,10 @@ public final class Connection {
         broken = true;
         world.schedule(noticedNanos(), 0, () -> {
             closed = true;
+            if (toServer.from <= world.scenario().nodes() && !calls.isEmpty()) {
+                // A fault that may be long over has broken a relay's connection, and only now has an effect.
+                world.disturb(toServer.from);
+            }
             List.copyOf(calls).forEach(call -> call.onConnectionLost(server != null));
         });
         if (server != null) {
@@ -174,10 +178,7 @@ public final class Connection {
 
         private void deliver(Message message) {
             if (world.network().connection(from, to) != link) {
-                if (Math.max(from, to) <= world.scenario().nodes()) {
-                    // A fault that is long over has broken a relay's idle connection, and only now has an effect.
-                    world.disturb();
-                }
+
                 reset();
             } else if (!broken) {
                 message.delivery().run();

@@ -65,6 +65,6 @@ public interface Environment extends ClusterFacts {
     /** A replica reports the outcome of a membership change to its server. */
     void membershipAnswered(int node, MembershipChange change, ProposalOutcome outcome);
 
-    /** Something that a client has asked for may hold up other calls for a while. */
-    void disturb();
+    /** Something may hold up the calls at a member for a while; if that leads, at all members. */
+    void disturb(int node);
 }

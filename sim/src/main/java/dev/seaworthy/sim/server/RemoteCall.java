@@ -109,12 +109,13 @@ public final class RemoteCall<R> {
             respond(new Outcome.Rejected<>(Cause.MEMBER_LACKS_STATE_MACHINE, at.node()), false);
             return;
         }
-        if (call.request() instanceof MaintenanceRequest.MoveLeader) {
-            world.disturb();
-        }
+
         record = new CallRecord<>(world, origin, at.node(), call, stream == null ? null : stream.record);
         at.oracle().arrived(record);
         at.input(() -> handle = at.core().submit(call, new ServerEnd()));
+        if (call.request() instanceof MaintenanceRequest.MoveLeader && !endedAtServer) {
+            world.disturb(at.node());
+        }
     }
 
     /** The client has cancelled the call, has read its response, or is gone. */

@@ -289,7 +289,7 @@ public final class SimServer {
                 if (world.spec().stress() != null
                         && world.now() < world.scenario().healNanos()) {
                     busyUntilNanos = world.now() + world.spec().stress().stepNanos();
-                    world.disturb();
+                    world.disturb(node);
                 }
             }
         }

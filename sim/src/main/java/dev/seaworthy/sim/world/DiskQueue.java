@@ -91,7 +91,7 @@ public final class DiskQueue {
     }
 
     private void schedule(long atNanos, long identity, Runnable then) {
-        world.disturbances().busyUntil(atNanos);
+        world.disturbances().busyUntil(node, atNanos);
         complete(atNanos, new Work(life, identity, then));
     }
 

@@ -2,68 +2,91 @@ package dev.seaworthy.sim.world;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 
-/** The faults that affect machines or links. Bounds on time apply only when there has been none for a while. */
+/**
+ * The faults that affect machines or links. A machine is <em>healthy</em> while none affects it, and the world is
+ * <em>calm</em> while all are healthy. Bounds on time apply only after a while of that.
+ */
 public final class Disturbances {
+    /** In place of a node: all machines. */
+    public static final int ALL = 0;
+
     private final World world;
-    private final List<Runnable> listeners = new ArrayList<>();
-    private int active;
+    private final List<IntConsumer> listeners = new ArrayList<>();
+
+    /** By node, how many affect it; at {@link #ALL}, how many affect any. */
+    private final int[] active;
+
+    /** Likewise, when the last one ended, or the last frame or work of a disk that it may have delayed. */
+    private final long[] endedNanos;
+
     private long count;
-
-    /** When the last one ended, or the last frame or work of a disk that it may have delayed. */
-    private long endedNanos;
-
     private long begunNanos = -1;
     private long calmBeforeNanos;
 
     Disturbances(World world) {
         this.world = world;
+        active = new int[world.scenario().nodes() + 1];
+        endedNanos = new long[active.length];
     }
 
-    /** Runs an action whenever one begins. */
-    public void onBegin(Runnable listener) {
+    /** Passes on the node of each one that begins. */
+    public void onBegin(IntConsumer listener) {
         listeners.add(listener);
     }
 
     /** One begins, which {@link #end} must end. */
-    public void begin() {
-        if (active == 0) {
+    public void begin(int node) {
+        if (active[ALL] == 0) {
             calmBeforeNanos = calmNanos();
             begunNanos = world.now();
         }
-        active++;
+        add(node, 1);
         count++;
-        listeners.forEach(Runnable::run);
+        listeners.forEach(listener -> listener.accept(node));
     }
 
     /** Ends one without counting that as another: the restart of a crashed host must not delay a failover. */
-    public void endSilently() {
-        busyUntil(world.now());
-        active--;
+    public void endSilently(int node) {
+        busyUntil(node, world.now());
+        add(node, -1);
     }
 
     /** Ends one. */
-    public void end() {
-        endSilently();
+    public void end(int node) {
+        endSilently(node);
         count++;
     }
 
+    private void add(int node, int change) {
+        for (int i = 0; i < active.length; i++) {
+            active[i] += covers(node, i) ? change : 0;
+        }
+    }
+
+    private static boolean covers(int node, int position) {
+        return node == ALL || position == ALL || position == node;
+    }
+
     /** One without a duration, such as the arrival of a late frame. */
-    public void occur() {
-        occurUntil(world.now());
+    public void occur(int node) {
+        occurUntil(node, world.now());
     }
 
     /** One whose end is known. */
-    public void occurUntil(long atNanos) {
-        begin();
-        busyUntil(atNanos);
-        end();
+    public void occurUntil(int node, long atNanos) {
+        begin(node);
+        busyUntil(node, atNanos);
+        end(node);
     }
 
     /** Something that later work may have to wait for is done at this time. That matters only during a fault. */
-    public void busyUntil(long atNanos) {
-        if (active > 0) {
-            endedNanos = Math.max(endedNanos, atNanos);
+    public void busyUntil(int node, long atNanos) {
+        for (int i = 0; i < active.length; i++) {
+            if (active[i] > 0 && covers(node, i)) {
+                endedNanos[i] = Math.max(endedNanos[i], atNanos);
+            }
         }
     }
 
@@ -72,13 +95,18 @@ public final class Disturbances {
         return count;
     }
 
+    /** How long none has affected a machine. */
+    public long healthyNanos(int node) {
+        return active[node] > 0 ? 0 : Math.max(0, world.now() - endedNanos[node]);
+    }
+
     /** How long there has been none. */
     public long calmNanos() {
-        return active > 0 ? 0 : Math.max(0, world.now() - endedNanos);
+        return healthyNanos(ALL);
     }
 
     /** The same, but without those that begin at this very moment. */
     public long calmUntilNowNanos() {
-        return active > 0 && begunNanos == world.now() ? calmBeforeNanos : calmNanos();
+        return active[ALL] > 0 && begunNanos == world.now() ? calmBeforeNanos : calmNanos();
     }
 }

@@ -7,12 +7,14 @@ import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.network.SimNetwork;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.PartitionShape;
 import dev.seaworthy.sim.scenario.Trigger;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -36,6 +38,12 @@ public final class FaultInjector {
             return node == 0 || node == id;
         }
 
+        /** The only machine that it disturbs, or all. */
+        int disturbed() {
+            PartitionShape shape = fault.shape();
+            return shape != null && (!shape.isAboutANode() || shape == PartitionShape.BRIDGE) ? Disturbances.ALL : node;
+        }
+
         FaultEvent.Struck struck() {
             return FaultEvent.Struck.of(fault.id(), fault.kind(), fault.shape(), node);
         }
@@ -49,6 +57,7 @@ public final class FaultInjector {
     private final TreeMap<Integer, Active> active = new TreeMap<>();
 
     private final EnumMap<FaultKind, Long> counts = new EnumMap<>(FaultKind.class);
+    private final EnumMap<FaultKind, Long> endedNanos = new EnumMap<>(FaultKind.class);
     private Cluster cluster;
     private boolean healed;
 
@@ -101,7 +110,7 @@ public final class FaultInjector {
         }
         active.put(i, new Active(fault, node));
         if (kind.disturbs()) {
-            world.disturbances().begin();
+            world.disturbances().begin(active.get(i).disturbed());
         }
         world.emit(() -> new FaultEvent.Begun(active.get(i).struck()));
         if (SimNetwork.handles(kind)) {
@@ -191,15 +200,17 @@ public final class FaultInjector {
         world.network().end(ended.fault());
         world.diskTimes().end(ended.fault());
         victims(ended.node()).forEach(id -> release(ended.fault().kind(), id));
-        endDisturbance(ended.fault().kind());
+        endDisturbance(ended);
         return true;
     }
 
-    private void endDisturbance(FaultKind kind) {
+    private void endDisturbance(Active ended) {
+        FaultKind kind = ended.fault().kind();
+        endedNanos.put(kind, world.now());
         if (kind.endsProcess()) {
-            world.disturbances().endSilently();
+            world.disturbances().endSilently(ended.disturbed());
         } else if (kind.disturbs()) {
-            world.disturbances().end();
+            world.disturbances().end(ended.disturbed());
         }
     }
 
@@ -274,7 +285,7 @@ public final class FaultInjector {
                 node.start();
             }
         });
-        ended.forEach(fault -> endDisturbance(fault.fault().kind()));
+        ended.forEach(this::endDisturbance);
         cluster.onHealed();
     }
 
@@ -283,9 +294,33 @@ public final class FaultInjector {
         return active.values().stream().anyMatch(it -> it.fault().kind() == kind);
     }
 
-    private boolean suffers(int id, Predicate<FaultKind> kinds) {
+    /** When one was last active; negative if none ever was. */
+    public long lastActiveNanos(FaultKind kind) {
+        return isActive(kind) ? world.now() : endedNanos.getOrDefault(kind, -1L);
+    }
+
+    /** Whether a fault of such a kind is active at a machine. */
+    public boolean suffers(int id, Predicate<FaultKind> kinds) {
         return active.values().stream()
                 .anyMatch(it -> it.affects(id) && kinds.test(it.fault().kind()));
+    }
+
+    /** Whether a machine has a fault of these kinds, and for so long has had no other, nor has one ended anywhere. */
+    public boolean hasSufferedOnly(int id, Set<FaultKind> kinds, long nanos) {
+        return suffers(id, kinds::contains)
+                && active.values().stream()
+                        .allMatch(it -> it.disturbed() != id
+                                || kinds.contains(it.fault().kind()))
+                && endedNanos.values().stream().allMatch(it -> it < world.now() - nanos);
+    }
+
+    /** Whether a fault keeps a machine from all its peers, in at least one direction. */
+    public boolean isCutOff(int id) {
+        return active.values().stream()
+                .filter(it -> it.disturbed() == id)
+                .map(Active::fault)
+                .anyMatch(it ->
+                        it.kind() == FaultKind.CLOG || it.shape() != null && it.shape() != PartitionShape.CLIENTS);
     }
 
     /** Counts a fault that has struck. */

@@ -4,6 +4,7 @@ import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.kernel.LocalClock;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.MachineSpec;
+import java.util.TreeMap;
 
 /** The monotonic clock of one machine, and its faults. Not thread safe. */
 public final class MachineClock {
@@ -19,6 +20,10 @@ public final class MachineClock {
     private final int node;
     private final World world;
     private LocalClock clock;
+
+    /** By virtual time, how far it has jumped. */
+    private final TreeMap<Long, Long> jumps = new TreeMap<>();
+
     /** The clock's reading when the machine fell asleep; {@link #AWAKE} while it is awake. */
     private long asleepSinceNanos = AWAKE;
 
@@ -37,6 +42,14 @@ public final class MachineClock {
     /** The earliest virtual time at which the clock shows at least {@code localNanos}, in nanoseconds. */
     public long trueAt(long localNanos) {
         return clock.trueAt(localNanos);
+    }
+
+    /** The most that a process can have seen it advance in so much virtual time until now. */
+    public long advanceMax(long nanos) {
+        long jumpedNanos = jumps.tailMap(world.now() - nanos).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        return clock.localAt(world.now() + nanos) - now() + 1 + jumpedNanos;
     }
 
     /**
@@ -62,6 +75,7 @@ public final class MachineClock {
                 .logUniform(LEAP_MIN_NANOS, Math.max(LEAP_MIN_NANOS, mostNanos), RandomStream.CLOCK, node, cause, LEAP);
         world.emit(() -> new MachineEvent.ClockJumped(node, nanos));
         clock = clock.stepped(nanos);
+        jumps.merge(world.now(), nanos, Long::sum);
         return nanos;
     }
 

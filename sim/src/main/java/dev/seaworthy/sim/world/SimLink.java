@@ -76,7 +76,8 @@ public final class SimLink {
     public static int transmit(World world, int from, int to, Transmission sent, Receiver receiver) {
         SimNetwork network = world.network();
         int copies = network.route(world.now(), from, to, sent.identity(), sent.bytes(), sent.rare());
-        world.disturbances().busyUntil(network.lastInOrderNanos(from, to));
+        world.disturbances().busyUntil(from, network.lastInOrderNanos(from, to));
+        world.disturbances().busyUntil(to, network.lastInOrderNanos(from, to));
         int connection = network.connection(from, to);
         for (int i = 0; i < copies; i++) {
             boolean damaged = network.isDamaged(i);

@@ -11,6 +11,7 @@ import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.network.SimNetwork;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.scenario.Scenario;
@@ -40,9 +41,10 @@ public final class World implements ViolationSink {
     private final DiskLatencyModel diskTimes;
     private final List<Machine> machines = new ArrayList<>();
     private final FaultInjector faults;
-    private final Disturbances disturbances = new Disturbances(this);
+    private final Disturbances disturbances;
     private final OutcomeOracle outcomes;
     private final ProbeHits probes = new ProbeHits();
+    private final CaseCounts cases = new CaseCounts();
     private final Digest hash = new Digest();
     private final SeenStates states;
     private Violated violation;
@@ -55,6 +57,7 @@ public final class World implements ViolationSink {
         network = new SimNetwork(scenario, draws);
         diskTimes = new DiskLatencyModel(scenario, draws);
         faults = new FaultInjector(this);
+        disturbances = new Disturbances(this);
         outcomes = new OutcomeOracle(scenario.nodes(), scenario.progressUnitNanos(), this);
         states = new SeenStates(listener != null);
         for (int id = 1; id <= scenario.nodes(); id++) {
@@ -115,6 +118,16 @@ public final class World implements ViolationSink {
 
     public ProbeHits probes() {
         return probes;
+    }
+
+    public CaseCounts cases() {
+        return cases;
+    }
+
+    @Override
+    public boolean judges(Check check, String excuse) {
+        cases.add(check, excuse);
+        return excuse == null;
     }
 
     /** The digest of all events so far; only equal runs have equal digests. */

@@ -91,6 +91,8 @@ class PortfolioTest {
                 }
                 EnumSet<FaultKind> wanted = EnumSet.noneOf(FaultKind.class);
                 wanted.addAll(only.kinds());
+                // A lull would end the lasting faults, and the other phases would excuse or leave out the calls.
+                wanted.removeIf(kind -> kind.isPhase() && profile == Profile.DEGRADED);
                 assertEquals(wanted, struck, () -> word.getKey() + " alone in " + profile);
             }
         }

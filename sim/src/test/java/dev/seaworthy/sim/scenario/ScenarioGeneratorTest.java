@@ -187,9 +187,10 @@ class ScenarioGeneratorTest {
         assertEquals(EnumSet.allOf(ActionKind.class), actions);
         assertEquals(EnumSet.allOf(Manner.class), manners);
         assertEquals(24, features.size(), features::toString);
-        assertEquals(seeds * 0.25, profiles.get("everything"), seeds * 0.03);
-        assertEquals(seeds * 0.28, profiles.get("swarm"), seeds * 0.03);
-        assertEquals(seeds * 0.45, profiles.get("triggered"), seeds * 0.03);
+        assertEquals(seeds * 0.20, profiles.get("degraded"), seeds * 0.03);
+        assertEquals(seeds * 0.20, profiles.get("everything"), seeds * 0.03);
+        assertEquals(seeds * 0.22, profiles.get("swarm"), seeds * 0.03);
+        assertEquals(seeds * 0.37, profiles.get("triggered"), seeds * 0.03);
         assertEquals("[1, 2, 3, 4, 5]", voters.keySet().toString());
         assertTrue(voters.get(3) + voters.get(5) > seeds * 0.70, voters::toString);
     }
@@ -240,6 +241,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("3d70195b86a8098b1d5b4ab10e1e16f5", digest.hex());
+        assertEquals("112ab796f658e12b5815f975ae1ecaf9", digest.hex());
     }
 }

@@ -105,7 +105,7 @@ public final class MemberLog implements LogStore {
      * The condition for health checks. A hung disk soon has a full queue, and the replica must then see {@code BUSY},
      * so that it takes no more entries.
      */
-    DiskCondition health() {
+    public DiskCondition health() {
         return condition == DiskCondition.BUSY && scheduler.isStalled(scheduler.nowNanos())
                 ? DiskCondition.STALLED
                 : condition;

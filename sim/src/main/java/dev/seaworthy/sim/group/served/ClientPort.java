@@ -57,6 +57,8 @@ public final class ClientPort {
     private final Owner process;
     private final GroupServerCore core;
     private final GroupResponseBudget responses;
+    private long chargedUntilNanos = -1;
+    private long exhaustedNanos = -1;
     private final List<Monitored> monitored = new ArrayList<>();
 
     /** For each call without a reply, by its number, what breaks its connection. */
@@ -205,9 +207,17 @@ public final class ClientPort {
         int bytes = size.applyAsInt(done.value());
         GroupReply<T> charged = responses.charge(groupId, writes, done.value(), bytes);
         if (charged instanceof GroupReply.Done) {
+            chargedUntilNanos = world.now() + world.scenario().network().delayMaxNanos();
             world.after(world.scenario().network().delayMaxNanos(), () -> responses.release(groupId, bytes));
+        } else if (world.now() <= chargedUntilNanos) {
+            exhaustedNanos = world.now();
         }
         return charged;
+    }
+
+    /** Whether the budget has just refused a response, while others were on their way. */
+    public boolean isOutOfBudget() {
+        return exhaustedNanos == world.now();
     }
 
     private void onAddress(long nodeId, String address) {

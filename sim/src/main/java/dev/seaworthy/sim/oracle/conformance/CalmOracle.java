@@ -14,10 +14,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Checks that one leader makes progress while no fault is active: every lagging member advances, the leader commits
- * what it has appended, and a member that has applied everything has no outcome pending. A leader also keeps its
- * leadership however slow the disks are, if all are equally slow. The {@link dev.seaworthy.sim.oracle.LivenessOracle}
- * checks only at the end, when the next leader or a client's retry may have masked a stall.
+ * Checks that one leader makes progress while it and a majority are healthy: every lagging member advances, the leader
+ * commits what it has appended, and a member that has applied everything has no outcome pending. A leader also keeps
+ * its leadership however slow the disks are, if all are equally slow. The
+ * {@link dev.seaworthy.sim.oracle.LivenessOracle} checks only at the end, when the next leader or a client's retry may
+ * have masked a stall.
  *
  * <p>Times are virtual nanoseconds. Not thread safe.
  */
@@ -116,9 +117,9 @@ public final class CalmOracle {
     }
 
     /**
-     * Looks at a cluster that is calm.
+     * Looks at the healthy members.
      *
-     * @param followers the other members of the leader's configuration
+     * @param followers the other healthy members of the leader's configuration
      */
     public void check(long nowNanos, long leaderTerm, NodeProgress leader, List<NodeProgress> followers) {
         if (term != leaderTerm) {
@@ -155,7 +156,7 @@ public final class CalmOracle {
                     PROGRESS,
                     "NEEDLESS_TIMEOUT",
                     Sentence.node(node),
-                    " lets a read time out, although it is up to date, no message is lost and no fault is active");
+                    " lets a read time out, although it is up to date, no message is lost and a majority is healthy");
         }
     }
 
@@ -183,7 +184,7 @@ public final class CalmOracle {
                     (nowNanos - movedNanos[member.node()]) / 1_000_000,
                     " ms of ",
                     term(term),
-                    ", although no fault is active");
+                    ", although it and a majority are healthy");
         }
     }
 
@@ -196,7 +197,7 @@ public final class CalmOracle {
                     Sentence.node(member.node()),
                     " has applied its whole log, but has owed the outcome of a request for ",
                     (nowNanos - sinceNanos) / 1_000_000,
-                    " ms in which no fault was active");
+                    " ms in which a majority was healthy");
         }
     }
 }

@@ -28,4 +28,9 @@ public interface ViolationSink {
     default String difference() {
         return "";
     }
+
+    /** Counts a case of a check, and returns whether the check applies to it: whether the excuse is null. */
+    default boolean judges(Check check, String excuse) {
+        return excuse == null;
+    }
 }

@@ -9,6 +9,7 @@ import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.port.ServerLimits;
@@ -52,12 +53,37 @@ final class AdmissionOracle {
         checkQueue(open, AuthRequest.Authenticate.class, limits.users().hashingWaitingMax());
     }
 
+    /** Whether these calls and their responses may have exhausted a queue or a budget. */
+    boolean mayBeAtLimit(List<CallRecord<?>> open, List<CallRecord<?>> arrived) {
+        ServerLimits limits = cluster.spec().limits();
+        LongSummaryStatistics calls = new LongSummaryStatistics();
+        int logins = 0;
+        int backups = 0;
+        for (List<CallRecord<?>> some : List.of(open, arrived)) {
+            for (CallRecord<?> call : some) {
+                if (isCounted(call.request())) {
+                    calls.accept(call.call.bytes());
+                }
+                logins += call.request() instanceof AuthRequest.Authenticate ? 1 : 0;
+                backups += call.request() instanceof MaintenanceRequest.Capture ? 1 : 0;
+            }
+        }
+        ServerUsage usage = cluster.usage(node);
+        return calls.getCount() > limits.calls().waitingMax()
+                || calls.getCount() > 1 && calls.getSum() > limits.calls().waitingBytesMax()
+                || logins > limits.users().hashingWaitingMax()
+                || backups > 0 && backups + usage.backups() > limits.responses().backupsMax()
+                || !cluster.spec().hasAmpleCapacity()
+                        && (usage.responseBytes() > 0
+                                || calls.getCount() > 1 && cluster.spec().hasDurableApplication());
+    }
+
     /** A read that has waited for a worker or for budget until it was rejected must have had something to wait for. */
     void ended(CallRecord<?> call) {
         if (call.request() instanceof KvRequest.Read
                 && call.rejection() == Cause.TOO_MANY_REQUESTS
                 && cluster.now() - call.arrivedNanos > cluster.scenario().progressUnitNanos()
-                && AvailabilityOracle.wasCalm(cluster, call)) {
+                && call.excuse(cluster) == null) {
             ServerUsage usage = cluster.usage(node);
             if (usage.responseBytes() == 0 && usage.jobs() == 0) {
                 call.report(cluster, ADMISSION, "NOT_WOKEN", "has waited in vain at a member that is idle");

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Identity;
+import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.Permission;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.User;
@@ -11,9 +12,11 @@ import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
+import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.List;
@@ -59,6 +62,9 @@ final class AuthorizationOracle {
         } else if (call.done() != null) {
             if (log.since(call.authenticatedIndex).stream().noneMatch(state -> permits(state, call))) {
                 call.report(sink, AUTHORIZATION, "NOT_PERMITTED", "succeeded for ", who(call));
+            }
+            if (logins.hasExpired(call)) {
+                call.report(sink, AUTHORIZATION, "EXPIRED_TOKEN_ACCEPTED", "succeeded for ", who(call));
             }
             if (needsCurrentPrivilege(call.request()) && !wasPermittedAfterArrival(call)) {
                 call.report(sink, AUTHORIZATION, "NO_LONGER_PERMITTED", "succeeded for ", who(call));
@@ -114,6 +120,8 @@ final class AuthorizationOracle {
         if (call.done() != null) {
             if (matching.isEmpty()) {
                 call.report(sink, AUTHORIZATION, "WRONG_PASSWORD_ACCEPTED", "got a token without the password");
+            } else if (logins.lastsTooLong(call, (Credentials.Token) call.done().value())) {
+                call.report(sink, AUTHORIZATION, "TOKEN_LASTS_TOO_LONG", "got a token that outlasts its lifetime");
             }
             logins.issued(call, login.user(), (Credentials.Token) call.done().value(), matching);
         } else if (call.rejection() == Cause.AUTHENTICATION_FAILED && matching.size() == states.size()
@@ -134,13 +142,23 @@ final class AuthorizationOracle {
         if (states.stream().noneMatch(state -> state.store().auth().enabled())) {
             return false;
         }
-        if (!logins.areValid(call)) {
+        if (!sink.judges(
+                Check.ACCESS_DENIED_RIGHTLY,
+                logins.areValid(call) ? null : "the credentials are invalid, or may have expired")) {
             return true;
         }
-        boolean mayLackKeys = !(call.request() instanceof MemberRequest || call.request() instanceof MaintenanceRequest)
+        boolean mayLackKeys = needsKeys(call.request())
                 && states.stream().anyMatch(state -> !logins.userIn(call, state).isRoot());
         return call.rejection() == Cause.PERMISSION_DENIED
                 && (mayLackKeys || states.stream().anyMatch(state -> !permits(state, call)));
+    }
+
+    /** The specification decides on these when it executes them. */
+    private static boolean needsKeys(Request<?> request) {
+        return request instanceof KvRequest
+                || request instanceof LockRequest
+                || request instanceof LeaseRequest.Revoke
+                || request instanceof LeaseRequest.Grant grant && grant.id() == Lease.STANDBY;
     }
 
     private boolean permits(State state, CallRecord<?> call) {

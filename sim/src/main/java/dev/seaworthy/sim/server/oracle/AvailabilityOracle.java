@@ -1,31 +1,40 @@
 package dev.seaworthy.sim.server.oracle;
 
-import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.kv.AuthCommand;
+import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.Transaction;
+import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberRequest;
+import dev.seaworthy.server.api.OpenStream;
+import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
-import dev.seaworthy.sim.scenario.ServerSpec;
+import dev.seaworthy.sim.oracle.ServiceBounds;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Checks that in a calm cluster no call times out or fails for a transient cause. A client's retry would hide that.
- * Stateless.
+ * Checks that every call to a member that must serve succeeds in time, or is rejected for a cause of its own. A
+ * client's retry would hide a failure. Immutable.
  */
 final class AvailabilityOracle {
-    static final String AVAILABILITY = "Availability";
-
     /** By how many entries a member may lag and still count as up to date. */
     static final int LAG_MAX = 8;
 
-    /** How long the cluster must have been calm before a call, in progress units. */
-    private static final int SETTLING_UNITS = 3;
-    /** The shortest timeout that a call must meet, in progress units. */
-    private static final int TIMEOUT_UNITS = 5;
     /** After how much of its timeout a call may have reached its deadline on a fast clock. */
-    private static final int TIMED_OUT_PERCENT = 90;
+    static final int TIMED_OUT_PERCENT = 90;
+
+    /** How many times its mean the work of other threads may take. */
+    private static final int JOB_MEANS = 20;
+
+    /** How many batches of renewals may precede that of a call. */
+    private static final int BATCH_INTERVALS = 10;
 
     private static final Set<Cause> TRANSIENT = EnumSet.of(
             Cause.NO_LEADER,
@@ -33,57 +42,104 @@ final class AvailabilityOracle {
             Cause.OUTCOME_UNKNOWN,
             Cause.CANCELLED,
             Cause.STOPPED,
-            Cause.MEMBER_RUNS_OLDER_RELEASE);
+            Cause.TOO_MANY_REQUESTS,
+            Cause.MEMBER_UNHEARD);
 
     private final ClusterFacts cluster;
+    private final CommittedLog log;
+    private final ServiceBounds bounds;
 
-    AvailabilityOracle(ClusterFacts cluster) {
+    AvailabilityOracle(ClusterFacts cluster, CommittedLog log) {
         this.cluster = cluster;
-    }
-
-    /** Whether the cluster has been calm since well before a call arrived at a member that was up to date. */
-    static boolean wasCalm(ClusterFacts cluster, CallRecord<?> call) {
-        long settlingNanos = SETTLING_UNITS * cluster.scenario().progressUnitNanos();
-        return call.atCurrentMember && cluster.calmSinceNanos() <= call.arrivedNanos - settlingNanos;
+        this.log = log;
+        bounds = ServiceBounds.of(cluster.scenario());
     }
 
     void ended(CallRecord<?> call) {
         Cause cause = call.outcome.cause();
-        if (cause != null && !call.cancelled && isAvoidable(call, cause) && wasCalm(cluster, call)) {
+        long tookNanos = cluster.now() - call.arrivedNanos;
+        if (cluster.judges(Check.CALL_SUCCEEDS, excuse(call))
+                && (TRANSIENT.contains(cause) || tookNanos > boundNanos(call) && !waitsForOthers(call.request()))) {
             call.report(
                     cluster,
-                    AVAILABILITY,
-                    cause.name(),
-                    "failed after " + (cluster.now() - call.arrivedNanos) / 1_000_000 + " ms in a calm cluster: ",
+                    ServiceBounds.AVAILABILITY,
+                    TRANSIENT.contains(cause) ? cause.name() : "TOO_SLOW",
+                    "has ended after " + tookNanos / 1_000_000 + " ms, although a majority is healthy: ",
                     CallFormatter.of(call.outcome));
+        }
+        if (call.outcome instanceof Outcome.Unknown
+                && cluster.judges(Check.UNKNOWN_IS_EXPLAINED, call.excuse(cluster))
+                && !(call.cancelled || call.metLimit || call.hasTimedOut(cluster) || failsToLeaveQueue(call))) {
+            call.report(
+                    cluster,
+                    ServiceBounds.AVAILABILITY,
+                    "UNKNOWN_WITHOUT_FAULT",
+                    "has an unknown outcome that no fault or timeout explains: ",
+                    cause);
         }
     }
 
-    private boolean isAvoidable(CallRecord<?> call, Cause cause) {
-        // The calm is checked periodically, so it may have ended since.
-        if (cause == Cause.NO_LEADER && cluster.missesHeartbeats(call.node)) {
-            return false;
+    private String excuse(CallRecord<?> call) {
+        String ofCluster = call.excuse(cluster);
+
+        if (ofCluster != null) {
+            return ofCluster;
+        } else if (call.rejection() == Cause.MEMBER_UNHEARD && mayBeFirstUse(call)) {
+            return "a broken member may run a release without the feature";
+        } else if (call.cancelled) {
+            return "the client has cancelled it";
+        } else if (call.metLimit
+                || !(call.request() instanceof KvRequest.Read) && cluster.logFullNanos() >= call.arrivedNanos) {
+            return "a queue or a budget is exhausted";
+        } else if (call.timeoutNanos(cluster) / 100 * TIMED_OUT_PERCENT < boundNanos(call)) {
+            return "its timeout is below the bound";
         }
-        ServerSpec spec = cluster.spec();
-        boolean ample = spec.hasAmpleCapacity()
-                && cluster.scenario().disk().queueBatchesMax() == null
-                && cluster.scenario().limits().uncommittedBytesMax() >= Limits.DEFAULT.uncommittedBytesMax();
-        long timeoutNanos =
-                Math.min(call.call.timeoutNanos(), spec.limits().calls().timeoutNanos());
-        // This is also the cause of a call that times out while it waits for a worker or for the window to the leader.
-        boolean timedOut = cluster.now() - call.arrivedNanos >= timeoutNanos / 100 * TIMED_OUT_PERCENT;
-        if (cause == Cause.TOO_MANY_REQUESTS && !timedOut) {
-            return ample;
+        return waitsForOthers(call.request()) && call.hasTimedOut(cluster) ? "it waits for other clients" : null;
+    }
+
+    /** The first attempt to delete its entry meets backpressure, or a change of root. The entry is then still there. */
+    private boolean failsToLeaveQueue(CallRecord<?> call) {
+        return call.request() instanceof LockRequest.Acquire
+                && (cluster.logFullNanos() >= call.arrivedNanos
+                        || log.after(call.appliedIndex).stream().anyMatch(it -> it.command() instanceof AuthCommand));
+    }
+
+    private long boundNanos(CallRecord<?> call) {
+        long nanos = bounds.callNanos() + JOB_MEANS * cluster.spec().workerMeanNanos();
+        if (call.request() instanceof LeaseRequest.KeepAlive) {
+            nanos += BATCH_INTERVALS * cluster.spec().limits().leases().batchIntervalNanos();
+        } else if (call.request() instanceof MemberRequest.Change) {
+            // The leader waits so long for the voters to answer its roll call.
+            nanos += cluster.scenario().progressUnitNanos();
         }
+        if (mayBeFirstUse(call)) {
+            nanos += cluster.spec().limits().calls().capabilityWaitNanos()
+                    + cluster.spec().limits().calls().pauseNanos();
+        }
+        return call.request() instanceof MaintenanceRequest.TakeSnapshot
+                ? nanos + JOB_MEANS * cluster.scenario().disk().snapshotMeanNanos()
+                : nanos;
+    }
+
+    /** Before the first use of a feature, the leader waits a while to hear which release each member runs. */
+    private boolean mayBeFirstUse(CallRecord<?> call) {
         Request<?> request = call.request();
-        boolean waitsForOthers = request instanceof LockRequest.Acquire
+        boolean lacksLeases = !log.at(call.committedIndex).store().hasLeases();
+        if (request instanceof KvRequest.Write write) {
+            return write.command() instanceof Transaction it && it.isLarge()
+                    || lacksLeases && LeaseCommand.isMentionedIn(write.command());
+        }
+        return request instanceof ApplicationRequest.Submit
+                || lacksLeases
+                        && (request instanceof LeaseRequest
+                                || request instanceof LockRequest
+                                || request instanceof AuthRequest);
+    }
+
+    private static boolean waitsForOthers(Request<?> request) {
+        return request instanceof LockRequest.Acquire
                 || request instanceof LockRequest.AwaitLeader
-                || request instanceof MemberRequest.Change
-                || request instanceof MemberRequest.Join
-                || request instanceof MaintenanceRequest.MoveLeader;
-        return (TRANSIENT.contains(cause) || cause == Cause.TOO_MANY_REQUESTS)
-                && ample
-                && !waitsForOthers
-                && timeoutNanos >= TIMEOUT_UNITS * cluster.scenario().progressUnitNanos();
+                || request instanceof ApplicationRequest.AwaitEvents
+                || request instanceof OpenStream;
     }
 }

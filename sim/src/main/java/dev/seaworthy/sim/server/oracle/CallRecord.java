@@ -2,6 +2,7 @@ package dev.seaworthy.sim.server.oracle;
 
 import static dev.seaworthy.sim.event.Sentence.node;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
@@ -55,6 +56,9 @@ public final class CallRecord<R> {
     long openedNanos = Long.MAX_VALUE;
 
     boolean cancelled;
+
+    /** Whether a queue or a budget of its member may have been exhausted while it was open. */
+    boolean metLimit;
     /** Null while the call is open. */
     Outcome<R> outcome;
 
@@ -93,6 +97,33 @@ public final class CallRecord<R> {
     /** The cause if the call was rejected; otherwise null. */
     Cause rejection() {
         return outcome instanceof Outcome.Rejected<R> rejected ? rejected.cause() : null;
+    }
+
+    /** The shorter of its client's timeout and its member's. */
+    long timeoutNanos(ClusterFacts cluster) {
+        return Math.min(call.timeoutNanos(), cluster.spec().limits().calls().timeoutNanos());
+    }
+
+    /**
+     * Whether that time may be over by the member's clock. A member answers a little early, so that the answer arrives.
+     */
+    boolean hasTimedOut(ClusterFacts cluster) {
+        return cluster.localNanosMax(node, cluster.now() - arrivedNanos)
+                >= timeoutNanos(cluster) / 100 * AvailabilityOracle.TIMED_OUT_PERCENT;
+    }
+
+    /** Why its member need not have served it; null if it had to. */
+    String excuse(ClusterFacts cluster) {
+        String excuse = cluster.excuse(node, arrivedNanos);
+        return excuse == null && !atCurrentMember ? "the member lags" : excuse;
+    }
+
+    /** Whether a member has had to serve for as long as this call has lasted. */
+    boolean isServingThroughout(Member member, ClusterFacts cluster) {
+        int id = (int) member.nodeId();
+        return id <= cluster.scenario().nodes()
+                && cluster.member(id).equals(member)
+                && cluster.excuse(id, arrivedNanos) == null;
     }
 
     /** Reports a violation by this call. {@code what} continues a sentence whose subject is the call. */

@@ -22,9 +22,6 @@ public interface ClusterFacts extends ViolationSink {
     /** The highest count of the durable application that any database has had; 0 without such an application. */
     long countInDatabases();
 
-    /** Whether a node has no leader while the network may be holding up its heartbeats. */
-    boolean missesHeartbeats(int node);
-
     /** The index of the last entry that a node has applied; 0 while it is down. */
     long appliedIndex(int node);
 
@@ -49,9 +46,27 @@ public interface ClusterFacts extends ViolationSink {
     /** Whether a machine, with its current disk, is in the newest committed configuration. */
     boolean isMember(int node);
 
-    /**
-     * Since when there has been no fault, no restart, and no change of the leader or the configuration;
-     * {@link Long#MAX_VALUE} if the cluster is disturbed now.
-     */
-    long calmSinceNanos();
+    /** Since when a healthy majority has followed one leader closely; {@link Long#MAX_VALUE} if none does. */
+    long servingSinceNanos();
+
+    /** The same, if this member has done so, too. */
+    long servingSinceNanos(int node);
+
+    /** Why a call that has arrived at this time need not succeed; null if it must. */
+    String excuse(int node, long arrivedNanos);
+
+    /** When a log last had so many pending writes that it may have refused more; negative if none ever had. */
+    long logFullNanos();
+
+    /** Whether a running node shuts down or has halted. */
+    boolean isStopping(int node);
+
+    /** When a disk was last short of space; negative if none ever was. */
+    long diskFullNanos();
+
+    /** When a fault last failed a checkpoint; negative if none ever has. */
+    long checkpointFailedNanos();
+
+    /** The most that the clock of a node can have advanced in so much virtual time. */
+    long localNanosMax(int node, long nanos);
 }

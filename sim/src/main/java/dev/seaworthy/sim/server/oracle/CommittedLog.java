@@ -37,6 +37,7 @@ public final class CommittedLog {
      * @param command without its user; null unless it is a command of the store
      * @param by the user that the command names; null for none
      * @param reply the specification's; null if {@code command} is
+     * @param appliedNanos when the first replica has applied it, in virtual time
      */
     public record State(
             long index,
@@ -45,7 +46,9 @@ public final class CommittedLog {
             KvReply reply,
             KvReference.SavedState moment,
             StoreView store,
-            MemberDirectory members) {
+            MemberDirectory members,
+            long clusterNanos,
+            long appliedNanos) {
         /** Whether the store has executed the command. */
         boolean tookEffect() {
             return command != null && !(reply instanceof KvReply.Refusal);
@@ -67,7 +70,8 @@ public final class CommittedLog {
     CommittedLog(StoreLimits limits, ViolationSink sink) {
         reference = new KvReference(limits);
         this.sink = sink;
-        states.add(new State(0, null, null, null, reference.now(), new KvStateMachine().view(), records.directory()));
+        states.add(new State(
+                0, null, null, null, reference.now(), new KvStateMachine().view(), records.directory(), 0, 0));
     }
 
     static Cause causeOf(KvReply reply) {
@@ -79,7 +83,7 @@ public final class CommittedLog {
     }
 
     /** The first replica has applied a command, with this result and this state. */
-    State append(LogEntry entry, byte[] result, StoreView store) {
+    State append(LogEntry entry, byte[] result, StoreView store, long nowNanos) {
         byte[] payload = entry.payload();
         boolean forStore = !isForApplication(payload)
                 && payload[0] != MemberCodec.FIRST_BYTE
@@ -100,7 +104,16 @@ public final class CommittedLog {
         }
         Identity by = command instanceof UserCommand signed ? signed.by() : null;
         KvCommand unsigned = command instanceof UserCommand signed ? signed.command() : command;
-        states.add(new State(entry.index(), unsigned, by, expected, reference.now(), store, records.directory()));
+        states.add(new State(
+                entry.index(),
+                unsigned,
+                by,
+                expected,
+                reference.now(),
+                store,
+                records.directory(),
+                entry.timeNanos(),
+                nowNanos));
         return latest();
     }
 

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.application.EventLog.Event;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -77,13 +78,24 @@ public final class EventOracle {
 
     /** A subscriber cannot continue at this sequence number. */
     public void missed(int client, long from) {
+        if (isRetained(from)) {
+            report("WRONGLY_ENDED", client, "is ended at event " + from + ", which is retained");
+        }
+    }
+
+    private boolean isRetained(long from) {
         ApplicationSpec limits = cluster.spec().application();
         List<Event> needed =
                 published.stream().filter(it -> it.sequence() >= from).toList();
         long bytes = needed.stream().mapToLong(Event::footprint).sum();
-        if (needed.size() <= limits.eventsMax() && (needed.size() <= 1 || bytes <= limits.eventBytesMax())) {
-            report("WRONGLY_ENDED", client, "is ended at event " + from + ", which is retained");
-        }
+        return needed.size() <= 1 || needed.size() <= limits.eventsMax() && bytes <= limits.eventBytesMax();
+    }
+
+    /** Whether the events from a sequence number on are discarded, or were still to come at this index. */
+    boolean explains(Cause cause, long from, long index) {
+        return cause == Cause.EVENTS_DISCARDED
+                ? !isRetained(from)
+                : from > indexes.stream().filter(it -> it <= index).count() + 1;
     }
 
     private static List<Long> sequences(List<Event> events) {

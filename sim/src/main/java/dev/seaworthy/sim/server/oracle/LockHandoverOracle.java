@@ -8,6 +8,7 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.LockRequest.QueueEntry;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,10 +20,10 @@ import java.util.TreeSet;
 
 /**
  * Checks that a lock changes hands when it should, and only then: the server never deletes the entry of a holder that
- * has not resigned, and in a calm cluster it wakes the call whose turn has come. Not thread safe.
+ * has not resigned, and while a majority serves it wakes the call whose turn has come. Not thread safe.
  */
 final class LockHandoverOracle {
-    /** How long a calm cluster may take to wake a call, in progress units. */
+    /** How long a serving majority may take to wake a call, in progress units. */
     private static final int WAKE_UP_UNITS = 2;
 
     private final ClusterFacts cluster;
@@ -128,7 +129,7 @@ final class LockHandoverOracle {
     }
 
     private boolean isDue(CallRecord<?> call) {
-        if (call.cancelled || !AvailabilityOracle.wasCalm(cluster, call)) {
+        if (call.cancelled || !cluster.judges(Check.LOCK_HANDED_OVER, call.excuse(cluster))) {
             return false;
         } else if (call.request() instanceof LockRequest.Acquire acquire) {
             KeyValue head = LockOracle.head(log.latest(), acquire.name());

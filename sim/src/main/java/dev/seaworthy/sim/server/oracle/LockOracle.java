@@ -32,7 +32,7 @@ final class LockOracle {
     static final String PREFIX = "lock/";
 
     static final KeyRange QUEUES = KeyRange.prefix(PREFIX.getBytes(US_ASCII));
-    /** How long a calm cluster may take to remove an abandoned entry, in progress units and in pauses. */
+    /** How long a serving majority may take to remove an abandoned entry, in progress units and in pauses. */
     private static final int REMOVAL_UNITS = 2;
 
     private static final int REMOVAL_PAUSES = 4;
@@ -149,14 +149,14 @@ final class LockOracle {
     }
 
     /**
-     * Whether the member has certainly learned the outcome of the write that joins the queue, as it does in a calm
-     * cluster. Otherwise it finds the write in its log, unless a snapshot takes its place.
+     * Whether the member has certainly learned the outcome of the write that joins the queue, as it does while a
+     * majority serves. Otherwise it finds the write in its log, unless a snapshot takes its place.
      */
     private boolean hasJoined(CallRecord<?> call) {
         long timeoutNanos = cluster.spec().limits().calls().timeoutNanos();
         long joinNanos = JOIN_UNITS * cluster.scenario().progressUnitNanos();
         return call.atCurrentMember
-                && cluster.calmSinceNanos() <= call.arrivedNanos
+                && cluster.servingSinceNanos(call.node) <= call.arrivedNanos
                 && timeoutNanos > 2 * joinNanos
                 && cluster.now() > call.arrivedNanos + joinNanos;
     }
@@ -164,13 +164,14 @@ final class LockOracle {
     private boolean isOverdue(Abandoned owner, ByteBuffer value) {
         long removalNanos = REMOVAL_UNITS * cluster.scenario().progressUnitNanos()
                 + REMOVAL_PAUSES * cluster.spec().limits().calls().pauseNanos();
-        if (cluster.calmSinceNanos() > owner.sinceNanos()) {
-            // An attempt from before the calm may have to time out first.
+        if (cluster.servingSinceNanos(owner.call().node) > owner.sinceNanos()) {
+            // An attempt from before its member served may have to time out first.
             removalNanos += cluster.spec().limits().calls().timeoutNanos();
         }
         int node = owner.call().node;
         return owner.call().rejection() != null
-                || cluster.now() - removalNanos > Math.max(owner.sinceNanos(), cluster.calmSinceNanos())
+                || cluster.now() - removalNanos
+                                > Math.max(owner.sinceNanos(), cluster.servingSinceNanos(owner.call().node))
                         && (!joining.containsKey(value)
                                 || cluster.restoredNanos(node) < owner.call().arrivedNanos
                                         && cluster.now() - removalNanos > writtenNanos.get(value))

@@ -3,7 +3,9 @@ package dev.seaworthy.sim.server.oracle;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.User;
+import dev.seaworthy.server.access.Tokens;
 import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.lease.LeaseIds;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
@@ -12,12 +14,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 
-/**
- * Knows whom credentials name in each state of the store, from the logins that clients have made and without reading a
- * token. Not thread safe.
- */
+/** Knows whom credentials name in each state of the store, from the logins that clients have made . Not thread safe. */
 final class LoginRegistry {
     private static final int TTL_MARGIN_PART = 10;
+    private static final long SECOND_NANOS = 1_000_000_000;
 
     private final ClusterFacts cluster;
     private final CommittedLog log;
@@ -60,6 +60,35 @@ final class LoginRegistry {
         if (login != null && call.atCurrentMember && isUnexpired(login, marginNanos())) {
             login.lastUseNanos = Math.max(login.lastUseNanos, call.arrivedNanos);
         }
+    }
+
+    /** Whether the token of a call had expired in every state that the member can have had. */
+    boolean hasExpired(CallRecord<?> call) {
+        return call.credentials instanceof Credentials.Token token
+                && login(call) != null
+                && log.since(call.authenticatedIndex).stream().allMatch(state -> hasExpired(token, state));
+    }
+
+    /** A lease extends the time that is signed in a token. Other oracles check that leases end. */
+    private static boolean hasExpired(Credentials.Token token, State state) {
+        AuthState auth = state.store().auth();
+        return auth.enabled()
+                && state.clusterNanos() >= signedEndNanos(token)
+                && state.store().lease(LeaseIds.ofToken(Tokens.fingerprint(token, auth))) == null;
+    }
+
+    /** The third part of a token is the last second of its life. */
+    private static long signedEndNanos(Credentials.Token token) {
+        return (Long.parseLong(token.text().split("\\.", -1)[2]) + 1) * SECOND_NANOS;
+    }
+
+    /** Whether a token that is issued now lasts longer than its lifetime and a tenth, in whole seconds. */
+    boolean lastsTooLong(CallRecord<?> call, Credentials.Token token) {
+        State state = log.at(cluster.appliedIndex(call.node));
+        long nowNanosMax =
+                state.clusterNanos() + cluster.localNanosMax(call.node, cluster.now() - state.appliedNanos());
+        long ttlNanos = cluster.spec().limits().users().tokenTtlNanos();
+        return signedEndNanos(token) > nowNanosMax + ttlNanos + ttlNanos / TTL_MARGIN_PART + 2 * SECOND_NANOS;
     }
 
     /** The name of the user who sends a call; null if it is anonymous or its token was never issued. */
@@ -117,7 +146,7 @@ final class LoginRegistry {
         return login == null || login.issuers.stream().allMatch(issuer -> login.survives(issuer, auth));
     }
 
-    /** Tokens are extended in the background, which is promised only in a calm cluster with capacity and space. */
+    /** Tokens are extended in the background, which is promised only by a serving majority with capacity and space. */
     private boolean isUnexpired(Login login, long furtherNanos) {
         ServerSpec spec = cluster.spec();
         boolean extensible = spec.hasAmpleCapacity()
@@ -126,7 +155,7 @@ final class LoginRegistry {
                                 state.store().footprint() < spec.limits().storeBytesMax());
         long sinceNanos = extensible ? login.lastUseNanos : login.call.arrivedNanos;
         return cluster.now() + furtherNanos < sinceNanos + spec.limits().users().tokenTtlNanos() - marginNanos()
-                && AvailabilityOracle.wasCalm(cluster, login.call);
+                && login.call.excuse(cluster) == null;
     }
 
     /** Allows for clock drift, and for the time that an extension takes to reach the log. */

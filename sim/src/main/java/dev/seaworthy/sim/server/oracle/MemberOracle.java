@@ -5,6 +5,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
+import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,6 +33,13 @@ final class MemberOracle {
             }
         }
         configurations.put(index, configuration);
+    }
+
+    /** The configurations that were in force during a call. */
+    Collection<Configuration> since(CallRecord<?> call) {
+        return configurations
+                .tailMap(configurations.floorKey(call.appliedIndex))
+                .values();
     }
 
     void ended(CallRecord<?> call) {
@@ -79,7 +87,7 @@ final class MemberOracle {
         return true;
     }
 
-    private static boolean has(List<Member> members, long nodeId) {
+    static boolean has(List<Member> members, long nodeId) {
         return members.stream().anyMatch(member -> member.nodeId() == nodeId);
     }
 }

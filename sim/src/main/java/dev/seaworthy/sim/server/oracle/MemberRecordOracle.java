@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Checks the members' records: what calls change and list, and that in a calm cluster each member records its name, and
- * each learner that is to vote is promoted. Not thread safe.
+ * Checks the members' records: what calls change and list, and that while a majority serves each member records its
+ * name, and each learner that is to vote is promoted. Not thread safe.
  */
 final class MemberRecordOracle {
-    /** How long a calm cluster may take for a change, in progress units and in pauses, after an earlier timeout. */
+    /** How long a serving majority may take for a change, in progress units and in pauses, after an earlier timeout. */
     private static final int CHANGE_UNITS = 4;
 
     private static final int CHANGE_PAUSES = 8;
@@ -79,7 +79,7 @@ final class MemberRecordOracle {
                 sinceNanos[node] = cluster.now();
             }
             if (cluster.isMember(node)
-                    && cluster.now() - dueNanos > Math.max(sinceNanos[node], cluster.calmSinceNanos())) {
+                    && cluster.now() - dueNanos > Math.max(sinceNanos[node], cluster.servingSinceNanos(node))) {
                 checkSettled(node, record);
             }
         }

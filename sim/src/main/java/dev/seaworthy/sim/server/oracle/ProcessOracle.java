@@ -58,8 +58,16 @@ public final class ProcessOracle {
     public void arrived(CallRecord<?> call) {
         call.localIndex = localIndex;
         arrived.add(call);
+        noteLimits();
         if (!call.call.relayed()) {
             oracles.arrived(call);
+        }
+    }
+
+    private void noteLimits() {
+        if (admission.mayBeAtLimit(open, arrived)) {
+            open.forEach(call -> call.metLimit = true);
+            arrived.forEach(call -> call.metLimit = true);
         }
     }
 
@@ -77,6 +85,8 @@ public final class ProcessOracle {
             return;
         }
         call.outcome = outcome;
+        noteLimits();
+        oracles.shareLimits(call);
         open.remove(call);
         admission.ended(call);
         admission.checkOverloadAtStartup(call, () -> Stream.concat(open.stream(), arrived.stream()));
@@ -132,6 +142,7 @@ public final class ProcessOracle {
                         Math.min(localNanos - lastStepNanos, call.startedNanos + clientNanos - call.deadlineNanos);
             }
         }
+
         incompleteIndex = steppedIndex > applied ? steppedIndex : 0;
         steppedIndex = 0;
         lastStepNanos = localNanos;

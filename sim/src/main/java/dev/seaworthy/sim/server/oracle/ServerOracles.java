@@ -7,6 +7,7 @@ import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.oracle.FencingOracle;
@@ -37,12 +38,14 @@ public final class ServerOracles {
     private final MemberOracle members;
     private final MemberRecordOracle records;
     private final CauseOracle causes;
+    private final FieldOracle fields;
     private final AvailabilityOracle availability;
     private final WatchOracle watches;
     private final TimerOracle timers;
     private final EventOracle events;
     private final VersionOracle versions;
     private final LeadershipOracle leadership;
+    private long relayLimitNanos = -1;
 
     /** Creates the oracles of a run whose machines have not started yet. */
     public ServerOracles(ClusterFacts cluster) {
@@ -67,8 +70,9 @@ public final class ServerOracles {
         leadership = new LeadershipOracle(cluster);
         members = new MemberOracle(cluster);
         records = new MemberRecordOracle(cluster, log);
-        causes = new CauseOracle(cluster, log);
-        availability = new AvailabilityOracle(cluster);
+        causes = new CauseOracle(cluster, log, members, events);
+        fields = new FieldOracle(cluster, log);
+        availability = new AvailabilityOracle(cluster, log);
         watches = new WatchOracle(log.reference(), cluster);
     }
 
@@ -120,7 +124,7 @@ public final class ServerOracles {
 
     /** The first replica has applied a command, with this result and this state of the store. */
     public void executed(LogEntry entry, byte[] result, StoreView store) {
-        State state = log.append(entry, result, store);
+        State state = log.append(entry, result, store, cluster.now());
         leases.applied(cluster.now());
         leadership.executed(entry);
         if (CommittedLog.isForApplication(entry.payload())) {
@@ -162,7 +166,7 @@ public final class ServerOracles {
         records.checkProgress();
         timers.checkProgress();
         versions.checkProgress();
-        leases.checkExpiry(cluster.now(), cluster.calmSinceNanos());
+        leases.checkExpiry(cluster.now(), cluster.servingSinceNanos());
     }
 
     /** A client begins a write that it must not execute twice. */
@@ -190,6 +194,14 @@ public final class ServerOracles {
         authorization.opened(call, caller);
     }
 
+    /** A call that a member relays meets the limits of the leader, too. */
+    void shareLimits(CallRecord<?> ended) {
+        if (ended.call.relayed() && ended.rejection() == Cause.TOO_MANY_REQUESTS && ended.metLimit) {
+            relayLimitNanos = cluster.now();
+        }
+        ended.metLimit |= relayLimitNanos >= ended.arrivedNanos;
+    }
+
     /** Judges an outcome. Returns the index of the write that it acknowledges; 0 if there is none. */
     long ended(CallRecord<?> call) {
         authorization.ended(call);
@@ -205,6 +217,7 @@ public final class ServerOracles {
         members.ended(call);
         records.ended(call);
         causes.ended(call);
+        fields.ended(call);
         availability.ended(call);
         return executed != null && call.request() instanceof KvRequest.Write ? executed.index() : 0;
     }

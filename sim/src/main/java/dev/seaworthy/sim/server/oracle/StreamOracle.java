@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /** Judges what one member sends on one watch stream, whether or not it reaches the client. Not thread safe. */
 public final class StreamOracle {
-    /** How long a calm member may take to answer a progress request, in progress units. */
+    /** How long a serving member may take to answer a progress request, in progress units. */
     private static final int PROGRESS_UNITS = 2;
 
     private final ClusterFacts cluster;
@@ -51,7 +51,7 @@ public final class StreamOracle {
     public void onCommand(WatchCommand command) {
         creating = command instanceof WatchCommand.Create create ? create : null;
         creatingIndex = cluster.appliedIndex(node);
-        if (progressDueNanos >= cluster.calmSinceNanos()
+        if (progressDueNanos >= cluster.servingSinceNanos(node)
                 && cluster.now() - progressDueNanos
                         > PROGRESS_UNITS * cluster.scenario().progressUnitNanos()) {
             report("NO_PROGRESS", "has not answered a progress request");

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.server.oracle;
 
+import dev.seaworthy.sim.oracle.ghost.Check;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -7,7 +8,7 @@ import java.util.TreeMap;
 public final class TimerOracle {
     private static final String TIMERS = "Timers";
 
-    /** How late a timer may be in a calm cluster, in progress units, beyond twice the longest delay. */
+    /** How late a timer may be while a majority serves, in progress units, beyond twice the longest delay. */
     private static final int LATE_UNITS_MAX = 20;
 
     /** The deadline is in cluster time, the other in virtual time. */
@@ -51,8 +52,11 @@ public final class TimerOracle {
         pending.forEach((id, timer) -> {
             long withinNanos = 2 * cluster.spec().application().delayNanosMax()
                     + LATE_UNITS_MAX * cluster.scenario().progressUnitNanos();
-            if (cluster.now() - Math.max(timer.scheduledNanos(), cluster.calmSinceNanos()) > withinNanos) {
-                report("OVERDUE", id, "does not fire in a calm cluster");
+            if (cluster.judges(
+                            Check.TIMER_FIRES,
+                            cluster.servingSinceNanos() == Long.MAX_VALUE ? "no majority serves" : null)
+                    && cluster.now() - Math.max(timer.scheduledNanos(), cluster.servingSinceNanos()) > withinNanos) {
+                report("OVERDUE", id, "does not fire while a majority serves");
             }
         });
     }

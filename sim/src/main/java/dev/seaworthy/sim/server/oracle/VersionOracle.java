@@ -15,7 +15,7 @@ import java.util.TreeMap;
 public final class VersionOracle {
     private static final String VERSIONS = "Versions";
 
-    /** How long an upgrade may take in a calm cluster, in progress units. */
+    /** How long an upgrade may take while a majority serves, in progress units. */
     private static final int UPGRADE_UNITS_MAX = 20;
 
     private final ClusterFacts cluster;
@@ -74,8 +74,10 @@ public final class VersionOracle {
 
     void checkProgress() {
         long withinNanos = UPGRADE_UNITS_MAX * cluster.scenario().progressUnitNanos();
-        if (cluster.now() - cluster.calmSinceNanos() > withinNanos && isUpgradeDue()) {
-            cluster.report(VERSIONS, "NO_UPGRADE", "a calm cluster stays at version " + version());
+        if (isUpgradeDue()
+                && cluster.configuration().members().stream()
+                        .allMatch(it -> cluster.now() - cluster.servingSinceNanos((int) it.nodeId()) > withinNanos)) {
+            cluster.report(VERSIONS, "NO_UPGRADE", "a serving majority stays at version " + version());
         }
     }
 

@@ -21,6 +21,7 @@ import dev.seaworthy.sim.client.CommandFormatter;
 import dev.seaworthy.sim.client.HistoryRecorder;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -229,16 +230,17 @@ final class WriteOracle {
                             < log.at(call.committedIndex).index()) {
                 call.report(cluster, QUOTA, "STALE_REJECTION", "was rejected for lack of space by a member that lags");
             }
-            // A full disk is a fault, so it does not occur in a calm cluster.
-            if (AvailabilityOracle.wasCalm(cluster, call)
+            // The full disks of a minority are no reason.
+            if (call.excuse(cluster) == null
                     && log.since(call.committedIndex).stream()
                             .allMatch(state -> state.store().footprint() <= quota)) {
                 call.report(
                         cluster, QUOTA, "SPACE_DENIED", "was rejected for lack of space, but the store is not full");
             }
         } else if (addsData
-                && states.stream().allMatch(state -> state.store().footprint() > quota)
-                && AvailabilityOracle.wasCalm(cluster, call)) {
+                && log.latest().store().footprint() > quota
+                && cluster.judges(Check.QUOTA_ENFORCED, call.excuse(cluster))
+                && states.stream().allMatch(state -> state.store().footprint() > quota)) {
             call.report(cluster, QUOTA, "QUOTA_EXCEEDED", "succeeded although the store was full");
         }
     }

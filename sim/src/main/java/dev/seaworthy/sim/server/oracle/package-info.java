@@ -23,14 +23,14 @@
  *       starting member reports overload only if a queue is full.
  *   <li>{@code LeaderLoss}: without a leader, calls that require one end in time, and others wait for the election.
  *   <li>{@code FailureCause}: the cause of a failure is true, and etcd's clients recover from it.
- *   <li>{@code Availability}: in a calm cluster, no call times out or fails for a transient cause.
+ *   <li>{@code Availability}: while a majority serves, no call times out or fails for a transient cause.
  *   <li>{@code SnapshotDemand}: a member takes a snapshot after the first lease or user, and when authentication is
  *       switched.
  *   <li>{@code ClientConduct}: the client core takes a renewal from a silent member to another in time, and ends its
  *       leases and watches when another cluster answers.
  *   <li>{@code Events}: a subscriber gets exactly the published events, and fails only if they are no longer retained.
  *   <li>{@code Leadership}: leadership callbacks alternate, and a term is gained once, by a leader that has caught up.
- *   <li>{@code Timers}: a timer fires once, in order, never early, and soon in a calm cluster.
+ *   <li>{@code Timers}: a timer fires once, in order, never early, and soon while a majority serves.
  *   <li>{@code Versions}: a cluster upgrades once all members can, and rejects exactly the commands above its version.
  *   <li>{@code Backup}: a backup of the final state is summarized, restored and converted without a change.
  *   <li>{@code Idle}: at rest, all counters and budgets of all members are zero.

@@ -59,6 +59,8 @@ public final class ShardLines {
         totals.faults().forEach(faults::put);
         ObjectNode probes = line.putObject("probes");
         totals.probes().forEach(probes::put);
+        ObjectNode cases = line.putObject("cases");
+        totals.cases().forEach(cases::put);
         ArrayNode findings = line.putArray("findings");
         for (Finding finding : chunk.result().findings()) {
             findings.addObject()
@@ -115,7 +117,9 @@ public final class ShardLines {
                 counts(field(line, "faults")),
                 text(line, "hash"),
                 // Absent in the files of 0.2.0.
-                counts(line.path("probes")));
+                counts(line.path("probes")),
+                // Absent in those of 0.3.0.
+                counts(line.path("cases")));
         CampaignResult result = new CampaignResult(
                 totals, number(line, "violations"), findings, number(line, "wallNanos"), number(line, "busyNanos"));
         return new ChunkResult(number(line, "from"), number(line, "to"), result);

@@ -1,0 +1,39 @@
+package dev.seaworthy.sim.oracle;
+
+import dev.seaworthy.sim.scenario.Scenario;
+
+/**
+ * The times, in nanoseconds, within which a healthy majority must serve, whatever happens to the other members.
+ *
+ * @param electionNanos until it has a working leader
+ * @param settleNanos from when a member follows that leader closely until its calls must succeed
+ * @param callNanos until a call has succeeded
+ */
+public record ServiceBounds(long electionNanos, long settleNanos, long callNanos) {
+    /** The property that calls succeed. */
+    public static final String AVAILABILITY = "Availability";
+
+    /** For hosts, this includes the time in which a replica catches up. */
+    private static final int SETTLE_UNITS_OF_HOSTS = 3;
+
+    private static final int CALL_UNITS = 1;
+
+    /**
+     * Each lost message may cost a heartbeat, or the pause before a retry. A slow cluster first has to adapt its
+     * timeouts.
+     */
+    private static final int NOISY_CALL_UNITS = 3;
+
+    /** The bounds that follow from the settings of a scenario. */
+    public static ServiceBounds of(Scenario scenario) {
+        long unitNanos = scenario.progressUnitNanos();
+        return new ServiceBounds(
+                LivenessOracle.LEADER_WITHIN_TIMEOUTS * unitNanos,
+                (scenario.hosts() == null ? 1 : SETTLE_UNITS_OF_HOSTS) * unitNanos,
+                (scenario.network().hasNoNoise()
+                                        && unitNanos == scenario.limits().electionTimeoutMaxNanos()
+                                ? CALL_UNITS
+                                : NOISY_CALL_UNITS)
+                        * unitNanos);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.seaworthy.sim.server.oracle;
+
+import static dev.seaworthy.sim.server.oracle.MemberOracle.has;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.kv.members.MemberRecord;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.server.api.MemberRequest;
+import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.oracle.ghost.MemberName;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether the rejection of a request about members was true.
+ *
+ * @param configurations those that were committed at some moment of the call
+ */
+record MemberCauses(
+        ClusterFacts cluster, CommittedLog log, Collection<Configuration> configurations, CallRecord<?> call) {
+    private static final int LEARNERS_MAX = 4;
+
+    /** Why a request must fail in every state; null if it need not. */
+    static Cause invalidity(Request<?> request) {
+        if (request instanceof MemberRequest.Update update) {
+            if (update.name().chars().anyMatch(Character::isISOControl)) {
+                return Cause.BAD_MEMBER_NAME;
+            }
+            boolean isEmpty = update.name().isEmpty()
+                    && update.peerUrls().isEmpty()
+                    && update.clientUrls().isEmpty();
+            return isEmpty || hasBadUrl(update.peerUrls()) || hasBadUrl(update.clientUrls())
+                    ? Cause.BAD_MEMBER_URLS
+                    : null;
+        }
+        return request instanceof MemberRequest.Add add && (add.peerUrls().isEmpty() || hasBadUrl(add.peerUrls()))
+                ? Cause.BAD_MEMBER_URLS
+                : null;
+    }
+
+    private static boolean hasBadUrl(List<String> urls) {
+        return urls.stream().anyMatch(url -> !url.startsWith("http://"));
+    }
+
+    boolean explain(Cause cause) {
+        if (call.request() instanceof MemberRequest.Join) {
+            // It names a URL, which its member resolves from records and its own configuration file.
+            return cause == Cause.MEMBER_NOT_FOUND || cause == Cause.MEMBER_HAS_RUN;
+        }
+        return configurations.stream().anyMatch(members -> holdsIn(members, cause));
+    }
+
+    private boolean holdsIn(Configuration members, Cause cause) {
+        Request<?> request = call.request();
+        long nodeId = nodeId();
+        return switch (cause) {
+            case MEMBER_NOT_FOUND ->
+                nodeId != 0 && !has(members.members(), nodeId)
+                        || request instanceof MemberRequest.Promote it
+                                && it.replaces() != 0
+                                && !has(members.voters(), it.replaces());
+            case PEER_URL_EXISTS ->
+                request instanceof MemberRequest.Add add && isTaken(add.peerUrls(), members)
+                        || request instanceof MemberRequest.Update update && isTaken(update.peerUrls(), members);
+            case MEMBER_HAS_RUN ->
+                request instanceof MemberRequest.Rebind
+                        && members.members().stream().anyMatch(it -> it.nodeId() == nodeId && mayHaveRun(it));
+            case NOT_A_LEARNER -> request instanceof MemberRequest.Promote && has(members.voters(), nodeId);
+            case LEARNER_NOT_READY ->
+                request instanceof MemberRequest.Promote
+                        && members.learners().stream()
+                                .anyMatch(it -> it.nodeId() == nodeId && (!serves(it) || isSlow()));
+            case TOO_MANY_LEARNERS ->
+                request instanceof MemberRequest.Add && members.learners().size() >= LEARNERS_MAX;
+            case LAST_VOTER ->
+                request instanceof MemberRequest.Remove
+                        && members.voters().stream().allMatch(it -> it.nodeId() == nodeId);
+            case UNHEALTHY_CLUSTER -> !remainingVotersServe(members);
+            case BAD_TRANSFEREE ->
+                request instanceof MaintenanceRequest.MoveLeader
+                        && (!has(members.voters(), nodeId)
+                                || members.voters().stream().anyMatch(it -> it.nodeId() == nodeId && !serves(it)));
+            default -> false;
+        };
+    }
+
+    /** The node that the request names; 0 for none. */
+    private long nodeId() {
+        Request<?> request = call.request();
+        if (request instanceof MemberRequest.Remove remove) {
+            return remove.nodeId();
+        } else if (request instanceof MemberRequest.Promote promote) {
+            return promote.nodeId();
+        } else if (request instanceof MemberRequest.Update update) {
+            return update.nodeId();
+        } else if (request instanceof MemberRequest.Rebind rebind) {
+            return rebind.nodeId();
+        }
+        return request instanceof MaintenanceRequest.MoveLeader move ? move.nodeId() : 0;
+    }
+
+    private boolean isTaken(List<String> urls, Configuration members) {
+        return members.members().stream()
+                .map(Member::nodeId)
+                .filter(other -> other != nodeId())
+                .anyMatch(other -> urls.stream().anyMatch(url -> url.contains("/n" + other + ":"))
+                        || recordsOf(other).anyMatch(it -> !Collections.disjoint(it.peerUrls(), urls)));
+    }
+
+    /** A name counts as evidence, even if a client has set it. */
+    private boolean mayHaveRun(Member member) {
+        return member.nodeId() <= cluster.scenario().nodes()
+                        && member.diskId() / MemberName.DISKS_PER_NODE == member.nodeId()
+                || recordsOf(member.nodeId()).anyMatch(it -> !it.name().isEmpty());
+    }
+
+    private Stream<MemberRecord> recordsOf(long nodeId) {
+        return log.since(call.committedIndex).stream()
+                .map(state -> state.members().of(nodeId))
+                .filter(Objects::nonNull);
+    }
+
+    private boolean remainingVotersServe(Configuration members) {
+        List<Member> voters = new ArrayList<>(members.voters());
+        if (call.request() instanceof MemberRequest.Promote promote) {
+            voters.removeIf(it -> it.nodeId() == promote.replaces());
+            members.learners().stream()
+                    .filter(it -> it.nodeId() == promote.nodeId())
+                    .forEach(voters::add);
+        } else if (call.request() instanceof MemberRequest.Remove remove) {
+            voters.removeIf(it -> it.nodeId() == remove.nodeId());
+        } else {
+            return true;
+        }
+        return 2 * voters.stream().filter(this::serves).count() > voters.size();
+    }
+
+    private boolean serves(Member member) {
+        return call.isServingThroughout(member, cluster);
+    }
+
+    /** A learner must catch up within an election timeout. */
+    private boolean isSlow() {
+        return cluster.scenario().progressUnitNanos()
+                > cluster.scenario().limits().electionTimeoutMaxNanos();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.seaworthy.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.seaworthy.sim.campaign.CampaignResult;
+import dev.seaworthy.sim.campaign.RaftSimulator;
+import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.scenario.Portfolio;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** An exemption that grows, or a generator that changes, must not silence a check unnoticed. */
+class CaseFloorsTest {
+    private static final int SEEDS = 200;
+
+    /** How many of its cases a check must judge. */
+    private static int floorPercent(Check check) {
+        return switch (check) {
+            case CALL_SUCCEEDS -> 24;
+            case LEADER_ELECTED -> 46;
+            case REPLICATION_PROGRESSES -> 37;
+            case HEALTH_IS_TRUE -> 44;
+            case DISK_IS_BOUNDED -> 40;
+            case UNKNOWN_IS_EXPLAINED -> 6;
+            case ACCESS_DENIED_RIGHTLY -> 2;
+            case LEASE_LASTS -> 85;
+            case LEASE_EXPIRES -> 70;
+            case LOCK_HANDED_OVER -> 33;
+            case TIMER_FIRES -> 55;
+            case QUOTA_ENFORCED -> 5;
+        };
+    }
+
+    @Test
+    void everyCheckJudgesItsShareOfTheDefaultMixture() {
+        RaftSimulator simulator = new RaftSimulator();
+        CampaignResult result = CampaignResult.sum(LongStream.rangeClosed(1, SEEDS)
+                .mapToObj(seed ->
+                        CampaignResult.ofOne(simulator.run(simulator.scenario(seed, Portfolio.DEFAULT), null), 0))
+                .toList());
+        assertEquals(List.of(), result.findings());
+        SortedMap<String, Long> cases = result.totals().cases();
+        List<String> tooFew = new ArrayList<>();
+        for (Check check : Check.values()) {
+            long judged = cases.getOrDefault(check.words(), 0L);
+            long all = cases.entrySet().stream()
+                    .filter(it -> it.getKey().startsWith(check.words()))
+                    .mapToLong(Map.Entry::getValue)
+                    .sum();
+            if (judged == 0 || 100 * judged < floorPercent(check) * all) {
+                tooFew.add(check + " " + judged + "/" + all);
+            }
+        }
+        assertEquals(List.of(), tooFew);
+    }
+}
