@@ -9,6 +9,7 @@ import dev.seaworthy.torture.FaultSchedule;
 import dev.seaworthy.torture.FaultTargets;
 import dev.seaworthy.torture.FaultType;
 import dev.seaworthy.torture.KvTraffic;
+import dev.seaworthy.torture.MinorityCheck;
 import dev.seaworthy.torture.Nemesis;
 import dev.seaworthy.torture.NemesisLog;
 import dev.seaworthy.torture.ProxyNetwork;
@@ -29,6 +30,7 @@ import java.util.function.Supplier;
 /** A schedule carried out on a running cluster, with clients at work: what came of it. One thread. */
 public final class TortureRun {
     private static final Duration CONVERGENCE = Duration.ofSeconds(60);
+
     private static final long POLL_MILLIS = 50;
 
     private final FaultSchedule schedule;
@@ -134,7 +136,7 @@ public final class TortureRun {
     }
 
     private Optional<String> checkAfterFaults(Endpoints cluster, KvTraffic traffic, WorkloadRunner workloads)
-            throws IOException {
+            throws IOException, InterruptedException {
         nemesisLog.log("clients have stopped; all faults have ended");
         Optional<String> problem = new ConvergenceCheck(cluster, CONVERGENCE).problem();
         if (problem.isPresent()) {
@@ -144,7 +146,13 @@ public final class TortureRun {
             return Optional.of("the keys cannot be read, although no fault is active");
         }
         workloads.finish(traffic.history(), CONVERGENCE);
-        return Optional.empty();
+        return schedule.faults().isEmpty() || schedule.nodes() < 3 ? Optional.empty() : checkWithoutMinority(cluster);
+    }
+
+    private Optional<String> checkWithoutMinority(Endpoints cluster) throws IOException, InterruptedException {
+        nemesisLog.log("checking the service with a minority down");
+        Optional<String> problem = MinorityCheck.problem(cluster, victims, CONVERGENCE);
+        return problem.isPresent() ? problem : new ConvergenceCheck(cluster, CONVERGENCE).problem();
     }
 
     private static void runNemesis(

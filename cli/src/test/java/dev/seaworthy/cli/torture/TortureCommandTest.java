@@ -54,6 +54,14 @@ class TortureCommandTest {
     }
 
     @Test
+    void clusterThatNeedsAllItsNodesFails() throws Exception {
+        String arguments = "torture --nodes 3 --time 10s --faults pause --seed 3 --workloads none"
+                + " --election-timeout 1s --zoo no-service-while-a-voter-is-down";
+        Shell.Outcome outcome = Shell.run(arguments.split(" ")).expect(ExitCode.FOUND);
+        assertTrue(outcome.out().contains("does not serve while only the nodes"), outcome::out);
+    }
+
+    @Test
     void threeNodesSurviveKillsAndPartitions() throws Exception {
         Path out = home.resolve("out");
         JsonNode result = Shell.run(

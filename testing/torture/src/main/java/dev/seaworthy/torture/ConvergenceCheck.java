@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** Whether a cluster that nothing is wrong with any more serves through every node, and all have the same history. */
 public final class ConvergenceCheck {
@@ -39,17 +40,25 @@ public final class ConvergenceCheck {
 
     /** What is wrong, in a sentence; nothing where all is well. */
     public Optional<String> problem() throws IOException {
+        Optional<Long> failing = firstNotServing(1);
+        return failing.isEmpty()
+                ? differing()
+                : failing.map(node -> "node " + node + " does not serve, although no fault is active");
+    }
+
+    /** The first node through which so many writes and reads in a row do not succeed in time. */
+    Optional<Long> firstNotServing(int rounds) throws IOException {
         for (Map.Entry<Long, HostPort> entry : clients.entrySet()) {
             try (KvClient client = cluster.connect(List.of(entry.getValue()), ATTEMPT)) {
-                while (!serves(client, entry.getKey())) {
+                while (!IntStream.range(0, rounds).allMatch(round -> serves(client, entry.getKey()))) {
                     if (System.nanoTime() > deadline) {
-                        return Optional.of("node " + entry.getKey() + " does not serve, although no fault is active");
+                        return Optional.of(entry.getKey());
                     }
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
             }
         }
-        return differing();
+        return Optional.empty();
     }
 
     private static boolean serves(KvClient client, long node) {
