@@ -28,6 +28,9 @@ final class ProgressMonitor {
 
     private long lastElectionNanos;
 
+    /** The leader's last index at the last check. */
+    private long lastIndex;
+
     ProgressMonitor(MemberCluster cluster) {
         this.cluster = cluster;
         world = cluster.world();
@@ -97,6 +100,7 @@ final class ProgressMonitor {
         List<SimNode> before = healthy;
         healthy = cluster.nodes().stream().filter(cluster.service()::isHealthy).toList();
         checkElection(id);
+        lastIndex = id == 0 ? lastIndex : cluster.node(id).core().lastEntry().index();
         if (!healthy.equals(before)) {
             oracle.onDisturbed();
         }
@@ -146,10 +150,15 @@ final class ProgressMonitor {
         }
     }
 
-    /** An older release may be unable to hand over. */
+    /**
+     * A leader whose disk hangs works as long as the others commit its entries. An older release may be unable to hand
+     * over.
+     */
     private boolean canLead(SimNode node) {
         boolean diskFails = node.storage().usableBytes() < Long.MAX_VALUE
-                || node.storage().unsynced() > 0 && world.faults().suffers(node.id(), FaultKind.STALL_DISK::equals);
+                || node.storage().unsynced() > 0
+                        && node.core().commitIndex() < lastIndex
+                        && world.faults().suffers(node.id(), FaultKind.STALL_DISK::equals);
         return !node.process().isPaused() && !world.faults().isCutOff(node.id()) && !(diskFails && node.isNewest());
     }
 

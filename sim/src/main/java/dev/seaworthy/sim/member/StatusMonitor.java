@@ -101,6 +101,7 @@ final class StatusMonitor {
             defect = "its disk is full";
         } else if (isDeaf(node)) {
             defect = "it hears from no other member";
+            ableNanos[node.id()] = Math.max(ableNanos[node.id()], node.monitor().heardNanos());
         } else {
             ableNanos[node.id()] = world.now();
         }

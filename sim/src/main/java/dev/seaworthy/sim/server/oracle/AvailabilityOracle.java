@@ -112,6 +112,11 @@ final class AvailabilityOracle {
             // The leader waits so long for the voters to answer its roll call.
             nanos += cluster.scenario().progressUnitNanos();
         }
+        if (call.request() instanceof MaintenanceRequest.Capture
+                && cluster.spec().hasDurableApplication()) {
+            // Checkpoints are written one at a time.
+            nanos += 2 * cluster.scenario().progressUnitNanos();
+        }
         if (mayBeFirstUse(call)) {
             nanos += cluster.spec().limits().calls().capabilityWaitNanos()
                     + cluster.spec().limits().calls().pauseNanos();

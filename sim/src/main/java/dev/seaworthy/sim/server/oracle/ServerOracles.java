@@ -7,7 +7,6 @@ import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
-import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.oracle.FencingOracle;
@@ -196,7 +195,7 @@ public final class ServerOracles {
 
     /** A call that a member relays meets the limits of the leader, too. */
     void shareLimits(CallRecord<?> ended) {
-        if (ended.call.relayed() && ended.rejection() == Cause.TOO_MANY_REQUESTS && ended.metLimit) {
+        if (ended.call.relayed() && ended.outcome.cause() != null && ended.metLimit) {
             relayLimitNanos = cluster.now();
         }
         ended.metLimit |= relayLimitNanos >= ended.arrivedNanos;
