@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that timelines are readable, in runs in which everything happens. */
 class TimelineTextTest {
-    private static final long SEEDS = 24;
+    private static final long SEEDS = 50;
 
     private static final Pattern RECORD = Pattern.compile("\\w\\[\\w+=");
     private static final List<String> LINES = timelines();

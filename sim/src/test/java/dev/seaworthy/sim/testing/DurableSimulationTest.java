@@ -63,7 +63,6 @@ class DurableSimulationTest {
         "CHECKPOINT_WITH_LAZY_DATA, CHECKPOINT_LATE",
         "CHECKPOINT_WITHOUT_RECORDS, CHECKPOINT_INCOMPLETE",
         "CHECKPOINT_WITHOUT_A_KEY, CHECKPOINT_INCOMPLETE",
-        "LINKED_CHECKPOINT, CHECKPOINT_CHANGED",
         "CACHE_BY_PATH, OPEN_KEEPS_OLD_STATE",
         "FILE_OUTSIDE, OUTSIDE_DIRECTORY",
         "CLOSE_COMMITS, CLOSE_COMMITS",
@@ -81,6 +80,18 @@ class DurableSimulationTest {
 
         assertEquals(expected.name(), violation.signature().culprit(), violation.story());
         assertTrue(violation.story().contains(". Fix: "), violation.story());
+    }
+
+    /** The next batch may reach the linked file before the checkpoint is complete, or afterwards. */
+    @Test
+    void linkedCheckpointIsReportedAsLateOrAsChanged() {
+        assertEquals(
+                List.of(Mistake.CHECKPOINT_CHANGED.name(), Mistake.CHECKPOINT_LATE.name()),
+                simulation(Bug.LINKED_CHECKPOINT).seeds(1, 20).run().failures().stream()
+                        .map(it -> it.violation().signature().culprit())
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     @Test
