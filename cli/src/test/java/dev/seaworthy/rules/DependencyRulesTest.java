@@ -192,8 +192,7 @@ class DependencyRulesTest {
                         resideInAPackage(Project.BASE + ".storage"),
                         resideInAPackage(Project.BASE + ".storage.[codec|leveldb|log|segment|snapshot]"))
                 .ignoreDependency(
-                        resideInAPackage(Project.BASE + ".kv"),
-                        resideInAPackage(Project.BASE + ".kv.[codec|lease|mvcc|txn]"))
+                        resideInAPackage(Project.BASE + ".kv"), resideInAPackage(Project.BASE + ".kv.[codec|mvcc|txn]"))
                 .check(Project.classes());
     }
 

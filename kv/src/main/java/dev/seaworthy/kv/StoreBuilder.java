@@ -1,9 +1,9 @@
 package dev.seaworthy.kv;
 
-import dev.seaworthy.kv.lease.LeaseTable;
 import dev.seaworthy.kv.mvcc.Change;
 import dev.seaworthy.kv.mvcc.HistoricalVersion;
 import dev.seaworthy.kv.mvcc.History;
+import dev.seaworthy.kv.mvcc.LeaseTable;
 import dev.seaworthy.kv.mvcc.LivePairs;
 import dev.seaworthy.kv.mvcc.StoredPair;
 import dev.seaworthy.kv.tree.CountedTree;

@@ -4,7 +4,6 @@ import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.ComputedList;
 import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.kv.StoreView;
-import dev.seaworthy.kv.lease.LeaseTable;
 import dev.seaworthy.kv.tree.CountedTree;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,5 +1,5 @@
 /**
- * Multi-version storage: the current and past pairs, their changes, and scans over them. Start with {@code History}.
- * Not part of the supported API.
+ * Multi-version storage: the current and past pairs, their changes and leases, and scans over them. Start with
+ * {@code History}. Not part of the supported API.
  */
 package dev.seaworthy.kv.mvcc;
