@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 
 /** Whether a cluster that nothing is wrong with any more serves through every node, and all have the same history. */
 public final class ConvergenceCheck {
@@ -40,17 +39,17 @@ public final class ConvergenceCheck {
 
     /** What is wrong, in a sentence; nothing where all is well. */
     public Optional<String> problem() throws IOException {
-        Optional<Long> failing = firstNotServing(1);
+        Optional<Long> failing = firstNotServing(Duration.ZERO);
         return failing.isEmpty()
                 ? differing()
                 : failing.map(node -> "node " + node + " does not serve, although no fault is active");
     }
 
-    /** The first node through which so many writes and reads in a row do not succeed in time. */
-    Optional<Long> firstNotServing(int rounds) throws IOException {
+    /** The first node that has not served for so long without a failure before the patience ends. */
+    Optional<Long> firstNotServing(Duration lasting) throws IOException {
         for (Map.Entry<Long, HostPort> entry : clients.entrySet()) {
             try (KvClient client = cluster.connect(List.of(entry.getValue()), ATTEMPT)) {
-                while (!IntStream.range(0, rounds).allMatch(round -> serves(client, entry.getKey()))) {
+                while (!keepsServing(client, entry.getKey(), lasting)) {
                     if (System.nanoTime() > deadline) {
                         return Optional.of(entry.getKey());
                     }
@@ -59,6 +58,16 @@ public final class ConvergenceCheck {
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean keepsServing(KvClient client, long node, Duration lasting) {
+        long start = System.nanoTime();
+        while (serves(client, node)) {
+            if (System.nanoTime() - start >= lasting.toNanos()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean serves(KvClient client, long node) {

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 
 /** Kills the largest minority of the nodes, with the leader, and checks that each of the others serves meanwhile. */
 public final class MinorityCheck {
-    /** So many in a row, because a node may serve for a moment after each election. */
-    private static final int ROUNDS = 10;
+    /** For each node in turn. At first, a new leader still regards the killed nodes as responsive. */
+    private static final Duration LASTING = Duration.ofSeconds(4);
 
     private MinorityCheck() {}
 
@@ -36,7 +36,7 @@ public final class MinorityCheck {
             majority.remove(node);
         }
         Optional<Long> failing =
-                new ConvergenceCheck(new Endpoints(majority, cluster.user()), patience).firstNotServing(ROUNDS);
+                new ConvergenceCheck(new Endpoints(majority, cluster.user()), patience).firstNotServing(LASTING);
         minority.forEach(nodes::start);
         return failing.map(node -> "node " + node + " does not serve while only the nodes " + minority + " are down");
     }
