@@ -15,17 +15,12 @@ final class DirectoryStartup {
 
     private DirectoryStartup() {}
 
-    /**
-     * Opens a directory unless it belongs to another runtime, reserves it for this one, and logs what needs attention.
-     *
-     * @param process its name in the log
-     */
-    static <D> D open(Path path, String runtime, String process, Supplier<D> opening, Consumer<D> closing) {
+    /** Opens a directory unless it belongs to another runtime, and reserves it for this one. */
+    static <D> D open(Path path, String runtime, Supplier<D> opening, Consumer<D> closing) {
         RuntimeMarker.require(path, runtime);
         D directory = opening.get();
         try {
             RuntimeMarker.claim(path, runtime);
-            SetAside.list(path).forEach(data -> LOG.warn("{}: {}", process, SetAside.describe(data)));
             return directory;
         } catch (RuntimeException | Error e) {
             closing.accept(directory);
@@ -33,7 +28,9 @@ final class DirectoryStartup {
         }
     }
 
-    static void warnAboutPlatform(String process, boolean usesLevelDb) {
+    /** Call it once the storage is open, which may set data aside. */
+    static void logWarnings(Path path, String process, boolean usesLevelDb) {
+        SetAside.list(path).forEach(data -> LOG.warn("{}: {}", process, SetAside.describe(data)));
         OperatingSystem.CURRENT
                 .durabilityWarning(usesLevelDb)
                 .ifPresent(warning -> LOG.warn("{}: {}", process, warning));

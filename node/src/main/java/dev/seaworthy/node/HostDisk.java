@@ -38,11 +38,9 @@ final class HostDisk implements StorageWorkers {
         StorageLimits limits = wanted.storage.withQueueBytesMax(wanted.options.memoryPartBytes());
         patienceNanos = limits.closePatienceNanos();
         HostDirectory.identityOf(wanted.directory);
-        String process = "host " + wanted.member.nodeId();
         directory = DirectoryStartup.open(
                 wanted.directory,
                 wanted.runtime,
-                process,
                 () -> HostDirectory.open(wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member)),
                 HostDirectory::close);
         try {
@@ -56,7 +54,7 @@ final class HostDisk implements StorageWorkers {
             directory.close();
             throw e;
         }
-        DirectoryStartup.warnAboutPlatform(process, /* usesLevelDb= */ true);
+        DirectoryStartup.logWarnings(wanted.directory, "host " + wanted.member.nodeId(), /* usesLevelDb= */ true);
         lanes = new LaneThreads<>(
                 Lane.class,
                 lane -> lane == Lane.LOG || lane == Lane.CHECK ? 1 : SNAPSHOT_THREADS,

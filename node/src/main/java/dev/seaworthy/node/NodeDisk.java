@@ -46,14 +46,12 @@ final class NodeDisk implements AutoCloseable {
                 Math.min(wanted.logCacheBytesMax, Runtime.getRuntime().maxMemory() / LOADED_HEAP_DIVISOR);
         StoreIdentity identity = new StoreIdentity(wanted.clusterId, wanted.member);
         String runtime = wanted.service == null ? RuntimeMarker.NODE : RuntimeMarker.SERVER;
-        String process = "node " + wanted.member.nodeId();
         Executor verifier = task -> new Thread(task, "seaworthy-verify-" + wanted.member.nodeId()).start();
         try (DirectoryLock own = wanted.directoryLock == null ? DataDirectory.lock(wanted.directory, identity) : null) {
             DirectoryLock lock = own == null ? wanted.directoryLock : own;
             directory = DirectoryStartup.open(
                     wanted.directory,
                     runtime,
-                    process,
                     () -> DataDirectory.open(lock, identity, loadedBytesMax, verifier, wanted.logStore),
                     DataDirectory::close);
         }
@@ -61,7 +59,7 @@ final class NodeDisk implements AutoCloseable {
 
         boolean usesLevelDb =
                 wanted.logStore.isEmpty() && DataDirectory.logStoreOf(wanted.directory) == LogStoreKind.LEVELDB;
-        DirectoryStartup.warnAboutPlatform(process, usesLevelDb);
+        DirectoryStartup.logWarnings(wanted.directory, "node " + wanted.member.nodeId(), usesLevelDb);
         restored = directory.log().restored();
         SpaceBudget budget = new SpaceBudget(directory::leftBytes, wanted.storage);
         wanted.budgetListener.accept(budget);
