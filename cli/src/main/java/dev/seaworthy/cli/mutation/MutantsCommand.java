@@ -62,6 +62,12 @@ public final class MutantsCommand implements Callable<Integer> {
                     + "names, such as Elections.onPreVote.")
     private String only = "";
 
+    @Option(
+            names = "--guards",
+            description =
+                    "Instead of small mistakes, make each guard of the server and the client always or never reject.")
+    private boolean guards;
+
     @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds to try for each mutant; default: 300.")
     private int seeds = 300;
 
@@ -100,7 +106,8 @@ public final class MutantsCommand implements Callable<Integer> {
 
     private MutationScore runMutants(Path home) throws IOException, ZooPatchException, InterruptedException {
         Set<String> equivalents = MutationScore.equivalentsIn(home);
-        List<Mutant> mutants = MutantBuild.draw(home, only, sample, draw);
+        List<Mutant> mutants =
+                guards ? MutantBuild.drawGuards(home, only, sample, draw) : MutantBuild.draw(home, only, sample, draw);
         if (mutants.isEmpty()) {
             throw new BadInputException(
                     "no mutant has '" + only + "' in its name, which begins like Elections.onPreVote, with a class of "

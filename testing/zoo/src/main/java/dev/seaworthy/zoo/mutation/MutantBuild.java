@@ -33,6 +33,19 @@ public record MutantBuild(List<Mutant> mutants, Path folder) implements AutoClos
         for (String part : Mutant.PARTS_ON_REQUEST.contains(only) ? List.of(only) : Mutant.PARTS) {
             all.addAll(Mutator.mutantsOf(home, Mutant.folderOf(part)));
         }
+        return sample(all, only, count, draw);
+    }
+
+    /** The same for the mutants that make a guard of the server or the client always or never reject. */
+    public static List<Mutant> drawGuards(Path home, String only, int count, long draw) throws IOException {
+        List<Mutant> all = new ArrayList<>();
+        for (String part : List.of("server", "retry")) {
+            all.addAll(Mutator.guardMutantsOf(home, Mutant.folderOf(part)));
+        }
+        return sample(all, only, count, draw);
+    }
+
+    private static List<Mutant> sample(List<Mutant> all, String only, int count, long draw) {
         Set<Mutant> drawn = all.stream()
                 .filter(mutant -> mutant.isIn(only) || mutant.name().contains(only))
                 .sorted(Comparator.comparingLong(

@@ -6,6 +6,7 @@ import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.BindingPatternTree;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.IfTree;
 import com.sun.source.tree.LiteralTree;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -51,6 +53,7 @@ public final class Mutator extends TreePathScanner<Void, Void> {
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
     private final List<Mutant> mutants = new ArrayList<>();
+    private final List<Mutant> guards = new ArrayList<>();
     private final Map<String, Integer> occurrences = new HashMap<>();
 
     /** The local variables that are declared without a value, and so cannot do without their assignments. */
@@ -67,6 +70,18 @@ public final class Mutator extends TreePathScanner<Void, Void> {
 
     /** All mutants of the sources in and below a folder, which is given from {@code home}. */
     public static List<Mutant> mutantsOf(Path home, String folder) throws IOException {
+        return find(home, folder, mutator -> mutator.mutants);
+    }
+
+    /**
+     * Likewise, those that make a guard always or never reject. A guard is a condition with one branch that rejects.
+     */
+    public static List<Mutant> guardMutantsOf(Path home, String folder) throws IOException {
+        return find(home, folder, mutator -> mutator.guards);
+    }
+
+    private static List<Mutant> find(Path home, String folder, Function<Mutator, List<Mutant>> kind)
+            throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new IOException("a JDK is needed to make mutants; this JVM has no compiler");
@@ -86,7 +101,7 @@ public final class Mutator extends TreePathScanner<Void, Void> {
                         .replace('\\', '/');
                 Mutator mutator = new Mutator(path, unit, Trees.instance(task).getSourcePositions());
                 mutator.scan(unit, null);
-                all.addAll(mutator.mutants);
+                all.addAll(kind.apply(mutator));
             }
         }
         return all;
@@ -150,7 +165,21 @@ public final class Mutator extends TreePathScanner<Void, Void> {
         if (condition.getKind() != Tree.Kind.EQUAL_TO && condition.getKind() != Tree.Kind.NOT_EQUAL_TO) {
             replace(condition, "!(" + text(condition) + ")");
         }
+        forceGuard(condition, tree.getThenStatement(), tree.getElseStatement());
         return super.visitIf(tree, null);
+    }
+
+    @Override
+    public Void visitConditionalExpression(ConditionalExpressionTree tree, Void nothing) {
+        forceGuard(tree.getCondition(), tree.getTrueExpression(), tree.getFalseExpression());
+        return super.visitConditionalExpression(tree, null);
+    }
+
+    private void forceGuard(Tree condition, Tree then, Tree otherwise) {
+        if (RejectionScanner.rejects(then) != RejectionScanner.rejects(otherwise) && isReplaceable(condition)) {
+            guards.add(mutant(condition, "true"));
+            guards.add(mutant(condition, "false"));
+        }
     }
 
     @Override
@@ -184,31 +213,35 @@ public final class Mutator extends TreePathScanner<Void, Void> {
                 || tree.getExpression() instanceof AssignmentTree assignment
                         && (method.getReturnType() == null || blanks.contains(text(assignment.getVariable())));
         if (!initializes && getCurrentPath().getParentPath().getLeaf() instanceof BlockTree) {
-            add(tree, "");
+            mutants.add(mutant(tree, ""));
         }
         return super.visitExpressionStatement(tree, null);
     }
 
     private void replace(Tree expression, String replacement) {
-        if (method != null && !Boolean.TRUE.equals(new AssignmentScanner().scan(expression, null))) {
-            add(expression, replacement);
+        if (isReplaceable(expression)) {
+            mutants.add(mutant(expression, replacement));
         }
     }
 
-    private void add(Tree tree, String replacement) {
+    private boolean isReplaceable(Tree expression) {
+        return method != null && !Boolean.TRUE.equals(new AssignmentScanner().scan(expression, null));
+    }
+
+    private Mutant mutant(Tree tree, String replacement) {
         String type = path.substring(path.lastIndexOf('/') + 1, path.length() - ".java".length());
         String name = type + "." + method.getName() + ": "
                 + (replacement.isEmpty() ? "without " + text(tree) : text(tree) + " => " + replacement);
         int occurrence = occurrences.merge(name, 1, Integer::sum);
         int start = (int) positions.getStartPosition(unit, tree);
         int end = (int) positions.getEndPosition(unit, tree);
-        mutants.add(new Mutant(
+        return new Mutant(
                 path,
                 unit.getLineMap().getLineNumber(start),
                 start,
                 end,
                 replacement,
-                occurrence == 1 ? name : name + " #" + occurrence));
+                occurrence == 1 ? name : name + " #" + occurrence);
     }
 
     private static String text(Tree tree) {
