@@ -97,10 +97,9 @@ final class DiskCorruptionInjector {
         // Short suffixes are more likely than long ones.
         long count = world.draws().logUniform(1, last - first + 1, RandomStream.DAMAGE, node.id(), cause, SUFFIX);
         long from = firstLostWith(last - count + 1);
-        Loss loss =
-                from > storage().acknowledgedIndex() || world.scenario().disk().markNanos() != null
-                        ? Loss.UNMARKED_SUFFIX
-                        : Loss.OTHER;
+        Loss loss = from > storage().acknowledgedIndex() || from > storage().markedIndex()
+                ? Loss.UNMARKED_SUFFIX
+                : Loss.OTHER;
         if (mayLeaveNoTrace(loss)) {
             return;
         }

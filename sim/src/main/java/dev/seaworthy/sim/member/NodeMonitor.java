@@ -63,6 +63,9 @@ final class NodeMonitor implements ReplicaObserver {
     private long chunks;
     private long heardNanos;
 
+    /** When the oldest request for a read index arrived that this leader has not answered. */
+    private long unconfirmedNanos = Long.MAX_VALUE;
+
     private long electedNanos;
     private long electedLocalNanos;
 
@@ -258,6 +261,7 @@ final class NodeMonitor implements ReplicaObserver {
                 ? !reply.success()
                 : !(message instanceof Message.AppendEntries);
         aboutRead = message instanceof Message.ReadIndex || message instanceof Message.ReadIndexReply;
+        unconfirmedNanos = message instanceof Message.ReadIndexReply ? Long.MAX_VALUE : unconfirmedNanos;
         triggers.onSent(message);
         if (world.isTraced()) {
             world.emit(emitter.sent(message));
@@ -267,6 +271,10 @@ final class NodeMonitor implements ReplicaObserver {
     @Override
     public void onReceived(Message message) {
         heardNanos = world.now();
+        if (message instanceof Message.ReadIndex && triggers.isLeading()) {
+            unconfirmedNanos = Math.min(unconfirmedNanos, world.now());
+            world.outcomes().followersWaited(node.id(), world.now() - unconfirmedNanos);
+        }
         cluster.oracles().onReceived(node.id(), message);
         if (conformance != null) {
             conformance.onReceived(message);
@@ -425,6 +433,7 @@ final class NodeMonitor implements ReplicaObserver {
         }
         if (change.role() == RoleName.LEADER) {
             electedNanos = world.now();
+            unconfirmedNanos = Long.MAX_VALUE;
             electedLocalNanos = node.localNow();
         }
     }

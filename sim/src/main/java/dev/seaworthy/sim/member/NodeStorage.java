@@ -24,12 +24,16 @@ import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.PackedStore;
+import dev.seaworthy.storage.Slot;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
+import dev.seaworthy.storage.log.DurabilityMark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Comparator;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A machine's disk, on which each of its processes opens the same log store and snapshot archive as in production. Not
@@ -239,6 +243,16 @@ final class NodeStorage {
     /** No entry after this index was reported durable to the newest process, or found by it. */
     long acknowledgedIndex() {
         return log == null ? 0 : log.acknowledgedIndex();
+    }
+
+    /** The last index of the newest batch that has a durable mark. */
+    long markedIndex() {
+        return Stream.of(Slot.MARK_A, Slot.MARK_B)
+                .map(slot -> DurabilityMark.decodeOrNull(disk.durableValue(slot)))
+                .filter(Objects::nonNull)
+                .max(Comparator.comparingLong(DurabilityMark::sequence))
+                .map(DurabilityMark::lastIndex)
+                .orElse(0L);
     }
 
     /** Damages the log by erasing the entries from {@code index} (inclusive) on. */

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.oracle;
 import static dev.seaworthy.sim.event.Sentence.entry;
 
 import dev.seaworthy.kv.KvCommand;
+import dev.seaworthy.kv.KvLimits;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
@@ -47,6 +48,9 @@ public final class HeldLeaseOracle {
     private final long idleNanosMax;
     /** How long a leader may take to notice that an entry is due, and to commit it. */
     private final long reactionNanos;
+
+    private final long commitNanos;
+    private final int expiriesMax;
 
     private final ViolationSink sink;
     private final TreeMap<Long, TrackedLease> known = new TreeMap<>();
@@ -101,6 +105,10 @@ public final class HeldLeaseOracle {
                         .orElseThrow());
         idleNanosMax = limits.leases().idleNanosMax();
         reactionNanos = TASK_PAUSES * limits.calls().pauseNanos() + COMMIT_UNITS * scenario.progressUnitNanos();
+        commitNanos = scenario.progressUnitNanos();
+        expiriesMax = scenario.server() == null
+                ? KvLimits.EXPIRIES_MAX
+                : scenario.server().effectiveStoreLimits().expiriesMax();
         this.sink = sink;
     }
 
@@ -116,6 +124,7 @@ public final class HeldLeaseOracle {
 
     /** The first replica has executed a command, which led to this state. */
     public void executed(long now, long index, KvCommand command, StoreView store) {
+        int before = known.size();
         for (TrackedLease lease : List.copyOf(known.values())) {
             if (store.lease(lease.id) == null) {
                 known.remove(lease.id);
@@ -126,6 +135,12 @@ public final class HeldLeaseOracle {
                     check(lease);
                 }
             }
+        }
+        if (command instanceof LeaseCommand.Expire && before - known.size() >= expiriesMax) {
+            // The others that are due have to wait for another commit.
+            known.values().stream()
+                    .filter(lease -> now - lease.renewedNanos >= lease.ttlNanos)
+                    .forEach(lease -> lease.spentNanos -= commitNanos);
         }
         standbyEndNanos = store.lease(Lease.STANDBY) == null ? Math.min(standbyEndNanos, now) : Long.MAX_VALUE;
         if (command instanceof LeaseCommand.Grant grant && !known.containsKey(grant.id())) {

@@ -142,6 +142,15 @@ public final class OutcomeOracle {
         }
     }
 
+    /**
+     * A leader has not confirmed its followers' reads for so long. That, too, doubles the timeout of its next reads.
+     */
+    public void followersWaited(int node, long nanos) {
+        if (oldest(reads[node]) == null) {
+            longestRead[node] = Math.max(longestRead[node], nanos);
+        }
+    }
+
     /** The node's process, which is not paused, has handled an event. */
     public void ran(int node, long now) {
         grantAllowances(node, now);

@@ -59,7 +59,7 @@ public record ServerSpec(
         ApplicationSpec application,
         StressSpec stress) {
     /** A count or size from which on a limit is never reached in a simulation. */
-    static final int AMPLE = 1 << 28;
+    public static final int AMPLE = 1 << 28;
 
     private static final int CERTAIN_PPM = 1_000_000;
     private static final int VALUE_BYTES_MAX = 1 << 20;

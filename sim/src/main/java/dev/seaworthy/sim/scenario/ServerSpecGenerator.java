@@ -124,11 +124,10 @@ final class ServerSpecGenerator {
 
     /** A reply can always hold one pair, which is all that a lock reads. */
     private StoreLimits storeLimits(int valueBytesMax) {
-        // With one commit per lease, a slow cluster could not end its leases in the time that the oracle allows.
-        boolean commitsQuickly = unitNanos < SECOND_NANOS;
+
         return new StoreLimits(
                 random.chance(40) ? valueBytesMax + random.logUniform(100L, 1_000L) : KvLimits.REPLY_BYTES_MAX,
-                random.chance(50) && commitsQuickly ? random.between(1, 2) : KvLimits.EXPIRIES_MAX,
+                random.chance(50) ? random.between(1, 2) : KvLimits.EXPIRIES_MAX,
                 random.logUniform(1, 16),
                 random.logUniform(1, 30));
     }

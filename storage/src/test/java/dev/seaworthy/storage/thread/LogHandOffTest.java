@@ -1,5 +1,15 @@
 package dev.seaworthy.storage.thread;
 
+import static org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt.forClasses;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.engine.host.StorageResult;
+import dev.seaworthy.storage.DurableLogStore;
+import dev.seaworthy.storage.StoreException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -8,10 +18,15 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Explores the interleavings of a replica with the log's writer and watcher, with Lincheck. */
+/** Explores the interleavings of a replica with the log's writer and timer, with Lincheck. */
 @Tag("e2e")
 class LogHandOffTest {
     private static final int INTERLEAVINGS = Integer.getInteger("seaworthy.interleavings", 100);
+
+    private static StorageBatch batch(long index) {
+        LogEntry entry = new LogEntry(index, 1, EntryKind.COMMAND, new byte[1]);
+        return new StorageBatch(index, index == 1 ? new HardState(1, null, 0, false) : null, 0, null, List.of(entry));
+    }
 
     @Test
     void writerWakesUpForEveryRequestAndReportsInOrder() {
@@ -25,32 +40,61 @@ class LogHandOffTest {
                 .minimizeFailedScenario(false)
                 // The first run instruments classes, which exceeds the default on a busy machine.
                 .invocationTimeout$lincheck(300_000)
+                // Lincheck cannot analyze the VarHandles with which the store encodes records.
+                .addGuarantee(forClasses(DurableLogStore.class.getName(), BatchMerge.class.getName())
+                        .allMethods()
+                        .ignore())
+                // It runs under the lock.
+                .addGuarantee(forClasses(MemberLog.class.getName())
+                        .methods("advance", "submit", "read", "health")
+                        .treatAsAtomic())
                 .sequentialSpecification(Expected.class)
                 .check(Replica.class);
     }
 
     /** The only acceptable result. */
     public static final class Expected {
-        public List<String> runTwoJobsAndStop() {
-            return List.of("first", "second");
+        public List<String> writeReadAndFail() {
+            return List.of("Persisted", "EntriesRead", "Failed");
         }
     }
 
     /** Uses a log as a replica does. */
     public static final class Replica {
+        private MemberLog log;
+
         @Operation
-        public List<String> runTwoJobsAndStop() throws InterruptedException {
+        public List<String> writeReadAndFail() throws InterruptedException {
+            GatedStore keys = new GatedStore();
+            CountedSlots slots = new CountedSlots();
+            DurableLogStore.init(keys, slots, Configuration.NONE);
+            DurableLogStore store = DurableLogStore.open(keys, slots);
             BlockingQueue<String> reports = new LinkedBlockingQueue<>();
             SchedulerThreads threads =
-                    new SchedulerThreads(now -> {}, now -> Long.MAX_VALUE, failure -> reports.add("failed"));
-            for (String job : List.of("first", "second")) {
-                threads.request(() -> threads.submit(StorageWorkers.Lane.LOG, () -> {}, () -> reports.add(job)));
-            }
+                    new SchedulerThreads(now -> log.advance(now), now -> log.flush(), failure -> reports.add("thrown"));
+            log = new MemberLog(
+                    new MemberLog.Disk(
+                            store,
+                            new ReplicaStorage.TimedLog(store, SyncObserver.NONE),
+                            threads,
+                            SpaceGauge.UNLIMITED),
+                    StorageLimits.DEFAULT,
+                    result -> {
+                        if (result instanceof StorageResult.Failed) {
+                            threads.stop();
+                        }
+                        reports.add(result.getClass().getSimpleName());
+                    });
+            threads.start();
+            threads.request(() -> log.submit(batch(1)));
+            threads.request(() -> log.read(1, 1));
             // A lost wake-up hangs here.
-            List<String> reported = List.of(reports.take(), reports.take());
-            // As a failure does. The timed joins of close() would take real time under Lincheck.
-            threads.request(threads::stop);
-            return reported;
+            String written = reports.take();
+            String read = reports.take();
+            // A failure ends the threads. close() would, too, but its timed joins take real time under Lincheck.
+            keys.failWith(new StoreException("broken"));
+            threads.request(() -> log.submit(batch(2)));
+            return List.of(written, read, reports.take());
         }
     }
 }

@@ -14,8 +14,10 @@ import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
+import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.oracle.ServiceBounds;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.scenario.ServerSpec;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -29,6 +31,9 @@ final class AvailabilityOracle {
 
     /** After how much of its timeout a call may have reached its deadline on a fast clock. */
     static final int TIMED_OUT_PERCENT = 90;
+
+    /** No call may exceed a timeout of so many progress units, even if its own work allows for more. */
+    private static final int AMPLE_UNITS = 5;
 
     /** How many times its mean the work of other threads may take. */
     private static final int JOB_MEANS = 20;
@@ -91,7 +96,9 @@ final class AvailabilityOracle {
         } else if (call.metLimit
                 || !(call.request() instanceof KvRequest.Read) && cluster.logFullNanos() >= call.arrivedNanos) {
             return "a queue or a budget is exhausted";
-        } else if (call.timeoutNanos(cluster) / 100 * TIMED_OUT_PERCENT < boundNanos(call)) {
+        } else if (call.timeoutNanos(cluster) / 100 * TIMED_OUT_PERCENT < boundNanos(call)
+                && call.timeoutNanos(cluster)
+                        < AMPLE_UNITS * cluster.scenario().progressUnitNanos() + capabilityWaitNanos(call)) {
             return "its timeout is below the bound";
         }
         return waitsForOthers(call.request()) && call.hasTimedOut(cluster) ? "it waits for other clients" : null;
@@ -117,13 +124,23 @@ final class AvailabilityOracle {
             // Checkpoints are written one at a time.
             nanos += 2 * cluster.scenario().progressUnitNanos();
         }
-        if (mayBeFirstUse(call)) {
-            nanos += cluster.spec().limits().calls().capabilityWaitNanos()
-                    + cluster.spec().limits().calls().pauseNanos();
-        }
+        nanos += capabilityWaitNanos(call);
         return call.request() instanceof MaintenanceRequest.TakeSnapshot
                 ? nanos + JOB_MEANS * cluster.scenario().disk().snapshotMeanNanos()
                 : nanos;
+    }
+
+    private long capabilityWaitNanos(CallRecord<?> call) {
+        ServerLimits.Calls limits = cluster.spec().limits().calls();
+        return mayBeFirstUse(call) ? limits.capabilityWaitNanos() + limits.pauseNanos() : 0;
+    }
+
+    /** Whether a write may fill its member's forwarding window while it waits at the leader for an unheard member. */
+    boolean mayBlockForwarding(CallRecord<?> call) {
+        return cluster.spec().limits().forwarding().windowBytes() < ServerSpec.AMPLE
+                && !call.atLeader
+                && mayBeFirstUse(call)
+                && !cluster.configuration().members().stream().allMatch(it -> call.isServingThroughout(it, cluster));
     }
 
     /** Before the first use of a feature, the leader waits a while to hear which release each member runs. */

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server.oracle;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
@@ -57,6 +58,8 @@ public final class ProcessOracle {
     /** A call is submitted to the core. */
     public void arrived(CallRecord<?> call) {
         call.localIndex = localIndex;
+        call.metLimit =
+                !(call.request() instanceof KvRequest.Read) && open.stream().anyMatch(oracles::mayBlockForwarding);
         arrived.add(call);
         noteLimits();
         if (!call.call.relayed()) {

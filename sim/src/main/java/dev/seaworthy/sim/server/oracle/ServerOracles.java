@@ -193,6 +193,10 @@ public final class ServerOracles {
         authorization.opened(call, caller);
     }
 
+    boolean mayBlockForwarding(CallRecord<?> call) {
+        return availability.mayBlockForwarding(call);
+    }
+
     /** A call that a member relays meets the limits of the leader, too. */
     void shareLimits(CallRecord<?> ended) {
         if (ended.call.relayed() && ended.outcome.cause() != null && ended.metLimit) {
