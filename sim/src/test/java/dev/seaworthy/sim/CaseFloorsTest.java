@@ -31,7 +31,7 @@ class CaseFloorsTest {
             case LEASE_EXPIRES -> 70;
             case LOCK_HANDED_OVER -> 33;
             case TIMER_FIRES -> 55;
-            case QUOTA_ENFORCED -> 5;
+            case RESTART_KEEPS_QUORUM, MOVE_ENDS, SPACE_CAN_BE_FREED, QUOTA_ENFORCED -> 5;
         };
     }
 

@@ -34,6 +34,9 @@ import picocli.CommandLine.Spec;
 public final class MutantsCommand implements Callable<Integer> {
     private static final int SEEDS_MAX = 1_000_000;
 
+    /** The code that only hosts of many groups run. */
+    private static final String OF_HOSTS = "server/group";
+
     private final CommandContext commandContext;
 
     @Spec
@@ -123,7 +126,8 @@ public final class MutantsCommand implements Callable<Integer> {
                     jobs == null ? commandContext.cores() : jobs,
                     MutantRunner.EXTRA_TIMEOUT,
                     this::printMessage);
-            runner.run(Suite.seeds(seeds), mutant -> true);
+            runner.run(Suite.seeds(seeds), mutant -> !mutant.isIn(OF_HOSTS));
+            runner.run(Suite.groupSeeds(seeds), mutant -> mutant.isIn(OF_HOSTS));
             return runner.score(equivalents);
         }
     }

@@ -52,8 +52,8 @@ final class Group implements Transport {
     /** Before this time, its leadership is not transferred for the sake of balance. */
     long pinnedUntilNanos;
 
-    /** Whether the host had this replica when it started. */
-    boolean foundAtStart;
+    /** Null unless the host had this replica when it started. */
+    StartupCatchUp startup;
 
     private final HostContext host;
     private final GroupApplication.Factory factory;
@@ -197,6 +197,9 @@ final class Group implements Transport {
         if (!FrameCodec.isAppendReply(frame.parts()[0]) && !ExtensionMessage.DISK_NOTICE.isTypeOf(frame.parts()[0])) {
             liveness.wake();
         }
+        if (startup != null) {
+            startup.onFrame(frame.parts()[0]);
+        }
         input().receive(frame.parts()[0]);
     }
 
@@ -271,6 +274,9 @@ final class Group implements Transport {
         turns.onTurnEnded();
         liveness.afterRun();
         noteLeader(core().leaderId(), core().term());
+        if (startup != null) {
+            startup.update(core(), host.now);
+        }
         boolean quiet = liveness.isQuiet();
         long cacheBytes = host.options.memoryPartBytes() / (host.cachingGroups + (caches ? 0 : 1));
         setCaches(control.trimLogCache(cacheBytes, core().role() == RoleName.LEADER && !quiet));

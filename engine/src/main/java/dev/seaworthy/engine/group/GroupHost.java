@@ -77,7 +77,7 @@ public final class GroupHost {
         for (HostStorage.Stored stored : found) {
             boolean isCatalog = stored.id().groupId() == GroupCatalog.GROUP_ID;
             Group group = new Group(host, stored.id(), isCatalog ? ofCatalog : host.ports.applications());
-            group.foundAtStart = true;
+            group.startup = new StartupCatchUp(host.options.limits());
             host.groups.add(group);
             group.onStored(stored);
         }
@@ -288,7 +288,7 @@ public final class GroupHost {
     public HostHealth health() {
         return new HostHealth(
                 status(),
-                count(group -> group.foundAtStart && !group.isRunning() && !group.isHalted()),
+                count(group -> group.startup != null && !group.startup.isDone(host.now) && !group.isHalted()),
                 count(group -> group.isRunning() && group.core().hardState().recovering()),
                 host.groups.all().stream()
                         .filter(Group::hasDamagedDatabase)

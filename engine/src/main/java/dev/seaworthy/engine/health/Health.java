@@ -82,7 +82,7 @@ public final class Health {
         HostStatus now = health.status();
         String ofAll = " of " + now.groups() + " replicas ";
         if (health.opening() > 0) {
-            return new HealthCheckResult("groups", health.opening() + ofAll + "are being opened");
+            return new HealthCheckResult("groups", health.opening() + ofAll + "are being opened or catch up");
         }
         int failed = now.halted() + health.recovering();
         return new HealthCheckResult(

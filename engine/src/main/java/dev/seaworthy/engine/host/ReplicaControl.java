@@ -64,6 +64,11 @@ public final class ReplicaControl {
         return log.firstIndex() <= log.lastIndex();
     }
 
+    /** The first entry whose payload is in memory. */
+    public long firstCachedIndex() {
+        return replica.firstCachedIndex();
+    }
+
     /** Halts the replica before it handles any further input, and ends all its requests. */
     public void halt(long now, HaltCode code, String evidence) {
         core.onFailure(now, code, evidence);

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** A snapshot store in memory. Snapshots become durable when a test reports them to the replica. */
 final class MemorySnapshots implements SnapshotStore {
@@ -26,6 +27,10 @@ final class MemorySnapshots implements SnapshotStore {
     private final ArrayDeque<SnapshotMeta> finishing = new ArrayDeque<>();
     private Runnable load;
     boolean lacksSpace;
+
+    /** Replaces the content of all snapshots unless it is null. */
+    Supplier<InputStream> opener;
+
     int cancellations;
     private ByteArrayOutputStream incoming = new ByteArrayOutputStream();
 
@@ -37,6 +42,9 @@ final class MemorySnapshots implements SnapshotStore {
 
     @Override
     public InputStream open(SnapshotMeta snapshot) {
+        if (opener != null) {
+            return opener.get();
+        }
         return new ByteArrayInputStream(bytes(snapshot));
     }
 

@@ -5,6 +5,7 @@ import dev.seaworthy.storage.StoreException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -150,6 +151,22 @@ public final class SimBlobs {
     /** The size of a blob, in bytes. */
     public int size(String name) {
         return named.get(name).bytes.length;
+    }
+
+    /** Returns what puts the blobs that are durable now in the place of all others. It needs the power to be off. */
+    public Runnable backUp() {
+        Map<String, Blob> copy = new TreeMap<>(durablyNamed);
+        return () -> {
+            loseAll();
+            named.putAll(copy);
+            durablyNamed.putAll(copy);
+        };
+    }
+
+    /** Loses all blobs. The power must be off. */
+    public void loseAll() {
+        named.clear();
+        durablyNamed.clear();
     }
 
     /** Damages a blob by flipping one bit, counted from the first bit of the first byte. */

@@ -243,6 +243,13 @@ public final class SimDisk {
         deferredChanges.changes().add(change);
     }
 
+    /** Damages the disk by replacing the content of a slot. */
+    public void overwrite(Slot slot, byte[] content) {
+        beginDamage();
+        flipped = true;
+        slots.put(slot, content);
+    }
+
     /** Damages the disk by flipping one bit of a slot. */
     public void flip(Slot slot, long what) {
         beginDamage();

@@ -15,6 +15,7 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +41,9 @@ public final class DurableNode {
         DURING_COMMIT
     }
 
+    /** The files of the database at a sync. */
+    private record Copy(FileImage files, long index) {}
+
     private final NodeHost host;
     private final ReferenceDatabase reference;
     private final Workspace workspace;
@@ -50,6 +54,9 @@ public final class DurableNode {
 
     /** Whether the disk was full when the last job of each lane ran. */
     private final Map<StateWorkers.Lane, Boolean> ranOnFullDisk = new TreeMap<>();
+
+    /** Those of the last two syncs, the older first. */
+    private final ArrayDeque<Copy> copies = new ArrayDeque<>();
 
     private Opening opening = Opening.ON_EMPTY_DISK;
 
@@ -189,6 +196,10 @@ public final class DurableNode {
     void onDatabaseSynced(long index) {
         disk.onDatabaseSynced();
         syncedIndex = index;
+        copies.add(new Copy(disk.syncedDatabase(), index));
+        if (copies.size() > 2) {
+            copies.remove();
+        }
         host.trace("syncs its database at index " + index);
     }
 
@@ -218,7 +229,7 @@ public final class DurableNode {
 
     /** The replica gives up its log as far as a snapshot reaches, so the database must have that durably. */
     public void requireSynced(long snapshotIndex, String code, String action) {
-        if (reference.log().lastCommandUpTo(snapshotIndex) > syncedIndex) {
+        if (!hasSynced(snapshotIndex)) {
             workspace
                     .sink()
                     .report(
@@ -267,8 +278,27 @@ public final class DurableNode {
     /** The machine, which is down, gets an empty disk. */
     public void wipe() {
         disk.reset(new StateDisk.State(FileImage.EMPTY, FileImage.EMPTY, FileImage.EMPTY));
+        copies.clear();
         syncedIndex = 0;
         opening = Opening.ON_EMPTY_DISK;
+    }
+
+    /** The database of the machine, which is down, is lost or replaced by an older copy. */
+    public void loseFiles(DrawSequence draws) {
+        Copy copy = copies.peek();
+        wipe();
+        if (copy != null && draws.percent(70)) {
+            FileImage files = FileImage.EMPTY.with(StateDisk.CURRENT, copy.files());
+            disk.reset(new StateDisk.State(files, files, files));
+            syncedIndex = copy.index();
+            opening = Opening.AFTER_POWER_FAILURE;
+        }
+        host.trace("loses its database after index " + syncedIndex);
+    }
+
+    /** Whether the database durably has all commands up to this index. */
+    public boolean hasSynced(long index) {
+        return reference.log().lastCommandUpTo(index) <= syncedIndex;
     }
 
     /** Whether files of one of its own checkpoints exist. */

@@ -71,6 +71,11 @@ final class StateDisk implements StateDirectory.Syncer {
         return installSteps;
     }
 
+    /** The files of the database at its last sync. */
+    FileImage syncedDatabase() {
+        return synced.under(CURRENT);
+    }
+
     FileImage installing() {
         return installing;
     }

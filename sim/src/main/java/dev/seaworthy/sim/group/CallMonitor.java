@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -24,6 +25,7 @@ final class CallMonitor implements AttemptMonitor {
     private final int node;
     private final long minIndex;
     private final long arrivedNanos;
+    private final boolean waitsForCatalog;
 
     /** Null if it opens or closes a session. */
     private final Invocation invocation;
@@ -47,12 +49,11 @@ final class CallMonitor implements AttemptMonitor {
         process = cluster.host(node).process;
         arrivedNanos = world.now();
         // A host that has not heard of the group asks the catalog, which may have its own trouble.
-        boolean waitsForCatalog =
-                group.hasSessions && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN;
+        waitsForCatalog = group.hasSessions && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN;
         boolean reads = invocation != null && invocation.operation.request() == ClientRequest.Kind.READ;
         read = reads && !waitsForCatalog ? world.outcomes().read(node, arrivedNanos) : null;
-        timed = waitsForCatalog;
-        world.after(PATIENCE_TIMEOUTS * world.timeoutNanos(), () -> time(null));
+
+        world.checkAfter(PATIENCE_TIMEOUTS * world.timeoutNanos(), () -> time(null));
     }
 
     @Override
@@ -118,8 +119,12 @@ final class CallMonitor implements AttemptMonitor {
     private void time(GroupReply<?> reply) {
         if (!timed) {
             timed = true;
-            cluster.timing.onRequestEnded(group, node, arrivedNanos, refusal);
-            group.service.onCallEnded(node, arrivedNanos, reply);
+            if (!waitsForCatalog) {
+                cluster.timing.onRequestEnded(group, node, arrivedNanos, refusal);
+                group.service.onCallEnded(node, arrivedNanos, reply);
+            } else if (reply == null && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN) {
+                cluster.groups.get(GroupCatalog.GROUP_ID).service.onCallEnded(node, arrivedNanos, null);
+            }
         }
     }
 

@@ -24,6 +24,8 @@ final class DataLossInjector {
     void inject(Fault fault, SimHost host, DrawSequence draws) {
         if (fault.kind() == FaultKind.WIPE) {
             host.replaceDisk();
+        } else if (fault.kind() == FaultKind.LOSE_FILES) {
+            loseFiles(host, draws);
         } else if (fault.kind() == FaultKind.LOSE_SUFFIX) {
             loseCommits(host, false, draws);
         } else if (world.scenario().disk().store() == null || draws.percent(50)) {
@@ -35,6 +37,20 @@ final class DataLossInjector {
             host.trace("has a bit flipped in the block of the key "
                     + HexFormat.of().formatHex(key));
             host.disk.keys.files().damageBlock(key, 2 + draws.below(3));
+        }
+    }
+
+    /** The other kinds of files are part of the shared log. */
+    private static void loseFiles(SimHost host, DrawSequence draws) {
+        if (host.applications.owners().isEmpty() || draws.percent(30)) {
+            host.trace("loses its snapshots");
+            host.disk.registered().forEach(host.lifeCycle::onDamage);
+            host.disk.blobs.loseAll();
+        } else {
+            host.disk.registered().stream()
+                    .filter(it -> host.applications.owners().contains(it.id))
+                    .forEach(host.lifeCycle::onDamage);
+            host.applications.loseFiles(draws);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.SpaceBudget;
@@ -69,7 +70,8 @@ final class DurableReplica implements NodeHost {
 
     private void onWorker(Runnable action) {
         HostProcess process = machine.process;
-        process.workers.later(() -> process.execute(host -> action.run()));
+        process.workers.later(
+                () -> machine.hardware.database().unlessStalled(() -> process.execute(host -> action.run())));
     }
 
     private void onPhase(DatabaseLifeCycle.Phase phase) {
@@ -108,6 +110,10 @@ final class DurableReplica implements NodeHost {
             database.end(powerFails, machine.draws);
             application = null;
         }
+    }
+
+    void loseFiles(DrawSequence draws) {
+        database.loseFiles(draws);
     }
 
     void close() {

@@ -28,9 +28,9 @@ final class GroupCalmMonitor {
 
     /** Checks the group from now on, once per election timeout, until it is deleted. */
     void start() {
-        world.after(world.timeoutNanos(), () -> {
+        world.checkAfter(world.timeoutNanos(), () -> {
             if (!group.isDeleted()) {
-                group.service.checkElection();
+
                 check();
                 start();
             }
@@ -80,7 +80,7 @@ final class GroupCalmMonitor {
             return "no healthy member leads";
         }
         Configuration members = leader.core().configuration();
-        return healthy.size() == members.members().size() || group.service.hasHealthyQuorum(members)
+        return healthy.size() == members.members().size() || group.service.model.hasHealthyQuorum(members)
                 ? null
                 : "no majority is healthy";
     }

@@ -23,6 +23,7 @@ import dev.seaworthy.sim.oracle.ghost.DurableView;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.oracle.ghost.NodeLogs;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,10 +88,6 @@ final class GroupGhost implements DurableView, ViolationSink {
     /** Null for the catalog, and after the group was deleted. */
     private GroupPlacement placement;
 
-    /** When something has last changed for all replicas, and for each. */
-    private long ledSinceNanos;
-
-    private final long[] replicaChangedNanos;
     private Runnable trigger = () -> {};
 
     GroupGhost(HostCluster cluster, long id, Configuration founders) {
@@ -98,7 +95,7 @@ final class GroupGhost implements DurableView, ViolationSink {
         world = cluster.world();
         this.id = id;
         replicas = new StoredReplica[world.scenario().nodes() + 1];
-        replicaChangedNanos = new long[replicas.length];
+
         targets.add(founders.voters());
         oracles = new Oracles(this, founders, world.timeoutNanos(), this);
         ApplicationCode code = isCatalog() ? null : code();
@@ -109,7 +106,7 @@ final class GroupGhost implements DurableView, ViolationSink {
                 : ApplicationLimits.OF_GROUPS;
         history = isCatalog() ? null : new GroupHistory(cluster, this);
         durable = code instanceof ApplicationCode.Durable onDisk ? new DurableGroup(this, onDisk, draws) : null;
-        service = new GroupServiceOracle(world, this);
+        service = new GroupServiceOracle(cluster, this);
         calm = new GroupCalmMonitor(cluster, this);
         calm.start();
     }
@@ -151,25 +148,14 @@ final class GroupGhost implements DurableView, ViolationSink {
     void onChange() {
         onActivity();
         changedNanos = world.now();
-        ledSinceNanos = world.now();
+        service.model.disturb(Disturbances.ALL);
     }
 
     /** The same for what concerns one replica. It does not keep a majority without that replica from serving. */
     void onChange(int node) {
         onActivity();
         changedNanos = world.now();
-        replicaChangedNanos[node] = world.now();
-    }
-
-    /** Whether a member runs with all its data, on a host that has had no fault for so long. */
-    boolean isHealthy(Member member, long forNanos) {
-        return isSound(member) && world.disturbances().healthyNanos((int) member.nodeId()) > forNanos;
-    }
-
-    /** Whether, for so long, it has also had no new term, snapshot or process, and its group no change. */
-    boolean isSteady(Member member, long forNanos) {
-        return isHealthy(member, forNanos)
-                && world.now() - Math.max(ledSinceNanos, replicaChangedNanos[(int) member.nodeId()]) >= forNanos;
+        service.model.disturb(node);
     }
 
     /** The catalog has committed this placement; null for a deletion. */
@@ -260,10 +246,6 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     boolean isSound(Member member) {
         return running(member) != null && !oracles.isRecovering((int) member.nodeId());
-    }
-
-    boolean hasMemberOn(int node) {
-        return replicas[node] != null && oracles.isMember(node);
     }
 
     void trace(int node, Supplier<String> what) {

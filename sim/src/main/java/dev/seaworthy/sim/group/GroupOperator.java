@@ -148,6 +148,7 @@ final class GroupOperator {
         long target = successor.id == leader && draws.percent(90) ? 0 : successor.id;
         boolean direct = draws.percent(DIRECT_PERCENT);
         calls.repeatable(via, new HostCall<Long>(group.id, true, "a transfer to n" + target, (port, done) -> {
+            TransferCallOracle oracle = new TransferCallOracle(cluster, group, port.node(), target);
             group.onChange();
             if (direct) {
                 port.host()
@@ -155,7 +156,7 @@ final class GroupOperator {
                         .transferLeadership(group.id, target, outcome -> done.accept(new GroupReply.Done<>(target)));
             } else {
                 cluster.onActivity(GroupCatalog.GROUP_ID);
-                port.core().replicas().transfer(group.id, target, done);
+                port.core().replicas().transfer(group.id, target, done.andThen(oracle::check));
             }
         }));
     }
@@ -163,11 +164,13 @@ final class GroupOperator {
     void snapshot(GroupGhost group, SimHost via) {
         calls.repeatable(
                 via.id,
-                new HostCall<Long>(
+                calls.mustSucceed(
                         group.id,
-                        false,
-                        "a snapshot",
-                        (port, done) -> port.core().replicas().takeSnapshot(group.id, done)));
+                        new HostCall<Long>(
+                                group.id,
+                                false,
+                                "a snapshot",
+                                (port, done) -> port.core().replicas().takeSnapshot(group.id, done))));
     }
 
     /** Reads the state of the cluster or of a group a few times. */

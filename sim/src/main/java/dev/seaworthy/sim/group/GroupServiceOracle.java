@@ -1,78 +1,97 @@
 package dev.seaworthy.sim.group;
 
-import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ServiceBounds;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.service.ElectionMonitor;
+import dev.seaworthy.sim.service.LogCacheOracle;
+import dev.seaworthy.sim.service.ReplicaSet;
+import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.World;
-import java.util.function.Predicate;
 
 /**
- * Checks that the healthy majority of a group elects a leader and serves, whatever happens to the other hosts and
- * groups.
+ * Checks that the healthy majority of a group elects a leader, serves and moves, whatever happens to the other hosts
+ * and groups.
  */
-final class GroupServiceOracle {
+final class GroupServiceOracle implements ReplicaSet {
+    /**
+     * In how many election timeouts each step of a move must follow the one before, or the last chunk of a snapshot.
+     */
+    private static final int MOVE_STEP_TIMEOUTS = 12;
+
+    final ServiceModel model;
+    final ElectionMonitor elections;
+
     private final World world;
+    private final HostCluster cluster;
     private final GroupGhost group;
-    private final ServiceBounds bounds;
-
-    /** When there was last a working leader, or an excuse for having none. */
-    private long ledNanos;
-
-    /** How many elections there had been at the last check. */
-    private long elections;
 
     /** The leader that a command has reached while its disk was full; 0 for none. */
     private int calledWhileFull;
 
-    GroupServiceOracle(World world, GroupGhost group) {
-        this.world = world;
+    /** When the group last had an excuse for not ending a move, or none to end. */
+    private long moveExcusedNanos;
+
+    GroupServiceOracle(HostCluster cluster, GroupGhost group) {
+        this.cluster = cluster;
         this.group = group;
-        bounds = ServiceBounds.of(world.scenario());
-        ledNanos = world.now();
+        world = cluster.world();
+        model = new ServiceModel(world, this);
+        elections = new ElectionMonitor(world, model);
     }
 
-    /** Called once per election timeout. */
-    void checkElection() {
+    /** Called twice per election timeout. */
+    void check() {
         int leader = group.oracles.leader();
-        boolean hasLasted = elections == group.oracles.elections();
-        elections = group.oracles.elections();
-        calledWhileFull = isFull(leader) && hasLasted ? calledWhileFull : 0;
-        boolean canElect = hasHealthyQuorum(group.oracles.committedConfiguration())
-                && group.oracles.committedConfiguration().members().stream()
-                        .map(group::running)
-                        .allMatch(it -> it == null
-                                || it.core() == null
-                                || hasHealthyQuorum(it.core().configuration()));
-        if (!world.judges(Check.LEADER_ELECTED, canElect ? null : "no majority is healthy")
-                || leader != 0 && hasLasted && canLead(leader)) {
-            ledNanos = world.now();
-        } else if (world.now() - ledNanos > bounds.electionNanos()) {
-            group.report(
-                    ServiceBounds.AVAILABILITY,
-                    "NO_WORKING_LEADER",
-                    "a majority is healthy, but has had no working leader for ",
-                    (world.now() - ledNanos) / 1_000_000,
-                    " ms");
+        calledWhileFull = leader == calledWhileFull && isFull(leader) ? leader : 0;
+        model.check();
+        elections.check();
+        checkMove();
+        if (leader != 0 && replica(leader) != null) {
+            LogCacheOracle.check(this, leader, cluster.spec.options().memoryPartBytes());
         }
     }
 
-    private boolean canLead(int node) {
-        ReplicaMonitor replica = group.running(group.member(node));
-        Status status = replica == null ? null : replica.core().status();
-        // A quiet group learns of a full disk with its next request.
-        return status != null
-                && !world.faults().isCutOff(node)
-                && !world.faults()
-                        .suffers(
-                                node,
-                                kind -> kind.stopsProcess()
-                                        || kind == FaultKind.FULL_DISK && node == calledWhileFull
-                                        || kind == FaultKind.STALL_DISK && status.durableIndex() < status.lastIndex());
+    private void checkMove() {
+        if (group.placement() == null || !group.placement().moving() || !world.judges(Check.MOVE_ENDS, moveExcuse())) {
+            moveExcusedNanos = world.now();
+        } else if (world.now()
+                        - Math.max(
+                                moveExcusedNanos,
+                                Math.max(
+                                        group.changedNanos,
+                                        cluster.host(group.oracles.leader())
+                                                .process
+                                                .snapshotRate
+                                                .sentNanos()))
+                > MOVE_STEP_TIMEOUTS * world.timeoutNanos()) {
+            group.report(
+                    ServiceBounds.AVAILABILITY,
+                    "MOVE_STUCK",
+                    "a majority and all new hosts are healthy, but the move to ",
+                    group.placement().hosts(),
+                    " does not go on");
+        }
+    }
+
+    private String moveExcuse() {
+        ServiceModel catalog = cluster.groups.get(GroupCatalog.GROUP_ID).service.model;
+        if (model.servingSinceNanos() > world.now()
+                || group.oracles.leader() == 0
+                || catalog.excuse(group.oracles.leader(), world.now()) != null) {
+            return "the group or the catalog does not serve";
+        }
+        return group.placement().target().stream()
+                        .allMatch(it -> model.runs(it) && catalog.excuse((int) it.nodeId(), world.now()) == null)
+                ? null
+                : "a new host has a fault";
     }
 
     private boolean isFull(int node) {
@@ -84,17 +103,13 @@ final class GroupServiceOracle {
         calledWhileFull = node == group.oracles.leader() && isFull(node) ? node : calledWhileFull;
     }
 
-    boolean hasHealthyQuorum(Configuration configuration) {
-        return configuration.isQuorum(member -> group.isHealthy(member, world.timeoutNanos()));
-    }
-
     /** @param reply null if there is none within the bound */
     void onCallEnded(int node, long arrivedNanos, GroupReply<?> reply) {
         boolean redirected = reply instanceof GroupReply.Failed<?> failed
                 && failed.failure() == GroupReply.Failure.NOT_LEADER
                 && failed.nextNodeId() == group.oracles.leader()
                 && failed.nextNodeId() != node;
-        if (world.judges(Check.CALL_SUCCEEDS, excuse(node, world.now() - arrivedNanos + bounds.settleNanos()))
+        if (world.judges(Check.CALL_SUCCEEDS, excuse(node, arrivedNanos))
                 && !redirected
                 && !(reply instanceof GroupReply.Done)) {
             group.report(
@@ -108,31 +123,55 @@ final class GroupServiceOracle {
         }
     }
 
-    private String excuse(int node, long forNanos) {
-        int leader = group.oracles.leader();
-        Configuration members = group.oracles.committedConfiguration();
-        if (group.isDeleted() || !group.hasMemberOn(node)) {
-            return "the process is no member";
-        } else if (!group.isHealthy(group.member(node), 0)) {
-            return "the process has a fault";
-        } else if (!members.isQuorum(member -> group.isHealthy(member, 0))) {
-            return "no majority is healthy";
-        } else if (leader != 0 && !group.isHealthy(group.member(leader), 0)) {
-            return "the leader has a fault";
-        } else if (group.flooders > 0
-                || group.running(group.member(node)).process.port.isOutOfBudget()) {
-            return "a queue or a budget is exhausted";
+    /** Why a call that has arrived at this time need not succeed; null if it must. */
+    String excuse(int node, long arrivedNanos) {
+        String excuse = model.excuse(node, arrivedNanos);
+        if (excuse == null
+                && replica(node).core().role() == RoleName.LEADER
+                && replica(node).core().status().transferTarget() != null) {
+            // A host begins transfers by itself.
+            return "the majority is settling";
         }
-        Predicate<Member> isSteady = member -> group.isSteady(member, forNanos);
-        return leader != 0
-                        && isSteady.test(group.member(leader))
-                        && isSteady.test(group.member(node))
-                        && members.isQuorum(isSteady)
-                        && group.running(group.member(leader))
-                                .core()
-                                .configuration()
-                                .equals(members)
-                ? null
-                : "the majority is settling";
+        return excuse == null && (group.flooders > 0 || cluster.port(node).isOutOfBudget())
+                ? "a queue or a budget is exhausted"
+                : excuse;
+    }
+
+    @Override
+    public Oracles oracles() {
+        return group.oracles;
+    }
+
+    @Override
+    public Replica replica(int node) {
+        HostProcess process = cluster.host(node).process;
+        ReplicaMonitor running = process == null ? null : process.running(group.id);
+        return running == null ? null : running.replica();
+    }
+
+    @Override
+    public boolean isRecovering(int node) {
+        return group.oracles.isRecovering(node);
+    }
+
+    @Override
+    public boolean runsNewestRelease(int node) {
+        return true;
+    }
+
+    @Override
+    public boolean hasDatabase(int node) {
+        return group.durable != null;
+    }
+
+    /** A quiet group learns of a full disk with its next request. */
+    @Override
+    public boolean suffersFromFullDisk(int node) {
+        return node == calledWhileFull;
+    }
+
+    @Override
+    public void report(FailureSignature failure, Object... story) {
+        group.report(failure.property(), failure.culprit(), story);
     }
 }

@@ -8,6 +8,7 @@ import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.world.World;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,5 +90,9 @@ final class HostApplications implements GroupApplication.Factory {
 
     void onProcessEnded(boolean powerFails) {
         databases.values().forEach(database -> database.end(powerFails));
+    }
+
+    void loseFiles(DrawSequence draws) {
+        databases.values().forEach(database -> database.loseFiles(draws));
     }
 }

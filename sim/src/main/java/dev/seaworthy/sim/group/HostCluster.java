@@ -25,6 +25,7 @@ import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
 import dev.seaworthy.sim.scenario.HostStep;
 import dev.seaworthy.sim.scenario.PartitionShape;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.service.ProbeMonitor;
 import dev.seaworthy.sim.world.Cluster;
 import dev.seaworthy.sim.world.EventKind;
 import dev.seaworthy.sim.world.Node;
@@ -101,6 +102,21 @@ public final class HostCluster implements Cluster, ServedHosts {
             }
         }
         healed.inspect();
+        checkPeriodically(new ProbeMonitor(
+                world, new HostProcesses(world, this), spec.hosts().stalledNanos()));
+    }
+
+    private void checkPeriodically(ProbeMonitor probes) {
+        groups.values().stream().filter(group -> !group.isDeleted()).forEach(group -> group.service.check());
+        probes.check();
+        world.checkAfter(world.timeoutNanos() / 2 + 1, () -> checkPeriodically(probes));
+    }
+
+    @Override
+    public String excuse(long groupId, int node, long arrivedNanos) {
+        return groups.containsKey(groupId)
+                ? groups.get(groupId).service.excuse(node, arrivedNanos)
+                : "the process is no member";
     }
 
     @Override

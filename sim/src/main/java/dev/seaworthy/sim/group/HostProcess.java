@@ -65,6 +65,11 @@ final class HostProcess implements HostObserver {
 
     ClientPort port;
 
+    /** When it started, or last got a frame. */
+    long heardNanos;
+
+    boolean draining;
+
     private final World world;
     private final HostCluster cluster;
     private final int number;
@@ -81,6 +86,7 @@ final class HostProcess implements HostObserver {
         world = cluster.world();
         this.machine = machine;
         this.number = number;
+        heardNanos = world.now();
         applications = new RunningApplications(cluster.answerBytesMax());
         workers = new SimWorkers(cluster, this, number);
         budget = new TurnBudget(cluster.spec, world.draws(RandomStream.PACE, machine.id, number));
@@ -119,7 +125,8 @@ final class HostProcess implements HostObserver {
 
     /** What its probes would answer. */
     ProcessHealth health() {
-        return new ProcessHealth(ProcessHealth.Phase.RUNNING, Health.ofHost(host.health()), 0);
+        return new ProcessHealth(
+                draining ? ProcessHealth.Phase.STOPPING : ProcessHealth.Phase.RUNNING, Health.ofHost(host.health()), 0);
     }
 
     long localNanos() {
@@ -181,6 +188,8 @@ final class HostProcess implements HostObserver {
 
     private void afterRun() {
         busyUntilNanos = world.now() + RUN_NANOS + budget.takeSpentNanos();
+        // A query waits for its database.
+        world.outcomes().resumed(machine.id, machine.hardware.database().lastStalledNanos());
         world.outcomes().ran(machine.id, world.now());
         cluster.clients.catalog().pollHosts();
         machine.lifeCycle.askForStatus(host);

@@ -28,6 +28,7 @@ final class HostShutdown {
     }
 
     void begin() {
+        process.draining = true;
         transferable = cluster.groups.values().stream()
                 .filter(group -> cluster.timing.isSettled(group, world.now()) && isTransferable(group))
                 .toList();

@@ -92,7 +92,10 @@ final class ReplicaMonitor implements ReplicaObserver {
         stored = process.machine.disk.replica(id);
         emitter = world.isTraced() ? new EventEmitter(node) : null;
         turns = new TurnMonitor(this);
-        triggers = new ProtocolTriggers(event -> world.faults().onEvent(event, node));
+        triggers = new ProtocolTriggers(event -> {
+            world.faults().onEvent(event, node);
+            group.service.elections.onEvent(event);
+        });
         if (group.isCatalog()) {
             state = () -> new StateDigest(0, placements().hashCode());
         }
@@ -125,6 +128,11 @@ final class ReplicaMonitor implements ReplicaObserver {
     /** Null until the replica has been opened. */
     RaftCore core() {
         return replica == null ? null : replica.core();
+    }
+
+    /** Null until it has been opened. */
+    Replica replica() {
+        return replica;
     }
 
     void onOpened(Replica opened, ReplicaOptions options) {

@@ -113,6 +113,7 @@ final class SimHost implements Node {
 
     void receive(ByteBuffer frame) {
         if (process != null) {
+            process.heardNanos = world.now();
             process.execute(host -> host.receive(frame));
         }
     }

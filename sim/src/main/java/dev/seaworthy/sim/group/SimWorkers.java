@@ -24,6 +24,7 @@ final class SimWorkers implements StorageWorkers {
     private final DrawSequence draws;
     private final MarkOracle marks;
     private final List<Runnable> pending = new ArrayList<>();
+    private int logJobs;
 
     SimWorkers(HostCluster cluster, HostProcess process, int number) {
         this.cluster = cluster;
@@ -38,6 +39,7 @@ final class SimWorkers implements StorageWorkers {
     @Override
     public void submit(Lane lane, Runnable work, Runnable done) {
         pending.add(work);
+        logJobs += lane == Lane.LOG ? 1 : 0;
         long submittedNanos = process.localNanos();
         later(() -> {
             pending.remove(work);
@@ -60,6 +62,7 @@ final class SimWorkers implements StorageWorkers {
             }
             later(() -> process.execute(host -> {
                 if (lane == Lane.LOG) {
+                    logJobs--;
                     marks.onJobEnded(process.localNanos());
                 }
                 done.run();
@@ -78,6 +81,10 @@ final class SimWorkers implements StorageWorkers {
     void later(Runnable action) {
         long nanosMax = cluster.spec.hosts().jobNanos() / 2;
         machine.hardware.work().job(draws.between(nanosMax / 8, nanosMax), action);
+    }
+
+    boolean isWriting() {
+        return logJobs > 0;
     }
 
     void interrupt() {

@@ -48,6 +48,11 @@ final class SnapshotRateOracle {
         burstNanos = 2 * limits.heartbeatNanos() + limits.electionTimeoutMinNanos();
     }
 
+    /** When it last sent a chunk or a block. */
+    long sentNanos() {
+        return sentNanos;
+    }
+
     /** How many chunks and blocks it has sent. */
     long chunks() {
         return chunks;

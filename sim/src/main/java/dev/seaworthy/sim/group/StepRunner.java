@@ -6,6 +6,7 @@ import dev.seaworthy.sim.group.served.InvalidCalls;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.HostStep;
+import dev.seaworthy.sim.service.RollingRestart;
 import dev.seaworthy.sim.world.World;
 
 /** Carries out the steps of a scenario. */
@@ -55,6 +56,7 @@ final class StepRunner {
                 new InvalidCalls(cluster.clients)
                         .make(step.groupId(), group != null && group.hasSessions, host.id, draws);
             case TRIGGERED_CRASH -> crashOnChange(step, host, draws);
+            case ROLLING_RESTART -> RollingRestart.begin(world, new HostProcesses(world, cluster), draws);
             case ADD_HOST -> operator.addHost();
             case REMOVE_HOST -> operator.removeHost(host);
 

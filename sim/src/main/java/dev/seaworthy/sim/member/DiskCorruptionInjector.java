@@ -265,10 +265,15 @@ final class DiskCorruptionInjector {
         }
         long batches =
                 world.draws().logUniform(1, files.batchesInLogFile(), RandomStream.DAMAGE, node.id(), cause, COUNT);
-        long acknowledged = Math.min(storage().acknowledgedIndex(), storage().lastIndex());
         emitBitRot("the log file, " + batches + " batches before its end");
+        cutLogFile((int) batches, /* evident= */ true);
+    }
+
+    /** See {@link LevelDbModel#cutLogFile}. */
+    void cutLogFile(int batches, boolean evident) {
+        long acknowledged = Math.min(storage().acknowledgedIndex(), storage().lastIndex());
         cluster.oracles().onDamaged(node.id());
-        files.cutLogFile((int) batches, /* evident= */ true);
+        disk().files().cutLogFile(batches, evident);
         doubtful = true;
         mustRecover |= storage().durable().lastIndex() < acknowledged;
         LogStart start = storage().durable().start();
@@ -340,11 +345,21 @@ final class DiskCorruptionInjector {
     /** A record that the member cannot do without rots: no process may start from the disk. */
     private void corrupt(String what, Runnable damage) {
         emitBitRot(what);
+        requireRefusal("bit rot in " + what, damage);
+    }
+
+    /** The next start may conclude that entries are lost. */
+    void onEvidenceLost() {
+        doubtful = true;
+    }
+
+    /** No process may start after this damage. The machine gets a new disk. */
+    void requireRefusal(String what, Runnable damage) {
         node.replaceDisk(() -> {
             damage.run();
             String refusal = storage().refusal();
             if (refusal == null) {
-                world.report("Recovery", "ROT_UNNOTICED", node.place(), " starts from a disk with bit rot in ", what);
+                world.report("Recovery", "ROT_UNNOTICED", node.place(), " starts from a disk with ", what);
             } else {
                 world.emit(() -> new MachineEvent.StartRefused(node.id(), refusal));
             }

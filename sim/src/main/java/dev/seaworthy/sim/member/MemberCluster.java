@@ -36,6 +36,7 @@ import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.Cluster;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ public final class MemberCluster implements Cluster {
         oracles = new Oracles(new Disks(), world.initialConfiguration(), world.timeoutNanos(), world);
         history = new HistoryRecorder(subject.specification(world), world.draws(), Budget.SMALL, world);
         malformedCommands = new MalformedCommands(this);
-        service = new ServiceModel(this);
+        service = new ServiceModel(world, processes());
         logLoad = new LogLoad(this);
         progress = new ProgressMonitor(this);
         status = new StatusMonitor(this, logEntriesMax(scenario));
@@ -335,6 +336,10 @@ public final class MemberCluster implements Cluster {
 
     ProgressMonitor progress() {
         return progress;
+    }
+
+    MemberProcesses processes() {
+        return new MemberProcesses(world, this);
     }
 
     ServiceModel service() {

@@ -92,6 +92,11 @@ final class NodeApplication implements NodeHost {
                 .toList();
     }
 
+    /** Null for a state in memory. */
+    DurableNode database() {
+        return database;
+    }
+
     boolean isDurable() {
         return database != null;
     }
@@ -182,7 +187,9 @@ final class NodeApplication implements NodeHost {
         // Only a fault may delay a job beyond the bounds on progress.
         node.storage()
                 .work()
-                .after(1 + Math.min(nanos, world.scenario().limits().electionTimeoutMinNanos() / 3), action);
+                .after(
+                        1 + Math.min(nanos, world.scenario().limits().electionTimeoutMinNanos() / 3),
+                        () -> world.machine(id()).database().unlessStalled(action));
     }
 
     @Override

@@ -64,7 +64,9 @@ final class NodeMonitor implements ReplicaObserver {
     private long heardNanos;
 
     /** When the oldest request for a read index arrived that this leader has not answered. */
-    private long unconfirmedNanos = Long.MAX_VALUE;
+    private long unconfirmedNanos;
+
+    private int unconfirmedReads;
 
     private long electedNanos;
     private long electedLocalNanos;
@@ -188,6 +190,14 @@ final class NodeMonitor implements ReplicaObserver {
     }
 
     void turnEnded() {
+        if (unconfirmedReads > 0) {
+            world.outcomes()
+                    .followersWaited(
+                            node.id(),
+                            Math.min(
+                                    world.now() - unconfirmedNanos,
+                                    world.timeoutNanos() << Math.min(unconfirmedReads, Byte.SIZE)));
+        }
         if (++turns % TURNS_PER_FORK == 0) {
             ForkOracle.check(node.id(), node.core(), world);
         }
@@ -261,7 +271,7 @@ final class NodeMonitor implements ReplicaObserver {
                 ? !reply.success()
                 : !(message instanceof Message.AppendEntries);
         aboutRead = message instanceof Message.ReadIndex || message instanceof Message.ReadIndexReply;
-        unconfirmedNanos = message instanceof Message.ReadIndexReply ? Long.MAX_VALUE : unconfirmedNanos;
+        unconfirmedReads = message instanceof Message.ReadIndexReply ? 0 : unconfirmedReads;
         triggers.onSent(message);
         if (world.isTraced()) {
             world.emit(emitter.sent(message));
@@ -272,8 +282,8 @@ final class NodeMonitor implements ReplicaObserver {
     public void onReceived(Message message) {
         heardNanos = world.now();
         if (message instanceof Message.ReadIndex && triggers.isLeading()) {
-            unconfirmedNanos = Math.min(unconfirmedNanos, world.now());
-            world.outcomes().followersWaited(node.id(), world.now() - unconfirmedNanos);
+            unconfirmedNanos = unconfirmedReads == 0 ? world.now() : unconfirmedNanos;
+            unconfirmedReads++;
         }
         cluster.oracles().onReceived(node.id(), message);
         if (conformance != null) {
@@ -428,12 +438,13 @@ final class NodeMonitor implements ReplicaObserver {
     }
 
     private void changed(Effect.ChangeRole change) {
+        unconfirmedReads = 0;
         if (change.reason() == Reason.DISK_STALLED) {
             cluster.progress().steppedDownForItsDisk(node.id(), electedNanos);
         }
         if (change.role() == RoleName.LEADER) {
             electedNanos = world.now();
-            unconfirmedNanos = Long.MAX_VALUE;
+
             electedLocalNanos = node.localNow();
         }
     }

@@ -162,6 +162,9 @@ final class NodeProcess {
     private void perform(ShutdownSequence.Phase phase, Runnable done) {
         switch (phase) {
             case CALLS -> {
+                if (server != null) {
+                    cluster.served().oracles().shutdownBegun(id);
+                }
                 core.beginShutdown();
                 run();
                 world.machine(id)
@@ -361,6 +364,7 @@ final class NodeProcess {
             if (node.hasDatabase()) {
                 // A query of a database waits for the disk.
                 world.outcomes().resumed(id, node.storage().work().lastStalledNanos());
+                world.outcomes().resumed(id, world.machine(id).database().lastStalledNanos());
             }
             world.outcomes().ran(id, world.now());
             node.noteConfiguration();

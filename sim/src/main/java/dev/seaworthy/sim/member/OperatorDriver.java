@@ -7,15 +7,18 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.TransferOutcome;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
+import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.narration.EventEmitter;
 import dev.seaworthy.sim.operator.Operator;
 import dev.seaworthy.sim.operator.OperatorReply;
 import dev.seaworthy.sim.operator.OperatorRequest;
 import dev.seaworthy.sim.operator.OperatorWorld;
 import dev.seaworthy.sim.oracle.OutcomeOracle;
+import dev.seaworthy.sim.scenario.ActionKind;
 import dev.seaworthy.sim.scenario.MembershipAction;
 import dev.seaworthy.sim.scenario.Trigger;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.service.RollingRestart;
 import dev.seaworthy.sim.world.EventKind;
 import dev.seaworthy.sim.world.TriggerRegistry;
 import dev.seaworthy.sim.world.World;
@@ -71,7 +74,17 @@ final class OperatorDriver implements OperatorWorld {
 
     /** Schedules action number {@code i} of the scenario; {@code node} is asked first, or any node if it is 0. */
     private void schedule(long atNanos, int i, int node) {
-        world.schedule(atNanos, EventKind.ACTION, node, i, () -> operator.begin(world.now(), actions.get(i), node));
+        world.schedule(atNanos, EventKind.ACTION, node, i, () -> begin(actions.get(i), node));
+    }
+
+    private void begin(MembershipAction action, int node) {
+        if (action.kind().isDirect()) {
+            operator.begin(world.now(), action, node);
+        } else if (action.kind() == ActionKind.ROLLING_RESTART) {
+            RollingRestart.begin(world, cluster.processes(), world.draws(RandomStream.OPERATOR, action.id(), 0));
+        } else if (cluster.served() != null && world.now() < world.scenario().healNanos()) {
+            cluster.served().clients().perform(action, node);
+        }
     }
 
     void heal() {

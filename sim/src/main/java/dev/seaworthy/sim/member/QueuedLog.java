@@ -139,7 +139,7 @@ final class QueuedLog implements NodeLog {
     private void setTimer(long nanos) {
         if (world.now() + nanos < timerNanos) {
             timerNanos = world.now() + nanos;
-            storage.work().timer(nanos, () -> {
+            storage.work().alarm(nanos, () -> {
                 if (world.now() >= timerNanos) {
                     timerNanos = Long.MAX_VALUE;
                     complete(() -> {});

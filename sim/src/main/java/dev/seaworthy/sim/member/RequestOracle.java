@@ -58,7 +58,8 @@ final class RequestOracle {
         ServerSpec server = world.scenario().server();
         if (ofCluster != null) {
             return ofCluster;
-        } else if (Cause.MEMBER_UNHEARD.name().equals(reply.reason())) {
+        } else if (Cause.MEMBER_UNHEARD.name().equals(reply.reason())
+                && !cluster.service().allServe(arrivedNanos)) {
             return "a broken member may run a release without the feature";
         } else if (request.kind() == ClientRequest.Kind.PROPOSAL
                         && cluster.logLoad().fullNanos() >= arrivedNanos

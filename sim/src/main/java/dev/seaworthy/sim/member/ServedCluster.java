@@ -4,18 +4,22 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Probes;
+import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.server.ServerUsage;
+import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.network.SimNetwork;
+import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
+import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.ServedDatabases;
 import dev.seaworthy.sim.server.SimServer;
@@ -26,6 +30,7 @@ import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Connects the servers, clients and oracles of a served run to the simulated world. Not thread safe. */
 final class ServedCluster implements Environment {
@@ -209,7 +214,9 @@ final class ServedCluster implements Environment {
 
     @Override
     public long diskFullNanos() {
-        return world.faults().lastActiveNanos(FaultKind.FULL_DISK);
+        return Math.max(
+                world.faults().lastActiveNanos(FaultKind.FULL_DISK),
+                world.faults().lastActiveNanos(FaultKind.LOW_SPACE));
     }
 
     @Override
@@ -311,6 +318,38 @@ final class ServedCluster implements Environment {
     @Override
     public void disturb(int node) {
         cluster.service().disturb(node);
-        cluster.progress().onChangeRequested();
+    }
+
+    @Override
+    public void onTransferBegun(int node) {
+        disturb(node);
+        cluster.progress().onEvent(TriggerEvent.TRANSFER_STARTED);
+    }
+
+    @Override
+    public void onRequest(int node, Request<?> request) {
+        clients.onRequest(request).ifPresent(event -> cluster.onEvent(event, node));
+    }
+
+    @Override
+    public boolean isReady(int node) {
+        ProcessHealth health = cluster.processes().health(node);
+        return health != null && HealthOracle.trouble(health).isEmpty();
+    }
+
+    @Override
+    public boolean lacksOnlySpace() {
+        return Stream.of(FaultKind.values())
+                .allMatch(kind -> kind == FaultKind.LOW_SPACE || world.faults().lastActiveNanos(kind) < 0);
+    }
+
+    @Override
+    public void onSpaceFreed() {
+        world.faults().endAll(FaultKind.LOW_SPACE::equals);
+    }
+
+    @Override
+    public Configuration configurationKnownTo(int node) {
+        return cluster.node(node).core().configuration();
     }
 }

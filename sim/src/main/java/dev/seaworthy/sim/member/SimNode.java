@@ -12,6 +12,7 @@ import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.sim.disk.BackingStoreException;
 import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.narration.StoredEntries;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.scenario.Fault;
@@ -37,6 +38,7 @@ final class SimNode implements Node {
     private final NodeMonitor monitor;
     private final NodeStorage storage;
     private final DiskCorruptionInjector damage;
+    private final FileLossInjector files;
 
     private int incarnation;
     private int disks;
@@ -62,6 +64,7 @@ final class SimNode implements Node {
         monitor = new NodeMonitor(this, cluster);
         storage = new NodeStorage(this, cluster);
         damage = new DiskCorruptionInjector(this, cluster);
+        files = new FileLossInjector(world, this, damage);
     }
 
     int id() {
@@ -152,6 +155,7 @@ final class SimNode implements Node {
     /** Initializes the empty disk. */
     void format(Configuration initial) {
         storage.format(initial);
+        files.takeCopies();
         configuration = initial;
         configurationIndex = 0;
     }
@@ -160,6 +164,7 @@ final class SimNode implements Node {
     public void start() {
         assert !isUp() : "n" + id + " runs already";
         incarnation++;
+        files.takeCopies();
         Restored restored;
         try {
             restored = storage.open();
@@ -217,7 +222,11 @@ final class SimNode implements Node {
 
     @Override
     public void loseData(Fault fault) {
+        if (files.isUnjudged()) {
+            return;
+        }
         switch (fault.kind()) {
+            case LOSE_FILES -> files.inject(world.draws(RandomStream.DAMAGE, fault.id(), 0));
             case WIPE -> wipe();
             case LOSE_SUFFIX -> damage.loseSuffix(fault.id());
             case HOLE -> damage.loseFromTheMidst(fault.id());
@@ -292,6 +301,28 @@ final class SimNode implements Node {
             application().wipe();
         }
         format(Configuration.NONE);
+    }
+
+    /** The database lacks commands that the log no longer has, so no process may start. The machine gets a new disk. */
+    void requireRefusalOfDatabase() {
+        try {
+            Restored restored = storage.open();
+            process = new NodeProcess(this, cluster, ++incarnation);
+            process.restore(restored);
+            world.report(
+                    "Recovery",
+                    "OLD_DATABASE_UNNOTICED",
+                    node(id),
+                    " starts with a database that is behind its snapshot");
+        } catch (IllegalArgumentException refusal) {
+            world.emit(() -> new MachineEvent.StartRefused(id, refusal.getMessage()));
+        }
+        application().close();
+        machine.endProcess();
+        if (process != null) {
+            end();
+        }
+        replaceDisk(() -> {});
     }
 
     /** Makes sure that the machine has lost power; afterwards nothing on its disk is unsynced. */

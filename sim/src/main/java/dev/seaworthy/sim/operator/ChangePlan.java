@@ -63,7 +63,7 @@ final class ChangePlan {
                 enter(action.count(), candidates(current));
                 leave(action.count(), current.voters(), leader);
             }
-            case REPLACE, TRANSFER -> throw new IllegalStateException("no member is chosen for " + action.kind());
+            default -> throw new IllegalStateException("no member is chosen for " + action.kind());
         }
     }
 

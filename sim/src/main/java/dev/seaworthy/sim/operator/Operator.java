@@ -316,6 +316,7 @@ public final class Operator {
             case REPLACE -> "replace the members that lost their disks";
             case SWAP -> "exchange voters for other machines";
             case TRANSFER -> "transfer leadership" + (node.isEmpty() ? "" : " to " + node);
+            default -> throw new IllegalArgumentException(action.kind() + " is not a request to a replica");
         };
     }
 

@@ -13,9 +13,6 @@ public record ServiceBounds(long electionNanos, long settleNanos, long callNanos
     /** The property that calls succeed. */
     public static final String AVAILABILITY = "Availability";
 
-    /** For hosts, this includes the time in which a replica catches up. */
-    private static final int SETTLE_UNITS_OF_HOSTS = 3;
-
     private static final int CALL_UNITS = 1;
 
     /**
@@ -29,7 +26,7 @@ public record ServiceBounds(long electionNanos, long settleNanos, long callNanos
         long unitNanos = scenario.progressUnitNanos();
         return new ServiceBounds(
                 LivenessOracle.LEADER_WITHIN_TIMEOUTS * unitNanos,
-                (scenario.hosts() == null ? 1 : SETTLE_UNITS_OF_HOSTS) * unitNanos,
+                unitNanos,
                 (scenario.network().hasNoNoise()
                                         && unitNanos == scenario.limits().electionTimeoutMaxNanos()
                                 ? CALL_UNITS

@@ -192,6 +192,9 @@ final class Glossary {
     static String of(FaultKind kind) {
         return switch (kind) {
             case CRASH -> "the machine loses power, and with it unsynced writes";
+            case STALL_DATABASE -> "no call of the database returns";
+            case LOSE_FILES -> "one kind of files is lost, or replaced by an older copy";
+            case LOW_SPACE -> "data fills the disk up to its reserve";
             case KILL -> "the process dies; all its writes survive";
             case PAUSE -> "the process stops while its messages queue up";
             case PARTITION -> "links between machines are cut";

@@ -15,5 +15,20 @@ public enum ActionKind {
     /** Replaces several voters by other machines in one change. */
     SWAP,
     /** Transfers leadership. */
-    TRANSFER
+    TRANSFER,
+    /** Restarts one member after the other with the newest release, each when all are ready. */
+    ROLLING_RESTART,
+    /** Replaces a voter that stays unready by a spare machine, through the servers. */
+    REPLACE_UNREADY,
+    /** After an alarm about space, deletes keys, compacts, and takes a snapshot on each member, through the servers. */
+    FREE_SPACE,
+    /** Sends a server a request that conflicts with the operation that has triggered the action. */
+    INTERFERE,
+    /** Sends the servers requests that exceed a limit, or break a rule about members. */
+    EXCEED_LIMITS;
+
+    /** Whether it is a request to the leader's replica. These are carried out one after the other. */
+    public boolean isDirect() {
+        return compareTo(TRANSFER) <= 0;
+    }
 }

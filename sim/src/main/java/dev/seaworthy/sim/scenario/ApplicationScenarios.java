@@ -26,6 +26,7 @@ public final class ApplicationScenarios {
         dice = new Dice(new KeyedRandom(drawn.seed()), Dice.Part.DATABASE_FAULTS);
         plan = new FaultPlan(drawn.nodes(), drawn.voters(), drawn.limits(), drawn.healNanos(), hazards);
         plan.faults().addAll(drawn.faults());
+        plan.actions().addAll(drawn.actions());
     }
 
     /** The scenario for a user's state machine. */
@@ -53,7 +54,7 @@ public final class ApplicationScenarios {
                 new ServerSpecGenerator(dice, scenario.progressUnitNanos()).drawForApplication(),
                 scenario.limits().entryBytesMax(),
                 scenario.profile(),
-                scenario.faults());
+                new ApplicationScenarios(scenario, Hazards.NONE).plan);
     }
 
     /** The scenario for the store on disk. */
@@ -74,6 +75,17 @@ public final class ApplicationScenarios {
     }
 
     private void addDatabaseFaults() {
+        if (drawn.profile().contains(Profile.DEGRADED.word()) && dice.chance(50)) {
+            plan.faults().clear();
+            stallDatabase(drawn.healNanos());
+            return;
+        }
+        if (dice.chance(30)) {
+            stallDatabase(dice.between(1, 8 * plan.electionNanos()));
+        }
+        if (dice.chance(30)) {
+            Coincidences.loseFiles(dice, plan);
+        }
         if (drawn.voters() > 2 && dice.chance(60)) {
             ServerTemplate.leaveRunningMemberBehind(dice, plan);
         }
@@ -104,6 +116,14 @@ public final class ApplicationScenarios {
                     null,
                     3 * plan.electionNanos());
         }
+    }
+
+    private void stallDatabase(long forNanos) {
+        plan.on(
+                new Trigger(TriggerEvent.DATABASE_WRITING, 0, dice.between(1, 20), 0),
+                FaultKind.STALL_DATABASE,
+                null,
+                forNanos);
     }
 
     private void endProcesses(TriggerEvent event, int count, int nthMax) {

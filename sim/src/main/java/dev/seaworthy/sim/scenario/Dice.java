@@ -47,7 +47,11 @@ final class Dice {
         DATABASE_FAULTS(51),
         INTERNAL_LIMITS(30),
         LASTING_FAULTS(52),
-        DEGRADED(53);
+        DEGRADED(53),
+        MAINTENANCE(54),
+        SERVED_MAINTENANCE(55),
+        LOST_FILES(56),
+        COINCIDENCES(57);
 
         private final int code;
 

@@ -98,7 +98,24 @@ public enum FaultKind {
     /** The process has no file descriptor for a new snapshot until the fault ends. */
     FILE_SHORTAGE,
     /** A program proposes corrupted copies of earlier commands. */
-    MALFORMED_COMMANDS;
+    MALFORMED_COMMANDS,
+    /** No call of a durable state machine returns until the fault ends, while the log's disk works. */
+    STALL_DATABASE,
+    /**
+     * The process dies, and one kind of its files is lost or replaced by an older copy: the log, the hard state, the
+     * marks, the snapshots or the database. Otherwise like {@link #BIT_ROT}.
+     */
+    LOSE_FILES,
+    /**
+     * Data fills the disk up to its reserve, until the fault ends or the operator has {@linkplain ActionKind#FREE_SPACE
+     * freed space}.
+     */
+    LOW_SPACE;
+
+    /** Whether it is drawn only together with the circumstances that it needs. */
+    boolean isAimed() {
+        return this == STALL_DATABASE || this == LOSE_FILES || this == LOW_SPACE;
+    }
 
     /** Whether this is a phase of the whole run, which is long and is drawn apart from the other faults. */
     public boolean isPhase() {
@@ -113,14 +130,14 @@ public enum FaultKind {
     /** Whether the process is down until the fault ends. */
     public boolean endsProcess() {
         return switch (this) {
-            case CRASH, KILL, WIPE, LOSE_SUFFIX, UPGRADE, BIT_ROT, HOLE, REBOOT -> true;
+            case CRASH, KILL, WIPE, LOSE_SUFFIX, UPGRADE, BIT_ROT, HOLE, REBOOT, LOSE_FILES -> true;
             default -> false;
         };
     }
 
     /** Whether the fault destroys acknowledged data on a disk. */
     public boolean losesData() {
-        return this == WIPE || this == LOSE_SUFFIX || this == BIT_ROT || this == HOLE;
+        return this == WIPE || this == LOSE_SUFFIX || this == BIT_ROT || this == HOLE || this == LOSE_FILES;
     }
 
     /** Whether the process is frozen until the fault ends and then finds everything that has arrived. */

@@ -104,6 +104,8 @@ public final class GroupScenarioGenerator {
     private static final int OUTAGE_TIMEOUTS = 13;
 
     private static final int DEGRADED_PERCENT = 25;
+    private static final int RESTART_PERCENT = 15;
+    private static final int RESTART_TIMEOUTS = 10;
 
     /** Longer than the bound on an election. */
     private static final int DEGRADED_TIMEOUTS = 24;
@@ -118,7 +120,8 @@ public final class GroupScenarioGenerator {
             FaultKind.SLOW_DISK,
             FaultKind.FULL_DISK);
 
-    private static final List<Enum<?>> LOSES_DATA = List.of(FaultKind.BIT_ROT, FaultKind.LOSE_SUFFIX, FaultKind.WIPE);
+    private static final List<Enum<?>> LOSES_DATA =
+            List.of(FaultKind.BIT_ROT, FaultKind.LOSE_SUFFIX, FaultKind.WIPE, FaultKind.LOSE_FILES);
     private static final List<Enum<?>> OF_CATALOG = List.of(Kind.CREATE, Kind.MOVE, Kind.DELETE);
 
     /** Steps that follow another one closely, so that they meet its effects and leave the pauses intact. */
@@ -188,13 +191,20 @@ public final class GroupScenarioGenerator {
             nowNanos = pauses && draws.percent(75) ? settled(nowNanos) : storm(nowNanos);
         }
         accompany();
-        if (new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 3, 0).percent(DEGRADED_PERCENT)) {
-            degrade(end());
+        boolean durable = draws.percent(2);
+        DrawSequence last = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 3, 0);
+        if (fragileHost != 0 && last.percent(durable ? 80 : 15)) {
+            add(last.between(0, end()), FaultKind.LOSE_FILES, 1);
+        }
+        if (last.percent(durable ? 60 : DEGRADED_PERCENT)) {
+            degrade(end(), durable);
+        } else if (last.percent(RESTART_PERCENT)) {
+            restartAll(last.percent(50) ? end() : last.between(0, end()));
         }
         steps.sort(Comparator.comparingLong(Planned::atNanos));
         boolean removes = steps.stream().anyMatch(step -> step.kind() == Kind.REMOVE_HOST);
         int restTimeouts = removes && draws.percent(20) ? FORGET_TIMEOUTS : draws.percent(20) ? PAUSE_TIMEOUTS : 0;
-        return scenario(profile, draws.percent(2), restTimeouts * timeoutNanos);
+        return scenario(profile, durable, restTimeouts * timeoutNanos);
     }
 
     private Scenario scenario(String profile, boolean durable, long restNanos) {
@@ -295,13 +305,32 @@ public final class GroupScenarioGenerator {
         return Math.max(end(), atNanos + 3 * timeoutNanos);
     }
 
-    /** One host stays broken until the heal, while clients call and a group is created. */
-    private void degrade(long fromNanos) {
+    /**
+     * One host stays broken until the heal, while clients call and the operator goes on, and may drain and remove it.
+     */
+    private void degrade(long fromNanos, boolean durable) {
         long forNanos = DEGRADED_TIMEOUTS * timeoutNanos;
-        steps.add(new Planned(fromNanos, draws.oneOf(LASTING), HostStep.LEADER, anyGroup(), forNanos, 0));
+        long groupId = durable ? 1 : anyGroup();
+        steps.add(new Planned(
+                fromNanos,
+                durable ? FaultKind.STALL_DATABASE : draws.oneOf(LASTING),
+                HostStep.LEADER,
+                groupId,
+                forNanos,
+                0));
+        add(fromNanos - 1, draws.percent(50) ? Kind.REMOVE_HOST : Kind.CALLS, groupId, HostStep.LEADER);
+        for (Kind kind : List.of(Kind.INSPECT, Kind.INVALID_CALL, Kind.TRANSFER, Kind.SNAPSHOT, Kind.MOVE)) {
+            add(fromNanos + draws.between(0, forNanos), kind, anyGroup());
+        }
         addCalls(fromNanos, forNanos - 2 * timeoutNanos, 12);
         Planned creation = add(fromNanos + forNanos / 2, Kind.CREATE, groups + anyGroup());
         add(fromNanos + forNanos * 3 / 4, Kind.CALLS, creation.groupId());
+    }
+
+    private void restartAll(long fromNanos) {
+        long forNanos = RESTART_TIMEOUTS * timeoutNanos;
+        steps.add(new Planned(fromNanos, Kind.ROLLING_RESTART, 1, 1, forNanos, 0));
+        addCalls(fromNanos, forNanos - 2 * timeoutNanos, 8);
     }
 
     private long storm(long fromNanos) {

@@ -107,7 +107,10 @@ public final class Hazards {
                     WRITE_ERROR,
                     FULL_DISK,
                     SNAPSHOT_ERROR,
-                    FILE_SHORTAGE -> "disk";
+                    FILE_SHORTAGE,
+                    STALL_DATABASE,
+                    LOSE_FILES,
+                    LOW_SPACE -> "disk";
             case CLOCK_JUMP -> "clock";
             case IDLE, READ_ONLY, MALFORMED_COMMANDS -> "clients";
             case LULL -> "lull";
@@ -137,10 +140,10 @@ public final class Hazards {
         return new ArrayList<>(kinds);
     }
 
-    /** The same without {@linkplain FaultKind#isPhase phases}. */
+    /** The same without {@linkplain FaultKind#isPhase phases} and aimed faults. */
     List<FaultKind> briefKinds() {
         List<FaultKind> brief = kinds();
-        brief.removeIf(FaultKind::isPhase);
+        brief.removeIf(kind -> kind.isPhase() || kind.isAimed());
         return brief;
     }
 

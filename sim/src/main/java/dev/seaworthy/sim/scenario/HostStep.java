@@ -52,7 +52,9 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
         /** The operator lists groups or hosts, or asks for a status. */
         INSPECT,
         /** A call that no host may execute. */
-        INVALID_CALL;
+        INVALID_CALL,
+        /** The operator restarts one host after the other, each when all are ready. */
+        ROLLING_RESTART;
 
         /** Its name in reports. */
         public String word() {

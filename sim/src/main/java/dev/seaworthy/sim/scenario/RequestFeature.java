@@ -19,5 +19,7 @@ public enum RequestFeature {
     /**
      * Watchers neither break their connections nor replace their watches, and so stay at a member that falls behind.
      */
-    LONG_WATCHES
+    LONG_WATCHES,
+    /** Clients of etcd double the pause before each retry, and retry only at current members. */
+    BACKOFF
 }

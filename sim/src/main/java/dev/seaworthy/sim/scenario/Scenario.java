@@ -267,8 +267,8 @@ public record Scenario(
         return server == null && needed ? ServerSpec.plain(progressUnitNanos()) : server;
     }
 
-    /** This scenario with another workload and server, and the faults that are aimed at it. */
-    Scenario served(WorkloadSpec calls, ServerSpec by, int entryBytesMax, String name, List<Fault> allFaults) {
+    /** This scenario with another workload and server, and the faults and actions that are aimed at it. */
+    Scenario served(WorkloadSpec calls, ServerSpec by, int entryBytesMax, String name, FaultPlan plan) {
         return new Scenario(
                 format,
                 seed,
@@ -282,8 +282,8 @@ public record Scenario(
                 machines,
                 sessions,
                 calls,
-                actions,
-                allFaults,
+                plan.actions(),
+                plan.faults(),
                 healNanos,
                 operations,
                 expect,

@@ -60,6 +60,8 @@ public final class ScenarioGenerator {
     private static final int SMALL_ENTRIES_PERCENT = 20;
     private static final int LONG_WORKLOAD_PERCENT = 25;
     private static final int SERVED_OPERATIONS_PERCENT = 70;
+    private static final int PATIENT_PERCENT = 70;
+    private static final int PATIENCE_FACTOR = 4;
     private static final int CALM_WORKLOAD_UNITS = 20;
     private static final long LEASED_STORM_NANOS_MIN = 3_000_000_000L;
 
@@ -155,6 +157,8 @@ public final class ScenarioGenerator {
         long thinkMeanNanos = random.chance(LONG_WORKLOAD_PERCENT)
                 ? (scenario.healNanos() + CALM_WORKLOAD_UNITS * scenario.progressUnitNanos()) / operations
                 : drawn.thinkMeanNanos() * 100 / percent;
+        // A call whose timeout is below its bound proves nothing about availability.
+        int patience = profile == Profile.DEGRADED && random.chance(PATIENT_PERCENT) ? PATIENCE_FACTOR : 1;
         WorkloadSpec workload = new WorkloadSpec(
                 drawn.clients(),
                 operations,
@@ -163,15 +167,18 @@ public final class ScenarioGenerator {
                 drawn.anywherePpm(),
                 drawn.localPpm(),
                 thinkMeanNanos,
-                drawn.retryNanos(),
-                drawn.giveUpNanos(),
+                patience * drawn.retryNanos(),
+                Math.max(patience * drawn.retryNanos(), drawn.giveUpNanos()),
                 leasePpm,
                 drawn.watchers() != null || random.chance(30) ? random.between(1, 3) : null,
                 drawn.hasUsers() || random.chance(30) ? random.logUniform(50_000, 400_000) : null,
                 leasePpm != null && random.chance(50) ? random.logUniform(100_000, 400_000) : null);
         ServerSpecGenerator settings =
                 new ServerSpecGenerator(randomFor(Dice.Part.SERVER), scenario.progressUnitNanos());
-        ServerSpec server = settings.draw(scenario.nodes(), hazards.allows(Hazards.Circumstance.MEMBERSHIP));
+        ServerSpec server = settings.draw(
+                scenario.nodes(),
+                hazards.allows(Hazards.Circumstance.MEMBERSHIP),
+                profile == Profile.DEGRADED ? 20 : 50);
         return withServerFaults(scenario, workload, server);
     }
 
@@ -184,6 +191,7 @@ public final class ScenarioGenerator {
         FaultPlan plan =
                 new FaultPlan(scenario.nodes(), scenario.voters(), scenario.limits(), scenario.healNanos(), hazards);
         plan.faults().addAll(scenario.faults());
+        plan.actions().addAll(scenario.actions());
         String name = scenario.profile();
         if (profile == Profile.TRIGGERED && random.chance(SERVER_TEMPLATE_PERCENT)) {
             ServerTemplate template = random.oneOf(ServerTemplate.values());
@@ -196,7 +204,12 @@ public final class ScenarioGenerator {
                 && random.chance(LAGGING_MEMBER_PERCENT)) {
             ServerTemplate.leaveRunningMemberBehind(random, plan);
         }
-        return scenario.served(workload, server, entryBytesMax, name, plan.faults());
+        if (profile == Profile.DEGRADED) {
+            Runbooks.addRepair(randomFor(Dice.Part.SERVED_MAINTENANCE), plan, scenario);
+        }
+        Coincidences.aimAtCalls(
+                randomFor(Dice.Part.COINCIDENCES), plan, profile != Profile.DEGRADED && profile != Profile.SLOW);
+        return scenario.served(workload, server, entryBytesMax, name, plan);
     }
 
     private Scenario scenario(int wantedNodes) {
@@ -215,8 +228,11 @@ public final class ScenarioGenerator {
                 * timeouts.electionTimeoutMaxNanos();
         FaultPlan plan = new FaultPlan(nodes, voters, timeouts, healNanos, hazards);
         addFaults(plan);
-        addUpgrades(plan, machines);
+        if (profile == Profile.SLOW || !Runbooks.addRollingRestart(randomFor(Dice.Part.MAINTENANCE), plan)) {
+            addUpgrades(plan, machines);
+        }
         if (profile != Profile.DEGRADED) {
+            Coincidences.addLostFiles(randomFor(Dice.Part.LOST_FILES), plan);
             new TimedFaults(randomFor(Dice.Part.PHASES), plan).addPhases();
         }
         WorkloadSpec workload = workload(timeouts, healNanos, profile == Profile.SLOW);

@@ -95,7 +95,10 @@ final class ScenarioMutator {
                     CLOCK_JUMP,
                     SNAPSHOT_ERROR,
                     FILE_SHORTAGE,
-                    MALFORMED_COMMANDS -> kind;
+                    MALFORMED_COMMANDS,
+                    STALL_DATABASE,
+                    LOSE_FILES,
+                    LOW_SPACE -> kind;
         };
     }
 

@@ -29,9 +29,12 @@ final class ServerSpecGenerator {
         plain = ServerSpec.plain(unitNanos);
     }
 
-    /** @param changesMembers whether clients may change the membership and move the leadership */
-    ServerSpec draw(int nodes, boolean changesMembers) {
-        boolean scarce = random.chance(50);
+    /**
+     * @param changesMembers whether clients may change the membership and move the leadership
+     * @param scarcePercent how likely its queues and budgets are small
+     */
+    ServerSpec draw(int nodes, boolean changesMembers, int scarcePercent) {
+        boolean scarce = random.chance(scarcePercent);
         ServerLimits limits = new ServerLimits(
                 calls(scarce && random.chance(60)),
                 responses(scarce && random.chance(70)),
@@ -134,7 +137,7 @@ final class ServerSpecGenerator {
 
     private List<RequestFeature> requestFeatures() {
         List<RequestFeature> features = Stream.of(RequestFeature.values())
-                .filter(any -> random.chance(50))
+                .filter(feature -> random.chance(feature == RequestFeature.BACKOFF ? 90 : 50))
                 .toList();
         return features.isEmpty() ? null : features;
     }

@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.scenario;
 
+import java.util.stream.Stream;
+
 /** Draws operator actions that begin at times unrelated to the protocol. */
 final class TimedActions {
     private final Dice random;
@@ -13,7 +15,8 @@ final class TimedActions {
     /** Adds {@code count} actions. */
     void add(int count) {
         for (int i = 0; i < count; i++) {
-            ActionKind kind = random.oneOf(ActionKind.values());
+            ActionKind kind = random.oneOf(
+                    Stream.of(ActionKind.values()).filter(ActionKind::isDirect).toArray(ActionKind[]::new));
             int percent = random.between(0, 99);
             Manner manner = percent < 65 ? Manner.PATIENT : percent < 88 ? Manner.HASTY : Manner.STALE;
             long node = random.chance(60) ? 0 : random.between(1, plan.nodes());

@@ -73,7 +73,15 @@ public enum TriggerEvent {
     /** A replica has received the manifest or a block of a checkpoint. */
     CHECKPOINT_FETCHING,
     /** A replica is replacing its database by a checkpoint. A crash now interrupts that at any step. */
-    CHECKPOINT_INSTALLING;
+    CHECKPOINT_INSTALLING,
+    /** A login arrives at a server. */
+    LOGIN_BEGUN,
+    /** A request for a lock arrives at a server. */
+    LOCK_REQUESTED,
+    /** A request for a backup arrives at a server. */
+    BACKUP_BEGUN,
+    /** A change of the members arrives at a server. */
+    MEMBER_CHANGE_BEGUN;
 
     /** Whether hosts of many groups have this moment. Their replicas share the disk, and forward nothing. */
     boolean occursOnHosts() {
@@ -81,6 +89,7 @@ public enum TriggerEvent {
             case READ_STARTED, LEASE_READ, LEASE_RENEWED, TRANSFER_STARTED, WRITE_FORWARDED -> false;
             case SNAPSHOT_CAPTURED, SNAPSHOT_SAVED, SNAPSHOT_WRITTEN, SNAPSHOT_DELETED, CHUNK_STORED -> false;
             case SYNC_STARTED, SYNC_DONE, RECOVERY_BEGAN -> false;
+            case LOGIN_BEGUN, LOCK_REQUESTED, BACKUP_BEGUN, MEMBER_CHANGE_BEGUN -> false;
             default -> true;
         };
     }

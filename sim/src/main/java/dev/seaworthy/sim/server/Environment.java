@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.network.SimNetwork;
@@ -51,8 +52,6 @@ public interface Environment extends ClusterFacts {
 
     boolean isPaused(int node);
 
-    boolean runsNewestRelease(int node);
-
     /** The reading of a machine's clock. */
     long localNow(int node);
 
@@ -67,4 +66,19 @@ public interface Environment extends ClusterFacts {
 
     /** Something may hold up the calls at a member for a while; if that leads, at all members. */
     void disturb(int node);
+
+    /** A client's request has reached a server. It may trigger faults and actions. */
+    void onRequest(int node, Request<?> request);
+
+    /** A server has begun a leadership transfer. */
+    void onTransferBegun(int node);
+
+    /** Whether a machine passes its readiness probe, without the read. */
+    boolean isReady(int node);
+
+    /** Whether no fault other than {@link FaultKind#LOW_SPACE} has struck in this run. */
+    boolean lacksOnlySpace();
+
+    /** The operator has done all that frees disk space. */
+    void onSpaceFreed();
 }

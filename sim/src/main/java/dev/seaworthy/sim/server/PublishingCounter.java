@@ -22,7 +22,12 @@ import java.util.List;
  */
 final class PublishingCounter implements InMemoryStateMachine {
     private static final int TIMERS = 4;
-    private static final List<ActionKind> REMOVALS = List.of(ActionKind.REMOVE, ActionKind.REPLACE, ActionKind.SWAP);
+    private static final List<ActionKind> REMOVALS = List.of(
+            ActionKind.REMOVE,
+            ActionKind.REPLACE,
+            ActionKind.SWAP,
+            ActionKind.REPLACE_UNREADY,
+            ActionKind.EXCEED_LIMITS);
 
     private final CounterMachine counter;
     private final Environment world;

@@ -114,7 +114,10 @@ public final class RemoteCall<R> {
         at.oracle().arrived(record);
         at.input(() -> handle = at.core().submit(call, new ServerEnd()));
         if (call.request() instanceof MaintenanceRequest.MoveLeader && !endedAtServer) {
-            world.disturb(at.node());
+            world.onTransferBegun(at.node());
+        }
+        if (!call.relayed()) {
+            world.onRequest(at.node(), call.request());
         }
     }
 
@@ -190,7 +193,7 @@ public final class RemoteCall<R> {
     private final class ServerEnd implements CallListener<R> {
         @Override
         public void onOutcome(Outcome<R> outcome, boolean reserved) {
-            server.oracle().ended(record, outcome);
+            server.oracle().ended(record, outcome, reserved);
             server.checkBackup(outcome);
             if (!reserved) {
                 handle = null;

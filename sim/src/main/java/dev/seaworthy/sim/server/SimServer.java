@@ -13,6 +13,9 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.MemberCodec;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.server.ServerCore;
+import dev.seaworthy.server.api.Call;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.compaction.NewClusterMarker;
@@ -21,6 +24,7 @@ import dev.seaworthy.server.port.ServerOptions;
 import dev.seaworthy.server.port.ServerPorts;
 import dev.seaworthy.server.port.ServerProbe;
 import dev.seaworthy.server.port.Workers;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
@@ -172,6 +176,16 @@ public final class SimServer {
 
     /** Stops the core, as a process does before it exits in an orderly way. */
     public void stop() {
+        // A call can arrive between the last run and this.
+        core.submit(Call.of(new MaintenanceRequest.Admit(), Credentials.NONE, 0), (outcome, reserved) -> {
+            if (outcome.cause() != Cause.STOPPED) {
+                world.report(
+                        ProcessOracle.CALL_OUTCOME,
+                        "SERVED_WHEN_STOPPED",
+                        Sentence.node(node),
+                        " has stopped, but takes a call");
+            }
+        });
         core.stop();
         oracle.stopped();
     }
@@ -259,6 +273,11 @@ public final class SimServer {
         @Override
         public void onLeadershipLost(long term) {
             world.oracles().leadership().lost(node, term);
+        }
+
+        @Override
+        public void onProposing(byte[] command) {
+            world.oracles().proposals().proposed(node, command, store());
         }
 
         @Override

@@ -1,7 +1,6 @@
 package dev.seaworthy.sim.world;
 
 import dev.seaworthy.sim.disk.DiskLatencyModel;
-import dev.seaworthy.sim.event.DiskEvent;
 import java.util.ArrayDeque;
 
 /**
@@ -51,6 +50,23 @@ public final class DiskQueue {
         complete(world.now() + nanos, new Work(life, 0, then));
     }
 
+    /** The same for a timer that also fires while the disk is stalled. */
+    public void alarm(long nanos, Runnable then) {
+        int setIn = life;
+        world.attempt(world.now() + nanos, EventKind.DISK, node, 0, () -> {
+            boolean current = setIn == life;
+            if (current) {
+                then.run();
+            }
+            return current;
+        });
+    }
+
+    /** Runs an action now, or when the stall has ended. */
+    public void unlessStalled(Runnable action) {
+        onDone(new Work(life, 0, action));
+    }
+
     /** Completes an operation; false if its process has ended, or if the disk is stalled. */
     private boolean onDone(Work done) {
         if (done.life() != life) {
@@ -70,7 +86,7 @@ public final class DiskQueue {
     }
 
     void stall() {
-        world.emit(() -> new DiskEvent.Stalled(node));
+
         stalled = true;
     }
 

@@ -11,6 +11,7 @@ import dev.seaworthy.sim.scenario.PartitionShape;
 import dev.seaworthy.sim.scenario.Trigger;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.storage.thread.StorageLimits;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -63,7 +64,7 @@ public final class FaultInjector {
 
     FaultInjector(World world) {
         this.world = world;
-        faults = world.scenario().faults();
+        faults = new ArrayList<>(world.scenario().faults());
     }
 
     /** Schedules the timed faults and the heal, and registers the triggers of the other faults. */
@@ -97,6 +98,19 @@ public final class FaultInjector {
         schedule(world.now() + trigger.delayNanos(), i, fault.node() == 0 ? node : (int) fault.node());
     }
 
+    /** Begins a fault that the operator causes. It has the number 0. */
+    public void inject(FaultKind kind, int node, long forNanos) {
+        faults.add(new Fault(0, kind, null, node, world.now(), null, forNanos));
+        begin(faults.size() - 1, node);
+    }
+
+    /** Ends the active faults of such kinds. */
+    public void endAll(Predicate<FaultKind> kinds) {
+        List.copyOf(active.keySet()).stream()
+                .filter(i -> kinds.test(faults.get(i).kind()))
+                .forEach(this::end);
+    }
+
     private boolean begin(int i, int node) {
         Fault fault = faults.get(i);
         FaultKind kind = fault.kind();
@@ -118,9 +132,7 @@ public final class FaultInjector {
         } else if (kind == FaultKind.SLOW_DISK) {
             world.diskTimes().begin(fault, node);
         } else if (kind == FaultKind.LULL) {
-            List.copyOf(active.keySet()).stream()
-                    .filter(other -> faults.get(other).kind().disturbs())
-                    .forEach(this::end);
+            endAll(FaultKind::disturbs);
         } else {
             victims(node).forEach(id -> strike(fault, id));
         }
@@ -146,7 +158,7 @@ public final class FaultInjector {
         switch (fault.kind()) {
             case CRASH -> node.crash();
             case KILL, UPGRADE -> node.terminate();
-            case WIPE, LOSE_SUFFIX, BIT_ROT, HOLE -> node.loseData(fault);
+            case WIPE, LOSE_SUFFIX, BIT_ROT, HOLE, LOSE_FILES -> node.loseData(fault);
             case PAUSE -> node.pause();
             case SUSPEND -> {
                 if (node.isUp() && machine.clock().fallAsleep()) {
@@ -159,11 +171,17 @@ public final class FaultInjector {
                 machine.clock().restart(fault.id());
             }
             case CLOCK_JUMP -> node.onClockJumped(machine.clock().jumpForward(fault.id()));
-            case STALL_DISK -> machine.work().stall();
+            case STALL_DISK -> {
+                world.emit(() -> new DiskEvent.Stalled(id));
+                machine.work().stall();
+            }
+            case STALL_DATABASE -> machine.database().stall();
             case READ_ERROR, WRITE_ERROR, SNAPSHOT_ERROR -> arm(fault, id);
-            case FULL_DISK -> {
+            case FULL_DISK, LOW_SPACE -> {
                 // Completely, or until only the reserve for writes in progress is left.
-                long bytes = draw(2, fault, id, FULL) == 0 ? 0 : StorageLimits.DEFAULT.fullBytes() - 1;
+                long bytes = fault.kind() == FaultKind.FULL_DISK && draw(2, fault, id, FULL) == 0
+                        ? 0
+                        : StorageLimits.DEFAULT.fullBytes() - 1;
                 machine.volume().setUsableBytes(bytes);
                 world.emit(() -> new DiskEvent.SpaceLeft(id, bytes));
                 node.onSpaceChanged();
@@ -237,7 +255,8 @@ public final class FaultInjector {
         Machine machine = world.machine(id);
         switch (kind) {
             case STALL_DISK -> machine.work().endStall();
-            case FULL_DISK -> {
+            case STALL_DATABASE -> machine.database().endStall();
+            case FULL_DISK, LOW_SPACE -> {
                 if (machine.volume().usableBytes() < Long.MAX_VALUE) {
                     machine.volume().setUsableBytes(Long.MAX_VALUE);
                     cluster.node(id).onSpaceChanged();
@@ -275,7 +294,7 @@ public final class FaultInjector {
         victims(0).forEach(id -> {
             Node node = cluster.node(id);
             disarm(id);
-            Stream.of(FaultKind.STALL_DISK, FaultKind.FULL_DISK, FaultKind.FILE_SHORTAGE)
+            Stream.of(FaultKind.STALL_DISK, FaultKind.STALL_DATABASE, FaultKind.FULL_DISK, FaultKind.FILE_SHORTAGE)
                     .forEach(kind -> repair(kind, id));
             node.prepareRestart(true);
             repair(FaultKind.SUSPEND, id);

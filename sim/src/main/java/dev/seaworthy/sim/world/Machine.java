@@ -19,6 +19,7 @@ public final class Machine {
     private final World world;
     private final MachineClock clock;
     private final DiskQueue work;
+    private final DiskQueue database;
     private Volume volume;
     private int endedProcesses;
 
@@ -27,6 +28,7 @@ public final class Machine {
         this.world = world;
         clock = new MachineClock(id, world);
         work = new DiskQueue(id, world);
+        database = new DiskQueue(id, world);
     }
 
     public MachineClock clock() {
@@ -36,6 +38,11 @@ public final class Machine {
     /** The operations in progress on its disk. */
     public DiskQueue work() {
         return work;
+    }
+
+    /** The calls of its databases, which can hang while the disk works. */
+    public DiskQueue database() {
+        return database;
     }
 
     /** The content of its disk. */
@@ -88,6 +95,7 @@ public final class Machine {
         endedProcesses++;
         volume.close();
         work.onProcessEnded();
+        database.onProcessEnded();
         clock.forgetSleep();
         world.outcomes().ended(id);
     }

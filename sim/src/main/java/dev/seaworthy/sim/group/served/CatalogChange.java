@@ -2,6 +2,7 @@ package dev.seaworthy.sim.group.served;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
+import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.server.group.CatalogCalls;
@@ -9,10 +10,11 @@ import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A change of a group that the operator requests. Its call checks that a host is not denied to be one.
+ * A change of a group that the operator requests. Its call checks that a refusal is true.
  *
  * @param nodeIds in ascending order: the hosts of the placement, or the member to add or remove
  */
@@ -47,7 +49,11 @@ public record CatalogChange(Verb verb, long groupId, List<Long> nodeIds) {
                 start(port.host(), outcome -> listener.accept(GroupReply.of(outcome)));
             } else {
                 CatalogHistory.Period period = network.catalog().begin();
-                start(port.core().catalog(), listener.andThen(reply -> checkHosts(network.world, reply, period)));
+                AdminOracle oracle = new AdminOracle(network, port.node(), toString());
+                start(
+                        port.core().catalog(),
+                        listener.andThen(reply -> oracle.check(
+                                reply, GroupCatalog.GROUP_ID, message -> isTrue(message, period, network.world))));
             }
         });
     }
@@ -75,20 +81,39 @@ public record CatalogChange(Verb verb, long groupId, List<Long> nodeIds) {
         }
     }
 
-    private void checkHosts(World world, GroupReply<Void> reply, CatalogHistory.Period period) {
-        if (reply instanceof GroupReply.Failed<Void> failed
-                && namesNoHost(failed.message())
-                && !period.hadHosts(hosts ->
-                        !hosts.members().stream().map(Member::nodeId).toList().containsAll(nodeIds))) {
-            world.report(
-                    ServedHosts.REPLY,
-                    "EXISTING_HOST_MISSING",
-                    "'",
-                    this,
-                    "' is refused with '",
-                    failed.message(),
-                    "', but all were hosts throughout the call");
+    private boolean isTrue(String message, CatalogHistory.Period period, World world) {
+        if (namesNoHost(message) || message.equals(sentence(GroupOutcome.Cause.UNKNOWN_HOST))) {
+            return period.hadHosts(hosts ->
+                    !hosts.members().stream().map(Member::nodeId).toList().containsAll(nodeIds));
+        } else if (message.equals(sentence(GroupOutcome.Cause.TOO_MANY_GROUPS))) {
+            return period.hadGroups(
+                    all -> all.size() >= world.scenario().hosts().groupsPerHostMax());
         }
+        return period.hadPlacement(
+                groupId, placement -> placement.isPresent() && isTrue(message, placement.get(), period));
+    }
+
+    private boolean isTrue(String message, GroupPlacement placement, CatalogHistory.Period period) {
+        if (message.equals(sentence(GroupOutcome.Cause.PLACEMENT_CHANGED))) {
+            return changesMembers() && period.hadPlacement(groupId, other -> !other.equals(Optional.of(placement)));
+        }
+        boolean hasMember = placement.hosts().containsAll(nodeIds);
+        return switch (verb) {
+            case CREATE -> message.equals(sentence(GroupOutcome.Cause.DUPLICATE_GROUP));
+            case MOVE, DELETE -> false;
+            case ADD_MEMBER -> hasMember && message.contains("is already a member");
+            case REMOVE_MEMBER ->
+                hasMember
+                        ? message.contains("needs a member")
+                                && period.hadHosts(hosts -> placement.hosts().size()
+                                                - placement.lostHosts(hosts).size()
+                                        <= 1)
+                        : message.contains("is not a member");
+        };
+    }
+
+    private String sentence(GroupOutcome.Cause cause) {
+        return new GroupOutcome.Refused(groupId, cause).sentence();
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.seaworthy.sim.group.served;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
+import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -57,7 +59,9 @@ public final class ClientPort {
     private final Owner process;
     private final GroupServerCore core;
     private final GroupResponseBudget responses;
-    private long chargedUntilNanos = -1;
+    private final long responseBytesMax;
+    private final int unchargedBytesMax;
+    private long chargedBytes;
     private long exhaustedNanos = -1;
     private final List<Monitored> monitored = new ArrayList<>();
 
@@ -77,8 +81,9 @@ public final class ClientPort {
         core = new GroupServerCore(
                 process.host(), ClientNetwork.CLUSTER_ID, process.running(), this::onAddress, new Observer());
         DrawSequence draws = world.draws(RandomStream.SERVER, process.node(), 0);
-        responses = new GroupResponseBudget(
-                draws.percent(20) ? draws.logUniform(1, 500) : 1 << 20, draws.below(UNCHARGED_BYTES_MAX));
+        responseBytesMax = draws.percent(20) ? draws.logUniform(1, 500) : 1 << 20;
+        unchargedBytesMax = draws.below(UNCHARGED_BYTES_MAX);
+        responses = new GroupResponseBudget(responseBytesMax, unchargedBytesMax);
     }
 
     /** The host's node id. */
@@ -207,9 +212,20 @@ public final class ClientPort {
         int bytes = size.applyAsInt(done.value());
         GroupReply<T> charged = responses.charge(groupId, writes, done.value(), bytes);
         if (charged instanceof GroupReply.Done) {
-            chargedUntilNanos = world.now() + world.scenario().network().delayMaxNanos();
-            world.after(world.scenario().network().delayMaxNanos(), () -> responses.release(groupId, bytes));
-        } else if (world.now() <= chargedUntilNanos) {
+            int counted = bytes > unchargedBytesMax ? bytes : 0;
+            if (counted > 0 && chargedBytes >= responseBytesMax) {
+                world.report(
+                        "Memory",
+                        "RESPONSES_OVER_BUDGET",
+                        Sentence.node(node()),
+                        " holds more responses than its budget allows");
+            }
+            chargedBytes += counted;
+            world.after(world.scenario().network().delayMaxNanos(), () -> {
+                chargedBytes -= counted;
+                responses.release(groupId, bytes);
+            });
+        } else if (2 * chargedBytes >= responseBytesMax) {
             exhaustedNanos = world.now();
         }
         return charged;
@@ -251,6 +267,14 @@ public final class ClientPort {
 
         @Override
         public void onHostChangeProposed(MembershipChange change) {
+            Status catalog = host().status(GroupCatalog.GROUP_ID).replica();
+            if (catalog.role() != RoleName.LEADER || !catalog.configurationCommitted()) {
+                world.report(
+                        ServedHosts.REPLY,
+                        "HOSTS_NOT_CURRENT",
+                        Sentence.node(node()),
+                        " derives a change from hosts that may not be the current ones");
+            }
             process.catalog().membershipAsked(node(), change);
         }
 

@@ -18,8 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 
-/** Calls that no host may execute, whatever its state. It checks that none of them succeeds. */
+/** Calls that no host may execute, whatever its state. It checks that each is refused for the right reason. */
 public final class InvalidCalls {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
 
@@ -30,11 +31,13 @@ public final class InvalidCalls {
     private static final int STRANGERS = 70;
 
     private final World world;
+    private final ClientNetwork network;
     private final ServedHosts cluster;
     private final OperatorCalls calls;
 
     /** Creates the calls of one run. */
     public InvalidCalls(ClientNetwork network) {
+        this.network = network;
         world = network.world;
         cluster = network.cluster;
         calls = new OperatorCalls(network);
@@ -51,10 +54,12 @@ public final class InvalidCalls {
         all.add(this.<byte[]>invalid(
                 UNUSED,
                 "a query of no group",
+                "does not exist",
                 (port, done) -> port.query(UNUSED, new Query(new byte[0], false), new Unproposed(), done)));
         all.add(this.<Long>invalid(
                 groupId,
                 "a transfer to no host",
+                "has no replica",
                 (port, done) -> port.core().replicas().transfer(groupId, UNUSED, done)));
         calls.repeatable(
                 via, hasSessions && draws.percent(40) ? ofSession(groupId, draws.percent(50)) : draws.oneOf(all));
@@ -70,77 +75,97 @@ public final class InvalidCalls {
                 this.<Placements>invalid(
                         CATALOG,
                         "an empty page",
+                        "a page has",
                         (port, done) -> port.core().catalog().list(0, 0, done)),
                 this.<Placements>invalid(
                         CATALOG,
                         "an oversized page",
+                        "a page has",
                         (port, done) -> port.core().catalog().list(0, CatalogCalls.PAGE_MAX + 1, done)),
                 this.<Void>invalid(
                         CATALOG,
                         "a second catalog",
+                        "at least 1",
                         (port, done) -> port.core().catalog().create(CATALOG, List.of(node), done)),
                 this.<Void>invalid(
                         groupId,
                         "a move to no hosts",
+                        "different hosts",
                         (port, done) -> port.core().catalog().move(groupId, List.of(), done)),
                 this.<Void>invalid(
                         groupId,
                         "two replicas on a host",
+                        "different hosts",
                         (port, done) -> port.core().catalog().move(groupId, List.of(node, node), done)),
                 this.<Void>invalid(
                         UNUSED,
                         "a group on no host",
+                        "is not a host",
                         (port, done) -> port.core().catalog().create(UNUSED, List.of((long) UNUSED), done)),
                 this.<Void>invalid(
                         UNUSED,
                         "the deletion of no group",
+                        "does not exist",
                         (port, done) -> port.core().catalog().delete(UNUSED, done)),
                 this.<Void>invalid(
                         CATALOG,
                         "the deletion of the catalog",
+                        "at least 1",
                         (port, done) -> port.core().catalog().delete(CATALOG, done)),
                 this.<Void>invalid(
                         groupId,
                         "the removal of no member",
+                        "is not a member",
                         (port, done) -> port.core().catalog().changeMembers(groupId, UNUSED, 0, done)),
                 this.<Void>invalid(
                         groupId,
                         "the addition of no host",
+                        "is not a host",
                         (port, done) -> port.core().catalog().changeMembers(groupId, 0, UNUSED, done)));
     }
 
     private List<HostCall<?>> ofHosts() {
         return List.of(
-                add("node 0", port -> 0, (port, address) -> {}),
-                add("a host that has not asked", port -> UNUSED, (port, address) -> crowd(port)),
-                add("its own id without a request", ClientPort::node, (port, address) -> crowd(port)),
+                add("node 0", "ids begin at 1", port -> 0, (port, address) -> {}),
+                add("a host that has not asked", "has not arrived", port -> UNUSED, (port, address) -> crowd(port)),
+                add("its own id without a request", "a host already", ClientPort::node, (port, address) -> crowd(port)),
                 add(
                         "another disk with its own id",
+                        "a host already",
                         ClientPort::node,
                         (port, address) -> apply(port, address, UNUSED, List.of())),
                 add(
                         "a host with another certificate",
+                        "the certificate|has not arrived",
                         port -> UNUSED,
                         (port, address) -> apply(port, address, UNUSED, List.of((long) port.node()))),
                 add(
                         "its own disk under another id",
+                        "has not arrived",
                         port -> UNUSED,
                         (port, address) ->
                                 apply(port, address, port.host().status().self().diskId(), List.of(UNUSED + 1L))),
+                this.<Long>invalid(
+                        CATALOG,
+                        "a transfer of the catalog to no host",
+                        "is not a voter",
+                        (port, done) -> port.core().replicas().transfer(CATALOG, UNUSED, done)),
                 this.<Configuration>invalid(
                         CATALOG,
                         "the promotion of no host",
+                        "is not a host",
                         (port, done) -> port.core().hosts().promote(UNUSED, done)),
                 this.<Configuration>invalid(
                         CATALOG,
                         "the removal of no host",
+                        "is not a host",
                         (port, done) -> port.core().hosts().remove(UNUSED, /* force= */ false, done)));
     }
 
     /** Each kind has an address of its own, because two of them together could make a valid request. */
     private HostCall<Configuration> add(
-            String what, ToIntFunction<ClientPort> nodeId, BiConsumer<ClientPort, String> prepare) {
-        return invalid(CATALOG, "the addition of " + what, (port, done) -> {
+            String what, String reason, ToIntFunction<ClientPort> nodeId, BiConsumer<ClientPort, String> prepare) {
+        return invalid(CATALOG, "the addition of " + what, reason, (port, done) -> {
             prepare.accept(port, what);
             port.core().hosts().add(nodeId.applyAsInt(port), what, done);
         });
@@ -164,7 +189,7 @@ public final class InvalidCalls {
     private HostCall<Submitted> ofSession(long groupId, boolean foreign) {
         long clusterId = ClientNetwork.CLUSTER_ID + (foreign ? 1 : 0);
         String name = foreign ? "a command of another cluster" : "a command of a later version";
-        return invalid(groupId, name, (port, done) -> {
+        return invalid(groupId, name, foreign ? "has expired" : "runs version", (port, done) -> {
             Submit request =
                     Submit.execute(clusterId, UNUSED, 1, 1, new byte[0]).withVersion(foreign ? 1 : UNUSED);
             port.submit(
@@ -179,10 +204,13 @@ public final class InvalidCalls {
         });
     }
 
-    private <T> HostCall<T> invalid(long groupId, String name, HostCall.Start<T> start) {
+    /** @param reason a pattern that its refusal contains */
+    private <T> HostCall<T> invalid(long groupId, String name, String reason, HostCall.Start<T> start) {
         return new HostCall<>(groupId, false, name, (port, done) -> {
             cluster.onActivity(CATALOG);
+            AdminOracle oracle = new AdminOracle(network, port.node(), name);
             start.at(port, reply -> {
+                oracle.check(reply, groupId, Pattern.compile(reason).asPredicate());
                 if (reply instanceof GroupReply.Done) {
                     world.report(
                             ServedHosts.REPLY,

@@ -158,8 +158,16 @@ public final class OperatorCalls {
         call(call.groupId(), via, call, RetryPolicy.IDEMPOTENT_WRITE, () -> {});
     }
 
-    private void read(long loopId, int via, HostCall<?> call) {
-        call(loopId, via, call, RetryPolicy.READ, () -> {});
+    private <T> void read(long loopId, int via, HostCall<T> call) {
+        call(loopId, via, mustSucceed(loopId, call), RetryPolicy.READ, () -> {});
+    }
+
+    /** The same call, which has no reason to fail at a host that serves this group. */
+    public <T> HostCall<T> mustSucceed(long groupId, HostCall<T> call) {
+        return new HostCall<>(call.groupId(), call.writes(), call.name(), (port, done) -> {
+            AdminOracle oracle = new AdminOracle(network, port.node(), call.name());
+            call.start().at(port, done.andThen(reply -> oracle.check(reply, groupId, message -> false)));
+        });
     }
 
     private void call(long loopId, int via, HostCall<?> call, RetryPolicy policy, Runnable ended) {

@@ -18,4 +18,7 @@ public interface ServedHosts {
 
     /** Returns the monitor for a request that opens or closes a session, and has reached this host. */
     AttemptMonitor monitorSession(int node, long groupId);
+
+    /** Why a replica need not serve a call that has arrived at this time; null if it must. */
+    String excuse(long groupId, int node, long arrivedNanos);
 }

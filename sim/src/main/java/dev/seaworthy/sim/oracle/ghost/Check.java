@@ -26,8 +26,14 @@ public enum Check {
     LOCK_HANDED_OVER,
     /** A timer fires in time. A case is one periodic check of one timer. */
     TIMER_FIRES,
-    /** A full store takes no more data. A case is one successful write that leaves it full. */
-    QUOTA_ENFORCED;
+    /** A full store takes no more data. A case is one write that was not rejected, and leaves it full. */
+    QUOTA_ENFORCED,
+    /** A rolling restart leaves a quorum. A case is one group at one restart. */
+    RESTART_KEEPS_QUORUM,
+    /** A group moves in time. A case is one periodic check of one move. */
+    MOVE_ENDS,
+    /** The remedies for full disks work. A case is one call of the operator. */
+    SPACE_CAN_BE_FREED;
 
     /** Separates the name of a check from an excuse. */
     public static final String SEPARATOR = ": ";

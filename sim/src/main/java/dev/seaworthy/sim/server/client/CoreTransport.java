@@ -25,6 +25,7 @@ import dev.seaworthy.sim.event.WatchEvent;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.ResponseListener;
 import dev.seaworthy.sim.server.SimServer;
+import dev.seaworthy.sim.server.oracle.ClientOracle;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -227,15 +228,23 @@ final class CoreTransport {
             } else if (outcome instanceof Outcome.Rejected) {
                 reject(outcome.cause());
             } else {
-                Cause cause = outcome.cause();
-                end(CauseTable.classify(cause).replyTo(send.call(), false, cause.name()));
+                fail(outcome, CauseTable.classify(outcome.cause()));
             }
         }
 
         void reject(Cause cause) {
             FailureKind kind =
                     call.reportIfTokenRejected(cause) ? FailureKind.TOKEN_REJECTED : CauseTable.classify(cause);
-            end(kind.replyTo(send.call(), true, cause.name()));
+            fail(new Outcome.Rejected<>(cause), kind);
+        }
+
+        private void fail(Outcome<?> outcome, FailureKind kind) {
+            MemberReply reply = kind.replyTo(
+                    send.call(),
+                    outcome instanceof Outcome.Rejected,
+                    outcome.cause().name());
+            ClientOracle.checkFailure(outcome, reply, world);
+            end(reply);
         }
 
         @Override

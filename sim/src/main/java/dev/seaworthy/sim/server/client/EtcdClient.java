@@ -7,6 +7,7 @@ import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.scenario.RequestFeature;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.ResponseListener;
 import java.util.function.Consumer;
@@ -96,6 +97,7 @@ final class EtcdClient implements ClientLibrary {
 
         private boolean inDoubt;
         private int logins;
+        private long pauseNanos;
         private boolean ended;
 
         Unary(Operation operation, Request<R> request, Consumer<Outcome<R>> listener) {
@@ -104,6 +106,7 @@ final class EtcdClient implements ClientLibrary {
             this.listener = listener;
             deadlineNanos = world.now() + operation.timeoutNanos();
             repeatable = ClientLibrary.isRead(request) || request instanceof LeaseRequest;
+            pauseNanos = 1 + operation.units(1) / BACKOFF_PART;
             sendsTimeout = operation.draws.percent(70);
             requiresLeader = operation.draws.percent(25);
         }
@@ -155,7 +158,12 @@ final class EtcdClient implements ClientLibrary {
         }
 
         private void retry() {
-            operation.after(1 + operation.units(1) / BACKOFF_PART, this::send);
+            operation.after(pauseNanos, this::send);
+            if (world.spec().requestFeatures() != null
+                    && world.spec().requestFeatures().contains(RequestFeature.BACKOFF)) {
+                pauseNanos *= 2;
+                operation.withSyncedEndpoints();
+            }
         }
 
         private void end(Outcome<R> outcome) {

@@ -11,11 +11,13 @@ import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.ClientStep;
 import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.MembershipAction;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import dev.seaworthy.sim.server.Environment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 
 /**
@@ -68,6 +70,14 @@ final class ServedClient {
     /** Creates the subscription of this client. */
     Subscriber newSubscriber() {
         return new Subscriber(operation(workload.operationsPerClient() + 2L), libraries.application());
+    }
+
+    /** Lends this client's connections to the operator. */
+    OperatorSession newOperatorSession(MembershipAction action) {
+        Operation operation = operation(workload.operationsPerClient() + 3L + action.id());
+        operation.begin(() -> "as the operator: "
+                + action.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+        return new OperatorSession(operation, libraries.certifiedRoot().channel());
     }
 
     /** Schedules the first operation from this number on. */

@@ -1,10 +1,14 @@
 package dev.seaworthy.sim.server.client;
 
+import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.scenario.MembershipAction;
+import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.oracle.WatchOracle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** All clients and watchers of a served run, and the steps in which the run comes to rest. Not thread safe. */
 public final class ServedClients {
@@ -15,6 +19,7 @@ public final class ServedClients {
     private final List<ServedClient> clients = new ArrayList<>();
     private final List<Watcher> watchers = new ArrayList<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
+    private final ConflictingRequests conflicts = new ConflictingRequests();
     private long restSinceNanos = -1;
     private boolean watchersStopped;
 
@@ -43,6 +48,22 @@ public final class ServedClients {
         }
         if (world.spec().standbyNanos() != null && !clients.isEmpty()) {
             clients.get(0).scheduleStandby(world.spec().standbyNanos());
+        }
+    }
+
+    /** Returns the trigger if a request that has reached a server takes several steps. */
+    public Optional<TriggerEvent> onRequest(Request<?> request) {
+        return conflicts.onRequest(request);
+    }
+
+    /** Begins an action that uses the servers. The node has triggered it; 0 if none has. */
+    public void perform(MembershipAction action, int node) {
+        OperatorSession session = clients.get(0).newOperatorSession(action);
+        switch (action.kind()) {
+            case REPLACE_UNREADY -> new MemberReplacement(session).step();
+            case FREE_SPACE -> new SpaceRecovery(session).awaitAlarm();
+            case EXCEED_LIMITS -> new ForbiddenRequests(session).send();
+            default -> conflicts.send(session, action.trigger(), node);
         }
     }
 

@@ -38,9 +38,8 @@ final class AdmissionOracle {
     }
 
     /** @param open the calls that the core has seen and has not ended */
-    void check(List<CallRecord<?>> open) {
+    void check(ServerUsage usage, List<CallRecord<?>> open) {
         ServerLimits limits = cluster.spec().limits();
-        ServerUsage usage = cluster.usage(node);
         long counted = open.stream().filter(call -> isCounted(call.request())).count();
         if (usage.admittedCalls() > counted) {
             report("ENDED_CALL_COUNTED", "counts " + usage.admittedCalls() + " calls, but only " + counted + " wait");
@@ -56,6 +55,9 @@ final class AdmissionOracle {
     /** Whether these calls and their responses may have exhausted a queue or a budget. */
     boolean mayBeAtLimit(List<CallRecord<?>> open, List<CallRecord<?>> arrived) {
         ServerLimits limits = cluster.spec().limits();
+        if (cluster.spec().hasAmpleCapacity()) {
+            return false;
+        }
         LongSummaryStatistics calls = new LongSummaryStatistics();
         int logins = 0;
         int backups = 0;
@@ -73,9 +75,8 @@ final class AdmissionOracle {
                 || calls.getCount() > 1 && calls.getSum() > limits.calls().waitingBytesMax()
                 || logins > limits.users().hashingWaitingMax()
                 || backups > 0 && backups + usage.backups() > limits.responses().backupsMax()
-                || !cluster.spec().hasAmpleCapacity()
-                        && (usage.responseBytes() > 0
-                                || calls.getCount() > 1 && cluster.spec().hasDurableApplication());
+                || usage.responseBytes() > 0
+                || calls.getCount() > 1 && cluster.spec().hasDurableApplication();
     }
 
     /** A read that has waited for a worker or for budget until it was rejected must have had something to wait for. */

@@ -11,7 +11,6 @@ import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberRequest;
-import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.port.ServerLimits;
@@ -64,13 +63,28 @@ final class AvailabilityOracle {
         Cause cause = call.outcome.cause();
         long tookNanos = cluster.now() - call.arrivedNanos;
         if (cluster.judges(Check.CALL_SUCCEEDS, excuse(call))
-                && (TRANSIENT.contains(cause) || tookNanos > boundNanos(call) && !waitsForOthers(call.request()))) {
+                && (TRANSIENT.contains(cause) || tookNanos > boundNanos(call) && !call.waitsForOthers())) {
             call.report(
                     cluster,
                     ServiceBounds.AVAILABILITY,
                     TRANSIENT.contains(cause) ? cause.name() : "TOO_SLOW",
                     "has ended after " + tookNanos / 1_000_000 + " ms, although a majority is healthy: ",
                     CallFormatter.of(call.outcome));
+        }
+        long retryNanos = cluster.now()
+                - bounds.callNanos()
+                - cluster.spec().limits().calls().pauseNanos();
+        if (call.request() instanceof KvRequest.Write
+                && call.rejection() == Cause.NO_LEADER
+                && call.arrivedNanos < retryNanos
+                && cluster.spec().relayNodes().isEmpty()
+                && cluster.excuse(call.node, retryNanos) == null
+                && !mayBeFirstUse(call)) {
+            call.report(
+                    cluster,
+                    ServiceBounds.AVAILABILITY,
+                    "NOT_RESUMED",
+                    "has waited for a leader that its member has long had");
         }
         if (call.outcome instanceof Outcome.Unknown
                 && cluster.judges(Check.UNKNOWN_IS_EXPLAINED, call.excuse(cluster))
@@ -101,14 +115,17 @@ final class AvailabilityOracle {
                         < AMPLE_UNITS * cluster.scenario().progressUnitNanos() + capabilityWaitNanos(call)) {
             return "its timeout is below the bound";
         }
-        return waitsForOthers(call.request()) && call.hasTimedOut(cluster) ? "it waits for other clients" : null;
+        return call.waitsForOthers() && call.hasTimedOut(cluster) ? "it waits for other clients" : null;
     }
 
     /** The first attempt to delete its entry meets backpressure, or a change of root. The entry is then still there. */
     private boolean failsToLeaveQueue(CallRecord<?> call) {
         return call.request() instanceof LockRequest.Acquire
                 && (cluster.logFullNanos() >= call.arrivedNanos
-                        || log.after(call.appliedIndex).stream().anyMatch(it -> it.command() instanceof AuthCommand));
+                        || log.after(call.appliedIndex).stream()
+                                .anyMatch(it -> it.refusal() != null && LockOracle.isDeletion(it.command())
+                                        || it.command() instanceof AuthCommand
+                                                && !cluster.spec().relayNodes().isEmpty()));
     }
 
     private long boundNanos(CallRecord<?> call) {
@@ -156,12 +173,5 @@ final class AvailabilityOracle {
                         && (request instanceof LeaseRequest
                                 || request instanceof LockRequest
                                 || request instanceof AuthRequest);
-    }
-
-    private static boolean waitsForOthers(Request<?> request) {
-        return request instanceof LockRequest.Acquire
-                || request instanceof LockRequest.AwaitLeader
-                || request instanceof ApplicationRequest.AwaitEvents
-                || request instanceof OpenStream;
     }
 }

@@ -3,9 +3,12 @@ package dev.seaworthy.sim.server.oracle;
 import static dev.seaworthy.sim.event.Sentence.node;
 
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.LockRequest;
+import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.event.Sentence;
@@ -44,6 +47,9 @@ public final class CallRecord<R> {
     /** Whether the member led when the call arrived. */
     final boolean atLeader;
 
+    /** The leader that it knew then; 0 for none. */
+    final long leader;
+
     /** A serializable outcome reflects this index. */
     long localIndex;
     /** By the member's clock: when the core first saw the call, and when it must have ended it. */
@@ -76,7 +82,8 @@ public final class CallRecord<R> {
         committedIndex = cluster.committedIndex();
         appliedIndex = cluster.appliedIndex(node);
         authenticatedIndex = stream == null ? appliedIndex : stream.appliedIndex;
-        atLeader = cluster.leaderKnownTo(node) == node;
+        leader = cluster.leaderKnownTo(node);
+        atLeader = leader == node;
         atCurrentMember = cluster.isMember(node) && committedIndex - appliedIndex <= AvailabilityOracle.LAG_MAX;
     }
 
@@ -97,6 +104,15 @@ public final class CallRecord<R> {
     /** The cause if the call was rejected; otherwise null. */
     Cause rejection() {
         return outcome instanceof Outcome.Rejected<R> rejected ? rejected.cause() : null;
+    }
+
+    /** Whether it may last indefinitely. */
+    boolean waitsForOthers() {
+        Request<?> request = request();
+        return request instanceof LockRequest.Acquire
+                || request instanceof LockRequest.AwaitLeader
+                || request instanceof ApplicationRequest.AwaitEvents
+                || request instanceof OpenStream;
     }
 
     /** The shorter of its client's timeout and its member's. */

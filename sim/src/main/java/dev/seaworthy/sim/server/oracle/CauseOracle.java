@@ -5,6 +5,7 @@ import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.KvLimits;
 import dev.seaworthy.kv.Lease;
+import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
@@ -13,6 +14,8 @@ import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.server.api.MemberList;
+import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
@@ -61,7 +64,29 @@ final class CauseOracle {
             call.report(cluster, FAILURE_CAUSE, "UNJUSTIFIED", "was rejected with ", cause, " without reason");
         } else if (cause == null && invalidity(call.request()) != null) {
             call.report(cluster, FAILURE_CAUSE, "NOT_ENFORCED", "succeeded in spite of ", invalidity(call.request()));
+        } else if (cause == null && isForbidden(call)) {
+            call.report(cluster, FAILURE_CAUSE, "NOT_ENFORCED", "succeeded, although no state has allowed it");
+        } else if (call.rejection() == null && isTransferToNoVoter(call)) {
+            call.report(cluster, FAILURE_CAUSE, "NOT_ENFORCED", "names no voter, but was not rejected");
         }
+    }
+
+    private boolean isForbidden(CallRecord<?> call) {
+        if (call.request() instanceof KvRequest.CompactAt compact) {
+            return compact.revision() <= 0
+                    && log.at(call.committedIndex).store().compacted() > compact.revision();
+        }
+        return call.request() instanceof MemberRequest
+                && new MemberCauses(cluster, log, members.since(call), call)
+                        .forbid((MemberList) call.done().value());
+    }
+
+    private boolean isTransferToNoVoter(CallRecord<?> call) {
+        return call.request() instanceof MaintenanceRequest.MoveLeader move
+                && (move.nodeId() == 0
+                        || call.excuse(cluster) == null
+                                && !call.cancelled
+                                && !MemberOracle.has(cluster.configuration().voters(), move.nodeId()));
     }
 
     /** Only logins and streams report overload as a timeout. For other calls, that would hide the reason. */
@@ -116,6 +141,7 @@ final class CauseOracle {
             case STOPPED -> cluster.isStopping(call.node);
             case TOO_MANY_REQUESTS ->
                 call.metLimit || cluster.logFullNanos() >= call.arrivedNanos || call.hasTimedOut(cluster);
+            // WriteOracle has a stricter rule for members that must serve.
             case NO_SPACE ->
                 cluster.diskFullNanos() >= 0
                         || log.since(0).stream()
@@ -222,6 +248,14 @@ final class CauseOracle {
         } else if (request instanceof LeaseRequest.Grant grant && grant.id() == 0) {
             // An id that the member has chosen exists only if this very call has been executed before.
             return false;
+        } else if (request instanceof LockRequest.Acquire acquire
+                && acquire.lease() == 0
+                && cause == Cause.LEASE_NOT_FOUND) {
+            // Its own lease has to be granted first.
+            return log.after(call.committedIndex).stream()
+                    .anyMatch(it -> it.tookEffect()
+                            && it.command() instanceof LeaseCommand.Grant grant
+                            && log.latest().store().lease(grant.id()) == null);
         } else if (request instanceof AuthRequest.GetUser get) {
             return cause == Cause.USER_NOT_FOUND && users.anyMatch(auth -> auth.user(get.user()) == null);
         } else if (request instanceof AuthRequest.GetRole get) {
@@ -243,7 +277,7 @@ final class CauseOracle {
                 && (nodeId == 0 || log.since(call.committedIndex).stream().anyMatch(it -> hasRun(it, nodeId)));
     }
 
-    private static boolean hasRun(State state, long nodeId) {
+    static boolean hasRun(State state, long nodeId) {
         MemberRecord record = state.members().of(nodeId);
         return record != null && !record.name().isEmpty();
     }

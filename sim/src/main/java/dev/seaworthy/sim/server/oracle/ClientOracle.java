@@ -3,8 +3,12 @@ package dev.seaworthy.sim.server.oracle;
 import dev.seaworthy.retry.ClientEffect;
 import dev.seaworthy.retry.ClientEffect.Send;
 import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.StoreCall;
 import dev.seaworthy.retry.StoreReply;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.BitSet;
 import java.util.TreeMap;
 
@@ -34,6 +38,9 @@ public final class ClientOracle {
         private boolean answeredByAnotherCluster;
         private long ttlSeconds;
 
+        /** The reply that the core is handling; null if there is none. */
+        private MemberReply reply;
+
         /** The newest attempt, if it is an open renewal; otherwise null. */
         private Send renewal;
     }
@@ -58,6 +65,7 @@ public final class ClientOracle {
         if (subscription == null || !subscription.open.get(attempt.attempt())) {
             return;
         }
+        subscription.reply = reply;
         if (!(reply instanceof StoreReply.WatchUpdate)) {
             onEnded(subscription, attempt);
         }
@@ -80,7 +88,10 @@ public final class ClientOracle {
                 onEnded(subscription, cancel.attempt());
             }
         } else if (effect instanceof ClientEffect.Complete complete) {
-            subscriptions.remove(complete.request());
+            Subscription ended = subscriptions.remove(complete.request());
+            if (ended != null) {
+                checkEnd(ended, complete.outcome());
+            }
         } else if (effect instanceof ClientEffect.Notification news && subscriptions.containsKey(news.request())) {
             Subscription subscription = subscriptions.get(news.request());
             // The wait for a lock is a request of its own, whose reply has just been handled.
@@ -93,9 +104,33 @@ public final class ClientOracle {
     /** All effects have been carried out, and without a reply the core will do nothing before this time. */
     public void onIdle(long deadlineNanos) {
         for (Subscription subscription : subscriptions.values()) {
+            if (subscription.reply instanceof StoreReply.LeaseState lease && lease.ttlSeconds() <= 0) {
+                report("ENDED_LEASE_KEPT", "keeps a lease that a member has reported as ended");
+            }
+            subscription.reply = null;
             if (subscription.renewal != null) {
                 checkRenewalWait(subscription, deadlineNanos);
             }
+        }
+    }
+
+    private void checkEnd(Subscription ended, RequestOutcome outcome) {
+        boolean isAlive = ended.reply instanceof StoreReply.LeaseState lease && lease.ttlSeconds() > 0
+                || ended.reply instanceof StoreReply.WatchUpdate;
+        if (outcome instanceof RequestOutcome.Refused && isAlive && !ended.answeredByAnotherCluster) {
+            report("ENDED_WITHOUT_CAUSE", "ends a lease or a watch that a member has just confirmed");
+        }
+    }
+
+    /** A failed call must reach the core with its exact outcome, and a rejected token as such. */
+    public static void checkFailure(Outcome<?> outcome, MemberReply reply, ViolationSink sink) {
+        boolean isExact = outcome instanceof Outcome.Rejected
+                ? !(reply instanceof MemberReply.Aborted)
+                        && (outcome.cause() != Cause.INVALID_TOKEN || reply instanceof MemberReply.TokenRejected)
+                : !(reply instanceof MemberReply.Refused);
+        if (!isExact) {
+            sink.report(
+                    CLIENT_CONDUCT, "FAILURE_MISTAKEN", "a client takes '", CallFormatter.of(outcome), "' for ", reply);
         }
     }
 

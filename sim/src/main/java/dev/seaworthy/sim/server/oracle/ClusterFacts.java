@@ -69,4 +69,9 @@ public interface ClusterFacts extends ViolationSink {
 
     /** The most that the clock of a node can have advanced in so much virtual time. */
     long localNanosMax(int node, long nanos);
+
+    boolean runsNewestRelease(int node);
+
+    /** The newest configuration in the log of a running node. */
+    Configuration configurationKnownTo(int node);
 }

@@ -78,6 +78,12 @@ public final class CommittedLog {
         return reply instanceof KvReply.Refusal refusal ? Cause.of(refusal.reason()) : null;
     }
 
+    static boolean isForStore(byte[] command) {
+        return !isForApplication(command)
+                && command[0] != MemberCodec.FIRST_BYTE
+                && !Arrays.equals(command, ENABLE_LARGE_TRANSACTIONS);
+    }
+
     static boolean isForApplication(byte[] command) {
         return command[0] == APPLICATION[0];
     }
@@ -85,9 +91,7 @@ public final class CommittedLog {
     /** The first replica has applied a command, with this result and this state. */
     State append(LogEntry entry, byte[] result, StoreView store, long nowNanos) {
         byte[] payload = entry.payload();
-        boolean forStore = !isForApplication(payload)
-                && payload[0] != MemberCodec.FIRST_BYTE
-                && !Arrays.equals(payload, ENABLE_LARGE_TRANSACTIONS);
+        boolean forStore = isForStore(payload);
         KvCommand command = forStore ? KvCodec.decodeCommand(payload) : null;
         KvReply expected = forStore ? reference.apply(command, entry.timeNanos()) : null;
         if (forStore && !expected.equals(KvCodec.decodeReply(result))) {

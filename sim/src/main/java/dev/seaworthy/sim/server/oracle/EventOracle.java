@@ -2,6 +2,7 @@ package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.application.EventLog.Event;
+import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
 import java.util.ArrayList;
@@ -40,6 +41,12 @@ public final class EventOracle {
     }
 
     void ended(CallRecord<?> call) {
+        if (call.request() instanceof ApplicationRequest.AwaitEvents await
+                && call.done() != null
+                && ((EventLog.Page) call.done().value()).next() == await.from()
+                && cluster.appliedIndex(call.node) < call.committedIndex) {
+            call.report(cluster, EVENTS, "STALE_PAGE", "was told that there is no new event, by a member that lags");
+        }
         if (call.done() != null
                 && call.done().value() instanceof EventLog.Page page
                 && page.events().stream()

@@ -5,9 +5,11 @@ import static dev.seaworthy.sim.event.Sentence.node;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.OpenStream;
+import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.port.ServerLimits;
 import java.util.List;
 
@@ -34,6 +36,11 @@ final class LeaderLossOracle {
     private boolean everHadLeader;
     private long lostNanos = -1;
 
+    /** In virtual time, when the last run ended in which it knew a leader, and in which it led. */
+    private long knewLeaderNanos = -1;
+
+    private long ledNanos = -1;
+
     LeaderLossOracle(ClusterFacts cluster, int node) {
         this.cluster = cluster;
         this.node = node;
@@ -56,6 +63,18 @@ final class LeaderLossOracle {
 
     /** A call has ended in this run. */
     void ended(CallRecord<?> call, long nowNanos) {
+        boolean hadNoLeader =
+                call.leader == 0 && knewLeaderNanos < call.arrivedNanos && cluster.leaderKnownTo(node) == 0;
+        if (hadNoLeader && call.request() instanceof KvRequest.Write && call.outcome instanceof Outcome.Unknown) {
+            call.report(
+                    cluster,
+                    LEADER_LOSS,
+                    "UNKNOWN_WITHOUT_LEADER",
+                    "has an unknown outcome, although it had no leader to go to");
+        }
+        if (call.call.relayed()) {
+            checkRelayed(call);
+        }
         if (call.rejection() != Cause.NO_LEADER || call.cancelled) {
             return;
         }
@@ -63,9 +82,26 @@ final class LeaderLossOracle {
             if (!call.call.requiresLeader() || hasLeader || nowNanos - lostNanos < limits.leaderGraceNanos()) {
                 call.report(cluster, LEADER_LOSS, "STREAM_ENDED_EARLY", "was ended within the grace period");
             }
-        } else if (mustWait(call) && nowNanos - call.startedNanos < expectedWaitNanos(call)) {
+        } else if (mustWait(call) && nowNanos - call.startedNanos < expectedWaitNanos(call, limits)) {
             long millis = (nowNanos - call.startedNanos) / 1_000_000;
             call.report(cluster, LEADER_LOSS, "NOT_RETRIED", "waited only " + millis + " ms for a leader");
+        }
+    }
+
+    /** Only a leader takes a relayed write, so that none circulates. */
+    private void checkRelayed(CallRecord<?> call) {
+        boolean leads = cluster.leaderKnownTo(node) == node;
+        boolean isDecided = call.done() != null
+                || call.request() instanceof LeaseRequest.Renew && call.rejection() == Cause.NOT_AUTHENTICATED;
+        if (isDecided
+                && !leads
+                && !call.atLeader
+                && ledNanos < call.arrivedNanos
+                && !(call.request() instanceof KvRequest.CompactAt)) {
+            call.report(cluster, LEADER_LOSS, "RELAYED_AGAIN", "was relayed to a follower, which has taken it");
+        } else if (call.rejection() == Cause.NOT_LEADER && leads && call.atLeader) {
+            call.report(
+                    cluster, LEADER_LOSS, "LEADERSHIP_DENIED", "was relayed to the leader, which denies that it leads");
         }
     }
 
@@ -77,7 +113,8 @@ final class LeaderLossOracle {
         return !call.call.requiresLeader() && !relayedAnonymously;
     }
 
-    private long expectedWaitNanos(CallRecord<?> call) {
+    /** For how long a call is retried at least. */
+    static long expectedWaitNanos(CallRecord<?> call, ServerLimits.Calls limits) {
         long timeoutNanos = Math.min(call.call.timeoutNanos(), limits.timeoutNanos());
         return timeoutNanos / 100 * WAITED_PERCENT - SPARED_PAUSES * limits.pauseNanos();
     }
@@ -87,6 +124,8 @@ final class LeaderLossOracle {
         boolean hadLeader = hasLeader;
         hasLeader = cluster.leaderKnownTo(node) != 0;
         everHadLeader |= hasLeader;
+        knewLeaderNanos = hasLeader ? cluster.now() : knewLeaderNanos;
+        ledNanos = cluster.leaderKnownTo(node) == node ? cluster.now() : ledNanos;
         if (hadLeader || lostNanos < 0) {
             lostNanos = nowNanos;
         } else if (!hasLeader && nowNanos - lostNanos > limits.leaderGraceNanos()) {
@@ -104,7 +143,8 @@ final class LeaderLossOracle {
             }
         }
         // The call itself goes on until it has tried to leave its queue.
-        if (!open.isEmpty() && cluster.usage(node).lockWaiters() > patientWaiters) {
+        if (open.stream().anyMatch(it -> it.request() instanceof LockRequest)
+                && cluster.usage(node).lockWaiters() > patientWaiters) {
             cluster.report(
                     LEADER_LOSS,
                     "WAITER_STAYS",

@@ -129,7 +129,14 @@ final class LockHandoverOracle {
     }
 
     private boolean isDue(CallRecord<?> call) {
-        if (call.cancelled || !cluster.judges(Check.LOCK_HANDED_OVER, call.excuse(cluster))) {
+        if (call.cancelled
+                || !cluster.judges(
+                        Check.LOCK_HANDED_OVER,
+                        cluster.excuse(
+                                call.node,
+                                Math.max(
+                                        call.arrivedNanos,
+                                        cluster.now() - 2 * cluster.scenario().progressUnitNanos())))) {
             return false;
         } else if (call.request() instanceof LockRequest.Acquire acquire) {
             KeyValue head = LockOracle.head(log.latest(), acquire.name());

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server.oracle;
 import static dev.seaworthy.sim.event.Sentence.index;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.seaworthy.kv.Compare;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.KvCommand;
@@ -67,6 +68,12 @@ final class LockOracle {
                 && transaction.then().stream().noneMatch(it -> it instanceof Put put && !QUEUES.contains(put.key()));
     }
 
+    /** Whether it is the one with which the server removes the entry of a failed call. */
+    static boolean isDeletion(KvCommand command) {
+        return isQueueing(command)
+                && ((Transaction) command).conditions().get(0).target() == Compare.Target.MOD_REVISION;
+    }
+
     void arrived(CallRecord<?> call) {
         if (call.request() instanceof LockRequest.Acquire acquire) {
             joining.put(ByteBuffer.wrap(acquire.value()), call);
@@ -94,7 +101,7 @@ final class LockOracle {
         } else if (call.request() instanceof LockRequest.AwaitLeader await && value instanceof KeyValue leader) {
             checkHead(
                     call,
-                    call.appliedIndex,
+                    call.committedIndex,
                     await.name(),
                     head -> leader.equals(head) && leader.modRevision() != await.seenRevision());
         }
@@ -170,8 +177,8 @@ final class LockOracle {
         }
         int node = owner.call().node;
         return owner.call().rejection() != null
-                || cluster.now() - removalNanos
-                                > Math.max(owner.sinceNanos(), cluster.servingSinceNanos(owner.call().node))
+                || cluster.now() - removalNanos > Math.max(owner.sinceNanos(), cluster.servingSinceNanos(node))
+                        && cluster.now() - removalNanos > cluster.logFullNanos()
                         && (!joining.containsKey(value)
                                 || cluster.restoredNanos(node) < owner.call().arrivedNanos
                                         && cluster.now() - removalNanos > writtenNanos.get(value))

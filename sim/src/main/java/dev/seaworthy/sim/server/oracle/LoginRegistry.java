@@ -131,7 +131,11 @@ final class LoginRegistry {
     boolean areValid(CallRecord<?> call) {
         List<State> states = log.since(call.authenticatedIndex);
         Login login = login(call);
-        if (login != null && !(call.atCurrentMember && isUnexpired(login, 0))) {
+        if (login != null
+                && !(isSignedFor(call, states)
+                                && states.get(0).index()
+                                        >= log.at(login.call.done().index()).index()
+                        || call.atCurrentMember && isUnexpired(login, 0))) {
             return false;
         }
         User first = userIn(call, states.get(0));
@@ -146,13 +150,23 @@ final class LoginRegistry {
         return login == null || login.issuers.stream().allMatch(issuer -> login.survives(issuer, auth));
     }
 
+    /** Whether the time that is signed in its token cannot have passed at its member, whatever has failed. */
+    private boolean isSignedFor(CallRecord<?> call, List<State> states) {
+        long endNanos = signedEndNanos((Credentials.Token) call.credentials);
+        return states.stream()
+                .allMatch(state ->
+                        state.clusterNanos() + cluster.localNanosMax(call.node, cluster.now() - state.appliedNanos())
+                                < endNanos);
+    }
+
     /** Tokens are extended in the background, which is promised only by a serving majority with capacity and space. */
     private boolean isUnexpired(Login login, long furtherNanos) {
         ServerSpec spec = cluster.spec();
         boolean extensible = spec.hasAmpleCapacity()
-                && log.since(login.call.appliedIndex).stream()
-                        .allMatch(state ->
-                                state.store().footprint() < spec.limits().storeBytesMax());
+                && (spec.limits().storeBytesMax() >= ServerSpec.AMPLE
+                        || log.since(login.call.appliedIndex).stream()
+                                .allMatch(state -> state.store().footprint()
+                                        < spec.limits().storeBytesMax()));
         long sinceNanos = extensible ? login.lastUseNanos : login.call.arrivedNanos;
         return cluster.now() + furtherNanos < sinceNanos + spec.limits().users().tokenTtlNanos() - marginNanos()
                 && login.call.excuse(cluster) == null;

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -49,11 +50,41 @@ record MemberCauses(
     }
 
     boolean explain(Cause cause) {
-        if (call.request() instanceof MemberRequest.Join) {
-            // It names a URL, which its member resolves from records and its own configuration file.
-            return cause == Cause.MEMBER_NOT_FOUND || cause == Cause.MEMBER_HAS_RUN;
+        if (call.request() instanceof MemberRequest.Join join) {
+            // Its member may also know the URL from its own configuration file.
+            return cause == Cause.MEMBER_NOT_FOUND
+                            && (call.excuse(cluster) != null || !wasAlwaysTaken(List.of(join.peerUrl())))
+                    || cause == Cause.MEMBER_HAS_RUN;
         }
         return configurations.stream().anyMatch(members -> holdsIn(members, cause));
+    }
+
+    /** Whether the request had to fail, instead of giving this list. */
+    boolean forbid(MemberList result) {
+        Request<?> request = call.request();
+        if (request instanceof MemberRequest.Add add) {
+            return wasAlwaysTaken(add.peerUrls())
+                    || configurations.stream().allMatch(it -> holdsIn(it, Cause.TOO_MANY_LEARNERS));
+        } else if (request instanceof MemberRequest.Update update) {
+            return wasAlwaysTaken(update.peerUrls());
+        } else if (request instanceof MemberRequest.Join join) {
+            return !join.certifiedNodeIds().isEmpty()
+                    && !join.certifiedNodeIds()
+                            .contains(result.members().get(0).member().nodeId());
+        }
+        return configurations.stream().allMatch(it -> holdsIn(it, Cause.MEMBER_NOT_FOUND));
+    }
+
+    /** Whether the record of another member has had one of these URLs throughout the call. */
+    private boolean wasAlwaysTaken(List<String> urls) {
+        return cluster.configuration().members().stream()
+                .filter(member ->
+                        member.nodeId() != nodeId() && configurations.stream().allMatch(it -> it.contains(member)))
+                .anyMatch(member -> log.since(call.committedIndex).stream()
+                        .map(state -> state.members().of(member.nodeId()))
+                        .allMatch(it -> it != null
+                                && it.member().equals(member)
+                                && !Collections.disjoint(it.peerUrls(), urls)));
     }
 
     private boolean holdsIn(Configuration members, Cause cause) {

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.server.oracle;
 
+import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Credentials;
@@ -27,6 +28,7 @@ public final class ProcessOracle {
     private final int node;
     private final AdmissionOracle admission;
     private final LeaderLossOracle leaderLoss;
+    private final LeakOracle leaks;
     /** The calls that the core has not seen yet, because it has not run since they arrived. */
     private final List<CallRecord<?>> arrived = new ArrayList<>();
 
@@ -52,6 +54,7 @@ public final class ProcessOracle {
         this.node = node;
         admission = new AdmissionOracle(cluster, node);
         leaderLoss = new LeaderLossOracle(cluster, node);
+        leaks = new LeakOracle(cluster, node);
         localIndex = cluster.committedIndex();
     }
 
@@ -82,7 +85,7 @@ public final class ProcessOracle {
     }
 
     /** The core reports an outcome. */
-    public <R> void ended(CallRecord<R> call, Outcome<R> outcome) {
+    public <R> void ended(CallRecord<R> call, Outcome<R> outcome, boolean reserved) {
         if (call.outcome != null) {
             call.report(cluster, CALL_OUTCOME, "TWO_OUTCOMES", "got a second outcome: ", CallFormatter.of(outcome));
             return;
@@ -92,6 +95,7 @@ public final class ProcessOracle {
         oracles.shareLimits(call);
         open.remove(call);
         admission.ended(call);
+        leaks.ended(call, reserved);
         admission.checkOverloadAtStartup(call, () -> Stream.concat(open.stream(), arrived.stream()));
         changed.add(call);
         if (!call.call.relayed()) {
@@ -118,7 +122,9 @@ public final class ProcessOracle {
         }
         leaderLoss.ran(open, localNanos);
         if (!arrived.isEmpty() || !changed.isEmpty()) {
-            admission.check(open);
+            ServerUsage usage = cluster.usage(node);
+            admission.check(usage, open);
+            leaks.check(usage, open);
         }
         oracles.ran(node);
         arrived.clear();

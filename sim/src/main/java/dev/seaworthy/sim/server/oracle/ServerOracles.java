@@ -44,6 +44,8 @@ public final class ServerOracles {
     private final EventOracle events;
     private final VersionOracle versions;
     private final LeadershipOracle leadership;
+    private final ShutdownOracle shutdowns;
+    private final ProposalOracle proposals;
     private long relayLimitNanos = -1;
 
     /** Creates the oracles of a run whose machines have not started yet. */
@@ -67,6 +69,8 @@ public final class ServerOracles {
         events = new EventOracle(cluster);
         versions = new VersionOracle(cluster);
         leadership = new LeadershipOracle(cluster);
+        shutdowns = new ShutdownOracle(cluster);
+        proposals = new ProposalOracle(cluster, log);
         members = new MemberOracle(cluster);
         records = new MemberRecordOracle(cluster, log);
         causes = new CauseOracle(cluster, log, members, events);
@@ -109,6 +113,15 @@ public final class ServerOracles {
 
     public LeadershipOracle leadership() {
         return leadership;
+    }
+
+    public ProposalOracle proposals() {
+        return proposals;
+    }
+
+    /** A server is asked to shut down. */
+    public void shutdownBegun(int node) {
+        shutdowns.begun(node);
     }
 
     /** Returns the oracle of a process that starts. */
@@ -191,6 +204,7 @@ public final class ServerOracles {
 
     void opened(CallRecord<?> call, Credentials.Verified caller) {
         authorization.opened(call, caller);
+        shutdowns.opened(call);
     }
 
     boolean mayBlockForwarding(CallRecord<?> call) {
@@ -222,6 +236,7 @@ public final class ServerOracles {
         causes.ended(call);
         fields.ended(call);
         availability.ended(call);
+        shutdowns.ended(call);
         return executed != null && call.request() instanceof KvRequest.Write ? executed.index() : 0;
     }
 
@@ -240,5 +255,6 @@ public final class ServerOracles {
         locks.processEnded(node);
         handovers.processEnded(node);
         leadership.processEnded(node);
+        shutdowns.processEnded(node);
     }
 }

@@ -102,6 +102,9 @@ public final class StreamOracle {
         if (created.revision() < log.at(creatingIndex).store().revision()) {
             report("STALE_START", "created a watch at revision " + created.revision() + ", which it had passed");
         }
+        if (log.since(creatingIndex).stream().noneMatch(state -> mayRead(state, creating.keys()))) {
+            report("FORBIDDEN", "created a watch of " + creating.keys() + " for " + who() + ", who may not read them");
+        }
         long from = creating.startRevision() == 0 ? created.revision() + 1 : creating.startRevision();
         WatchCommand.Options options = creating.options();
         Watch watch = new Watch(creating.keys(), from, options.puts(), options.deletes());

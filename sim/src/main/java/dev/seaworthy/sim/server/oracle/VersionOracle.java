@@ -4,6 +4,7 @@ import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.event.Sentence;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,7 +63,19 @@ public final class VersionOracle {
                 && call.request() instanceof ApplicationRequest.Submit submit
                 && submit.version() <= versionAt.floorEntry(call.committedIndex).getValue()) {
             call.report(cluster, VERSIONS, "WRONGLY_REJECTED", "was rejected for a version that the cluster had");
+        } else if (call.rejection() == Cause.VERSION_NOT_SUPPORTED
+                && call.request() instanceof ApplicationRequest.Submit submit
+                && submit.version() <= supported.getOrDefault((long) call.node, 1)
+                && !hasAwaitedUpgrade(call)) {
+            call.report(
+                    cluster, VERSIONS, "UPGRADE_NOT_AWAITED", "was rejected before the cluster had time to upgrade");
         }
+    }
+
+    private boolean hasAwaitedUpgrade(CallRecord<?> call) {
+        ServerLimits.Calls limits = cluster.spec().limits().calls();
+        return cluster.localNanosMax(call.node, cluster.now() - call.arrivedNanos)
+                >= Math.min(limits.capabilityWaitNanos(), LeaderLossOracle.expectedWaitNanos(call, limits));
     }
 
     /** Whether all members exist, and support a higher version than the cluster's. The run does not end then. */

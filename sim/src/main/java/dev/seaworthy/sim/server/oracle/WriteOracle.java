@@ -216,13 +216,13 @@ final class WriteOracle {
     }
 
     private void checkQuota(CallRecord<?> call, KvCommand command) {
-        if (call.done() == null && call.rejection() != Cause.NO_SPACE) {
+        if (call.rejection() != null && call.rejection() != Cause.NO_SPACE) {
             return;
         }
         long quota = cluster.spec().limits().storeBytesMax();
         List<State> states = log.since(call.appliedIndex);
         boolean addsData = command instanceof Put || call.request() instanceof LeaseRequest.Grant;
-        if (call.done() == null) {
+        if (call.rejection() != null) {
             // Another member may have acknowledged a compaction that has made space.
             if (addsData
                     && states.get(0).store().footprint() > quota
@@ -239,9 +239,9 @@ final class WriteOracle {
             }
         } else if (addsData
                 && log.latest().store().footprint() > quota
-                && cluster.judges(Check.QUOTA_ENFORCED, call.excuse(cluster))
+                && cluster.judges(Check.QUOTA_ENFORCED, null)
                 && states.stream().allMatch(state -> state.store().footprint() > quota)) {
-            call.report(cluster, QUOTA, "QUOTA_EXCEEDED", "succeeded although the store was full");
+            call.report(cluster, QUOTA, "QUOTA_EXCEEDED", "was not rejected, although the store was full");
         }
     }
 }

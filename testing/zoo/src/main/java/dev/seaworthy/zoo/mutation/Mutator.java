@@ -176,7 +176,9 @@ public final class Mutator extends TreePathScanner<Void, Void> {
     }
 
     private void forceGuard(Tree condition, Tree then, Tree otherwise) {
-        if (RejectionScanner.rejects(then) != RejectionScanner.rejects(otherwise) && isReplaceable(condition)) {
+        boolean thenRejects =
+                RejectionScanner.rejects(then) || text(condition).equals(text(then) + " instanceof Outcome.Rejected");
+        if (thenRejects != RejectionScanner.rejects(otherwise) && isReplaceable(condition)) {
             guards.add(mutant(condition, "true"));
             guards.add(mutant(condition, "false"));
         }

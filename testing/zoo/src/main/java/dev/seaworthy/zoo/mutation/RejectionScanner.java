@@ -22,11 +22,14 @@ final class RejectionScanner extends TreeScanner<Boolean, Void> {
     private static final Pattern CAUSE =
             Pattern.compile("(Cause|(GroupReply\\.)?Failure|WatchReply\\.Reason)\\.([A-Z_]+|of)");
 
+    private static final Pattern PASSED_CAUSE = Pattern.compile("cause|\\w+\\.cause\\(\\)");
+
     private RejectionScanner() {}
 
     /** @param branch may be null */
     static boolean rejects(Tree branch) {
-        return Boolean.TRUE.equals(new RejectionScanner().scan(branch, null));
+        return branch != null && PASSED_CAUSE.matcher(branch.toString()).matches()
+                || Boolean.TRUE.equals(new RejectionScanner().scan(branch, null));
     }
 
     @Override

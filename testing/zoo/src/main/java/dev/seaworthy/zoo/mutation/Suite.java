@@ -27,6 +27,8 @@ public record Suite(Class<?> main, List<Path> classPath, Path directory, List<St
     /** Begins the line with a test's outcome, which sets it apart from whatever else is printed. */
     static final String OUTCOME = "outcome of the test:";
 
+    private static final String OF_GROUPS = " of groups";
+
     /** The simulator's seeds from 1 to {@code count}. */
     public static Suite seeds(int count) {
         return new Suite(
@@ -36,11 +38,24 @@ public record Suite(Class<?> main, List<Path> classPath, Path directory, List<St
                 IntStream.rangeClosed(1, count).mapToObj(String::valueOf).toList());
     }
 
+    /** The same with hosts of many groups. */
+    public static Suite groupSeeds(int count) {
+        return new Suite(
+                Suite.class,
+                List.of(),
+                Path.of("."),
+                seeds(count).tests().stream().map(seed -> seed + OF_GROUPS).toList());
+    }
+
     /** Runs the tests of {@link #seeds}. */
     public static void main(String[] arguments) throws IOException {
         Simulator simulator = new RaftSimulator();
         serve(seed -> CrashViolation.orViolation(
-                        simulator, simulator.scenario(Long.parseLong(seed), Portfolio.DEFAULT), null)
+                        simulator,
+                        simulator.scenario(
+                                Long.parseLong(seed.replace(OF_GROUPS, "")),
+                                seed.endsWith(OF_GROUPS) ? Portfolio.GROUPS : Portfolio.DEFAULT),
+                        null)
                 .map(violation -> violation.property() + " in seed " + seed));
     }
 

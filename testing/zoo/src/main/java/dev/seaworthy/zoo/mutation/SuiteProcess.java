@@ -31,7 +31,11 @@ final class SuiteProcess implements AutoCloseable {
                         "-ea",
                         "-Xmx1g",
                         "-XX:+UseSerialGC",
-                        "-XX:CompileThresholdScaling=5",
+                        // A simulation spreads its time over thousands of methods, which compile faster with little
+                        // inlining.
+                        "-XX:MaxInlineLevel=3",
+                        "-XX:FreqInlineSize=50",
+                        "-XX:InlineSmallCode=500",
                         "-XX:-CreateCoredumpOnCrash",
                         "-XX:ErrorFile=" + folder.resolve("crash.log"),
                         "--enable-native-access=ALL-UNNAMED",

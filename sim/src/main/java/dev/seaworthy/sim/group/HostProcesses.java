@@ -1,0 +1,72 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.group.HostHealth;
+import dev.seaworthy.engine.health.ProcessHealth;
+import dev.seaworthy.sim.scenario.FailureSignature;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.service.Processes;
+import dev.seaworthy.sim.service.ServiceModel;
+import dev.seaworthy.sim.world.World;
+import java.util.List;
+
+/** The hosts as the oracles of service see them. */
+record HostProcesses(World world, HostCluster cluster) implements Processes {
+    @Override
+    public ProcessHealth health(int node) {
+        HostProcess process = cluster.host(node).process;
+        return process == null || world.faults().suffers(node, FaultKind::stopsProcess) ? null : process.health();
+    }
+
+    /** A host stays ready with a few failed replicas, which its status shows. */
+    @Override
+    public void confirmReadiness(int node, Runnable passed) {
+        HostHealth health = cluster.host(node).process.host().health();
+        if (health.status().halted() + health.status().degraded() + health.recovering() == 0) {
+            passed.run();
+        }
+    }
+
+    @Override
+    public void restart(int node, long downNanos) {
+        if (cluster.host(node).isUp()) {
+            new HostShutdown(cluster, cluster.host(node).process, downNanos).begin();
+        }
+    }
+
+    @Override
+    public List<ServiceModel> groups() {
+        return cluster.groups.values().stream()
+                .filter(group -> !group.isDeleted())
+                .map(group -> group.service.model)
+                .toList();
+    }
+
+    @Override
+    public long heardNanos(int node) {
+        HostProcess process = cluster.host(node).process;
+        boolean needsNoOther = process.replicas.values().stream()
+                .map(ReplicaMonitor::core)
+                .anyMatch(core -> core != null && core.configuration().isQuorum(core.self()::equals));
+        return needsNoOther ? world.now() : process.heardNanos;
+    }
+
+    @Override
+    public boolean isWriting(int node) {
+        return cluster.host(node).process.workers.isWriting();
+    }
+
+    @Override
+    public boolean mustServe(int node) {
+        SimHost host = cluster.host(node);
+        return cluster.groups.values().stream()
+                .filter(group -> group.isCatalog()
+                        || host.process.running(group.id) != null
+                        || group.placement() != null && group.placement().replicaOn(host.member()) != null)
+                .allMatch(group -> group.service.excuse(node, world.now()) == null);
+    }
+
+    @Override
+    public boolean judgesCause(FailureSignature cause) {
+        return true;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.seaworthy.sim.member;
+
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.health.Health;
+import dev.seaworthy.engine.health.ProcessHealth;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.engine.host.ReplicaControl;
+import dev.seaworthy.sim.oracle.Oracles;
+import dev.seaworthy.sim.scenario.FailureSignature;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.service.Processes;
+import dev.seaworthy.sim.service.ReplicaSet;
+import dev.seaworthy.sim.service.ServiceModel;
+import dev.seaworthy.sim.world.World;
+import java.util.List;
+
+/** The members as the oracles of service see them. Each process is one replica. */
+record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet, Processes {
+    @Override
+    public Oracles oracles() {
+        return cluster.oracles();
+    }
+
+    @Override
+    public Replica replica(int node) {
+        return cluster.node(node).isUp() ? cluster.node(node).replica() : null;
+    }
+
+    @Override
+    public boolean isRecovering(int node) {
+        return cluster.node(node).isRecovering();
+    }
+
+    @Override
+    public boolean runsNewestRelease(int node) {
+        return cluster.node(node).isNewest();
+    }
+
+    @Override
+    public boolean hasDatabase(int node) {
+        return cluster.node(node).hasDatabase();
+    }
+
+    @Override
+    public boolean suffersFromFullDisk(int node) {
+        return cluster.node(node).storage().usableBytes() < Long.MAX_VALUE;
+    }
+
+    @Override
+    public void report(FailureSignature failure, Object... story) {
+        if (judgesCause(failure)) {
+            world.report(failure.property(), failure.culprit(), story);
+        }
+    }
+
+    @Override
+    public ProcessHealth health(int node) {
+        SimNode member = cluster.node(node);
+        return member.isUp() && !member.process().isPaused() && !member.core().isHalted()
+                ? member.process().health()
+                : null;
+    }
+
+    /** The read of the readiness probe. */
+    @Override
+    public void confirmReadiness(int node, Runnable passed) {
+        new ReplicaControl(replica(node)).readBarrier(outcome -> {
+            if (Health.read(outcome).isPassed()) {
+                passed.run();
+            }
+        });
+        cluster.node(node).run();
+    }
+
+    @Override
+    public void restart(int node, long downNanos) {
+        world.faults().inject(FaultKind.UPGRADE, node, downNanos);
+    }
+
+    @Override
+    public List<ServiceModel> groups() {
+        return List.of(cluster.service());
+    }
+
+    /** After many elections, a leader waits longer for its first commit. Until then, the probe's read fails. */
+    @Override
+    public long heardNanos(int node) {
+        SimNode member = cluster.node(node);
+        RaftCore core = member.core();
+        boolean awaitsFirstCommit = member.isLeader() && core.termAt(core.commitIndex()) < core.term();
+        return awaitsFirstCommit || core.configuration().isQuorum(core.self()::equals)
+                ? world.now()
+                : member.monitor().heardNanos();
+    }
+
+    @Override
+    public boolean isWriting(int node) {
+        return cluster.node(node).storage().pendingWrites() > 0;
+    }
+
+    @Override
+    public boolean mustServe(int node) {
+        return cluster.service().excuse(node, world.now()) == null;
+    }
+
+    @Override
+    public boolean judgesCause(FailureSignature cause) {
+        return cluster.judgesCause(cause);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.seaworthy.sim.scenario;
+
+import java.util.List;
+
+/** Draws faults and requests that meet an operation between its steps, and losses of one kind of files. */
+final class Coincidences {
+    private static final int LOST_FILES_PERCENT = 20;
+    private static final int AIMED_PERCENT = 50;
+    private static final int FORBIDDEN_PERCENT = 30;
+
+    private Coincidences() {}
+
+    static void addLostFiles(Dice dice, FaultPlan plan) {
+        if (dice.chance(LOST_FILES_PERCENT)) {
+            loseFiles(dice, plan);
+        }
+    }
+
+    static void loseFiles(Dice dice, FaultPlan plan) {
+        plan.at(
+                dice.between(plan.healNanos() / 4, plan.healNanos()),
+                FaultKind.LOSE_FILES,
+                null,
+                dice.between(1, plan.voters()),
+                dice.between(1, plan.electionNanos()));
+    }
+
+    /** @param withFaults false for conflicting requests alone */
+    static void aimAtCalls(Dice dice, FaultPlan plan, boolean withFaults) {
+        if (dice.chance(plan.voters() <= 2 ? 2 * FORBIDDEN_PERCENT : FORBIDDEN_PERCENT)) {
+            plan.addAction(
+                    dice.between(plan.healNanos() / 2, plan.healNanos()), ActionKind.EXCEED_LIMITS, Manner.PATIENT);
+        }
+        for (TriggerEvent event : List.of(
+                TriggerEvent.LOGIN_BEGUN,
+                TriggerEvent.LOCK_REQUESTED,
+                TriggerEvent.BACKUP_BEGUN,
+                TriggerEvent.MEMBER_CHANGE_BEGUN,
+                TriggerEvent.SNAPSHOT_INSTALLED)) {
+            for (int left = dice.chance(AIMED_PERCENT) ? 2 : 0; left > 0; left--) {
+                Trigger trigger = new Trigger(
+                        event, 0, dice.logUniform(1, 10), dice.logUniform(10_000L, plan.electionNanos() / 20));
+                if (withFaults && dice.chance(30)) {
+                    FaultKind kind = dice.oneOf(FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION);
+                    plan.on(
+                            trigger,
+                            kind,
+                            kind == FaultKind.PARTITION ? PartitionShape.DEAF : null,
+                            dice.between(1, 3 * plan.electionNanos()));
+                } else {
+                    plan.actOn(trigger, ActionKind.INTERFERE, Manner.HASTY);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.seaworthy.sim.scenario;
+
+import dev.seaworthy.engine.core.Capabilities;
+
+/** Draws the procedures of the manual that the operator follows. */
+final class Runbooks {
+    private static final int RESTART_PERCENT = 12;
+    private static final int REPLACEMENT_PERCENT = 40;
+    private static final int LOW_SPACE_PERCENT = 12;
+
+    private Runbooks() {}
+
+    /** Returns whether it has added one. */
+    static boolean addRollingRestart(Dice dice, FaultPlan plan) {
+        int before = plan.actions().size();
+        if (plan.voters() > 2 && dice.chance(RESTART_PERCENT)) {
+            plan.addAction(dice.between(1, plan.healNanos() / 2), ActionKind.ROLLING_RESTART, Manner.PATIENT);
+        }
+        return plan.actions().size() > before;
+    }
+
+    /** For a degraded run with servers. Full disks take the place of its faults and actions. */
+    static void addRepair(Dice dice, FaultPlan plan, Scenario scenario) {
+        boolean hasReserve = scenario.disk().mergeBytesMax() != null
+                && scenario.machines().get(0).capabilities() == Capabilities.ALL;
+        long atNanos = dice.between(plan.healNanos() / 6, plan.healNanos() / 3);
+        if (hasReserve && dice.chance(LOW_SPACE_PERCENT)) {
+            plan.faults().clear();
+            plan.actions().clear();
+            plan.at(atNanos, FaultKind.LOW_SPACE, null, 0, plan.healNanos());
+            plan.addAction(atNanos, ActionKind.FREE_SPACE, Manner.PATIENT);
+        } else if (plan.nodes() > plan.voters() && dice.chance(REPLACEMENT_PERCENT)) {
+            plan.addAction(atNanos, ActionKind.REPLACE_UNREADY, Manner.PATIENT);
+        }
+    }
+}

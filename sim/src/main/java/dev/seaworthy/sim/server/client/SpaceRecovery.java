@@ -1,0 +1,103 @@
+package dev.seaworthy.sim.server.client;
+
+import dev.seaworthy.kv.DeleteRange;
+import dev.seaworthy.kv.KeyRange;
+import dev.seaworthy.kv.KvReply;
+import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.KvRequest;
+import dev.seaworthy.server.api.MaintenanceRequest;
+import dev.seaworthy.server.api.Outcome;
+import dev.seaworthy.server.api.Request;
+import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.server.Environment;
+import dev.seaworthy.sim.server.oracle.CallFormatter;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The manual's procedure for a quorum of full disks: delete keys, compact, and take a snapshot on each member. It
+ * checks that the lack of space blocks none of these.
+ */
+final class SpaceRecovery {
+    /** For how many progress units a step may fail while the members learn of each other's disks. */
+    private static final int STEP_UNITS_MAX = 8;
+
+    private final OperatorSession session;
+    private final Environment world;
+    private long stepNanos;
+
+    SpaceRecovery(OperatorSession session) {
+        this.session = session;
+        world = session.world();
+    }
+
+    void awaitAlarm() {
+        session.call(1, new MaintenanceRequest.Alarm(false), outcome -> {
+            if (outcome instanceof Outcome.Done<Boolean> done && done.value()) {
+                stepNanos = world.now();
+                delete();
+            } else {
+                session.later(this::awaitAlarm);
+            }
+        });
+    }
+
+    private void delete() {
+        repeat(
+                0,
+                new KvRequest.Write(new DeleteRange(KeyRange.prefix(new byte[] {'k'}), false)),
+                outcome -> outcome.cause() == null,
+                outcome -> compact((Outcome.Done<KvReply>) outcome));
+    }
+
+    private void compact(Outcome.Done<KvReply> deleted) {
+        repeat(
+                0,
+                new KvRequest.CompactAt(deleted.revision()),
+                outcome -> outcome.cause() == null || outcome.cause() == Cause.COMPACTED,
+                outcome -> snapshot(1, deleted.index()));
+    }
+
+    private void snapshot(int node, long index) {
+        if (node > world.scenario().voters()) {
+            session.operation().end("space is freed");
+            world.onSpaceFreed();
+            return;
+        }
+        repeat(
+                node,
+                new MaintenanceRequest.TakeSnapshot(),
+                outcome -> outcome instanceof Outcome.Done<Long> done && done.value() >= index,
+                outcome -> snapshot(node + 1, index));
+    }
+
+    /** @param node 0 for any voter */
+    private <R> void repeat(int node, Request<R> request, Predicate<Outcome<R>> succeeded, Consumer<Outcome<R>> next) {
+        session.call(
+                node == 0 ? 1 + session.operation().draws.below(world.scenario().voters()) : node, request, outcome -> {
+                    boolean judged = world.judges(Check.SPACE_CAN_BE_FREED, excuse());
+                    if (succeeded.test(outcome)) {
+                        stepNanos = world.now();
+                        next.accept(outcome);
+                    } else if (judged
+                            && world.now() - stepNanos > session.operation().units(STEP_UNITS_MAX)) {
+                        world.report(
+                                "Operator",
+                                "REMEDY_BLOCKED",
+                                "the disks are full, and '",
+                                CallFormatter.of(request),
+                                "' keeps failing: ",
+                                CallFormatter.of(outcome));
+                    } else {
+                        session.later(() -> repeat(node, request, succeeded, next));
+                    }
+                });
+    }
+
+    private String excuse() {
+        if (!world.lacksOnlySpace() || world.spec().memberPpm() > 0) {
+            return "there are other faults or changes";
+        }
+        return world.spec().hasAmpleCapacity() ? null : "a queue or a budget may be exhausted";
+    }
+}

@@ -1,0 +1,62 @@
+package dev.seaworthy.sim.server.oracle;
+
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.kv.KvCodec;
+import dev.seaworthy.kv.KvCommand;
+import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.kv.Put;
+import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.kv.UserCommand;
+import dev.seaworthy.sim.event.Sentence;
+import java.util.Arrays;
+
+/**
+ * Checks the limits that a leader has to enforce itself, because the member that took a call may know less. Stateless.
+ */
+public final class ProposalOracle {
+    private static final byte[] ENABLE_LEASES = KvCodec.encode(new LeaseCommand.Enable());
+    private static final byte[] ENABLE_LARGE_TRANSACTIONS = KvCodec.encodeEnableLargeTransactions();
+
+    private final ClusterFacts cluster;
+    private final CommittedLog log;
+
+    ProposalOracle(ClusterFacts cluster, CommittedLog log) {
+        this.cluster = cluster;
+        this.log = log;
+    }
+
+    /** A server whose store has this state passes a command to its replica. */
+    public void proposed(int node, byte[] command, StoreView store) {
+        if (cluster.leaderKnownTo(node) != node) {
+            report("NOT_LEADER", node, "a command, although it does not lead");
+        } else if (Arrays.equals(command, ENABLE_LARGE_TRANSACTIONS)
+                || Arrays.equals(command, ENABLE_LEASES) && !store.auth().hasEverChanged() && !store.hasLeases()) {
+            checkReleases(node);
+        } else if (store.footprint() > cluster.spec().limits().storeBytesMax() && addsData(command)) {
+            report("QUOTA_EXCEEDED", node, "more data, although its store is full");
+        }
+    }
+
+    private static boolean addsData(byte[] payload) {
+        KvCommand command = CommittedLog.isForStore(payload) ? KvCodec.decodeCommand(payload) : null;
+        command = command instanceof UserCommand signed ? signed.command() : command;
+        return command instanceof Put || command instanceof LeaseCommand.Grant;
+    }
+
+    /** A member without a recorded name may never have been started. */
+    private void checkReleases(int leader) {
+        for (Member member : cluster.configurationKnownTo(leader).members()) {
+            int node = (int) member.nodeId();
+            if (node != leader
+                    && node <= cluster.scenario().nodes()
+                    && !cluster.runsNewestRelease(node)
+                    && CauseOracle.hasRun(log.at(cluster.appliedIndex(leader)), node)) {
+                report("FEATURE_TOO_EARLY", leader, "a feature that the release of n" + node + " lacks");
+            }
+        }
+    }
+
+    private void report(String code, int node, String what) {
+        cluster.report("Proposal", code, Sentence.node(node), " proposes ", what);
+    }
+}

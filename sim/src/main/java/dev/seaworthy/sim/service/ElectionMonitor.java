@@ -1,0 +1,109 @@
+package dev.seaworthy.sim.service;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.sim.oracle.ServiceBounds;
+import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.scenario.FailureSignature;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.world.Disturbances;
+import dev.seaworthy.sim.world.World;
+import java.util.BitSet;
+
+/** Checks that a healthy majority gets a working leader in time. */
+public final class ElectionMonitor {
+    private static final FailureSignature NO_LEADER =
+            new FailureSignature(ServiceBounds.AVAILABILITY, "NO_WORKING_LEADER");
+
+    private final World world;
+    private final ServiceModel service;
+    private final ReplicaSet replicas;
+
+    /** The healthy nodes at the last check. */
+    private final BitSet healthy = new BitSet();
+
+    /** When there was last a working leader, or an excuse for having none. */
+    private long ledNanos;
+
+    private long electedNanos;
+
+    /** The leader's last index at the last check. */
+    private long lastIndex;
+
+    public ElectionMonitor(World world, ServiceModel service) {
+        this.world = world;
+        this.service = service;
+        replicas = service.replicas();
+        ledNanos = world.now();
+        world.disturbances().onBegin(node -> {
+            // What happens to a machine that is broken already changes nothing.
+            if (node == Disturbances.ALL || healthy.get(node)) {
+                ledNanos = world.now();
+            }
+        });
+    }
+
+    /** A transfer or a change of members may end a term, so the time begins again. */
+    public void onEvent(TriggerEvent event) {
+        if (event == TriggerEvent.BECAME_LEADER) {
+            electedNanos = world.now();
+        } else if (event == TriggerEvent.TRANSFER_STARTED || event == TriggerEvent.CONFIGURATION_APPENDED) {
+            ledNanos = world.now();
+        }
+    }
+
+    /** Called twice per election timeout. */
+    public void check() {
+        for (int node = 1; node <= world.scenario().nodes(); node++) {
+            healthy.set(node, service.isHealthy(node));
+        }
+        int leader = replicas.oracles().leader();
+        Replica leading = leader == 0 ? null : replicas.replica(leader);
+        if (!world.judges(Check.LEADER_ELECTED, canElect() ? null : "no majority is healthy")
+                || leading != null && hasLasted() && canLead(leader, leading)) {
+            ledNanos = world.now();
+        } else if (world.now() - ledNanos > service.bounds().electionNanos()) {
+            replicas.report(
+                    NO_LEADER,
+                    "a majority is healthy, but has had no working leader for ",
+                    (world.now() - ledNanos) / 1_000_000,
+                    " ms");
+        }
+        lastIndex = leading == null ? lastIndex : leading.core().lastEntry().index();
+    }
+
+    /** A member uses the newest configuration in its log, whether or not that is committed. */
+    private boolean canElect() {
+        Configuration committed = replicas.oracles().committedConfiguration();
+        return service.hasHealthyQuorum(committed)
+                && healthy.stream()
+                        .filter(service::isMember)
+                        .mapToObj(node -> replicas.replica(node).core().configuration())
+                        .allMatch(own ->
+                                own.equals(committed) || own.voters().isEmpty() || service.hasHealthyQuorum(own));
+    }
+
+    /** Leaders that follow each other too quickly never have to serve. */
+    private boolean hasLasted() {
+        return world.now() - electedNanos >= 2 * service.bounds().settleNanos()
+                || world.network().hasStalled(electedNanos - world.timeoutNanos());
+    }
+
+    /**
+     * A leader whose disk hangs works as long as it applies what the others commit. An older release may be unable to
+     * hand over.
+     */
+    private boolean canLead(int node, Replica leading) {
+        boolean hangs = leading.appliedIndex() < lastIndex
+                && world.faults()
+                        .suffers(
+                                node,
+                                kind -> kind == FaultKind.STALL_DISK
+                                                && leading.core().durableIndex() < lastIndex
+                                        || kind == FaultKind.STALL_DATABASE && replicas.hasDatabase(node));
+        return !world.faults().suffers(node, FaultKind::stopsProcess)
+                && !world.faults().isCutOff(node)
+                && !((hangs || replicas.suffersFromFullDisk(node)) && replicas.runsNewestRelease(node));
+    }
+}

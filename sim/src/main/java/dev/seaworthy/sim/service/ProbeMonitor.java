@@ -1,0 +1,83 @@
+package dev.seaworthy.sim.service;
+
+import dev.seaworthy.engine.health.ProcessHealth;
+import dev.seaworthy.sim.oracle.HealthOracle;
+import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.world.Disturbances;
+import dev.seaworthy.sim.world.World;
+import java.util.Arrays;
+
+/** Judges the probes of each running process against what it can do, throughout a run. */
+public final class ProbeMonitor {
+    /** Within how many progress units a process must report that it cannot serve. */
+    private static final int NOTICED_UNITS = 6;
+
+    private final World world;
+    private final Processes processes;
+    private final long stalledNanos;
+
+    /** By node, when it was last seen without a fault that it must report. */
+    private final long[] ableNanos;
+
+    /** @param stalledNanos after how long a write makes the disk count as stalled */
+    public ProbeMonitor(World world, Processes processes, long stalledNanos) {
+        this.world = world;
+        this.processes = processes;
+        this.stalledNanos = stalledNanos;
+        ableNanos = new long[world.scenario().nodes() + 1];
+        world.disturbances()
+                .onBegin(node -> Arrays.fill(
+                        ableNanos, node, node == Disturbances.ALL ? ableNanos.length : node + 1, world.now()));
+    }
+
+    /** Called periodically. */
+    public void check() {
+        for (int node = 1; node < ableNanos.length; node++) {
+            ProcessHealth health = processes.health(node);
+            if (health == null) {
+                ableNanos[node] = world.now();
+            } else {
+                check(node, health);
+            }
+        }
+    }
+
+    private void check(int node, ProcessHealth health) {
+        String defect = defectToReport(node);
+        // In the slow profile, writes wait for so long that the disk is rightly reported as stalled.
+        boolean serves = processes.mustServe(node)
+                && world.scenario().disk().syncMinNanos()
+                        <= world.scenario().limits().heartbeatNanos();
+        if (!world.judges(Check.HEALTH_IS_TRUE, serves || defect != null ? null : "either answer may be true")) {
+            return;
+        }
+        if (defect != null && processes.judgesCause(HealthOracle.FALSELY_READY)) {
+            HealthOracle.requireUnready(node, health, defect, world);
+        }
+        if (processes.judgesCause(HealthOracle.FALSE_ALARM)) {
+            if (serves) {
+                HealthOracle.requireHealthy(node, health, world);
+            } else {
+                HealthOracle.requireLive(node, health, world);
+            }
+        }
+    }
+
+    /** Why the process must not be ready; null if it may be. */
+    private String defectToReport(int node) {
+        boolean stalled = world.faults().suffers(node, FaultKind.STALL_DISK::equals);
+        long noticedNanos = NOTICED_UNITS * world.scenario().progressUnitNanos();
+        String defect;
+        if (stalled && processes.isWriting(node)) {
+            defect = "its disk hangs";
+            noticedNanos += stalledNanos;
+        } else if (!stalled && world.machine(node).volume().usableBytes() < Long.MAX_VALUE) {
+            defect = "its disk is full";
+        } else {
+            defect = "it hears from no other member";
+            ableNanos[node] = Math.max(ableNanos[node], processes.heardNanos(node));
+        }
+        return world.now() - ableNanos[node] > noticedNanos ? defect : null;
+    }
+}

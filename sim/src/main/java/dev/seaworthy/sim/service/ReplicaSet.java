@@ -1,0 +1,27 @@
+package dev.seaworthy.sim.service;
+
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.sim.oracle.Oracles;
+import dev.seaworthy.sim.scenario.FailureSignature;
+
+/** The replicas of one Raft group, by their nodes: a cluster of members, or a group on hosts. */
+public interface ReplicaSet {
+    Oracles oracles();
+
+    /** Null unless the node runs a replica. */
+    Replica replica(int node);
+
+    /** Whether it has lost entries that it has not recovered yet. */
+    boolean isRecovering(int node);
+
+    boolean runsNewestRelease(int node);
+
+    /** Whether its state machine is on disk. */
+    boolean hasDatabase(int node);
+
+    /** Whether it must have noticed that its disk is full. */
+    boolean suffersFromFullDisk(int node);
+
+    /** Reports a violation of this group. */
+    void report(FailureSignature failure, Object... story);
+}

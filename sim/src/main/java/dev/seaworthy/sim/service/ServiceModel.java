@@ -1,0 +1,200 @@
+package dev.seaworthy.sim.service;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.sim.oracle.ServiceBounds;
+import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.world.Disturbances;
+import dev.seaworthy.sim.world.World;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.IntPredicate;
+
+/**
+ * Which members must serve, and since when. Every bound on time before the end of a run refers to this.
+ *
+ * <p>A member is <em>healthy</em> if it runs the newest release and no fault affects it. It <em>serves</em> if it also
+ * has all its data and follows the leader closely, as a majority does, and neither the leader nor the configuration
+ * changes. The other members do not matter. Other oracles check that a healthy majority gets there.
+ */
+public final class ServiceModel {
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** A leader with these faults may stay, and then has to let the others serve. */
+    private static final Set<FaultKind> TOLERABLE = EnumSet.of(FaultKind.SLOW_DISK, FaultKind.FILE_SHORTAGE);
+
+    /** For how many progress units the frames that another fault has delayed may still arrive. */
+    private static final int AFTEREFFECT_UNITS = 4;
+
+    private final World world;
+    private final ReplicaSet replicas;
+    private final ServiceBounds bounds;
+
+    /** By node, since when it has been healthy and has followed the leader closely. */
+    private final long[] followsSinceNanos;
+
+    /** Since when that holds for a majority. */
+    private long sinceNanos = NEVER;
+
+    private int leader;
+
+    /** The leader's last index at the last check, and at the one before. */
+    private long lastIndex;
+
+    private long dueIndex;
+
+    public ServiceModel(World world, ReplicaSet replicas) {
+        this.world = world;
+        this.replicas = replicas;
+        bounds = ServiceBounds.of(world.scenario());
+        followsSinceNanos = new long[world.scenario().nodes() + 1];
+        Arrays.fill(followsSinceNanos, NEVER);
+        world.disturbances().onBegin(this::disturb);
+    }
+
+    public ServiceBounds bounds() {
+        return bounds;
+    }
+
+    public boolean isHealthy(int node) {
+        return replicas.replica(node) != null
+                && replicas.runsNewestRelease(node)
+                && world.disturbances().healthyNanos(node) > 0;
+    }
+
+    /** Whether the healthy members that have all their data are a quorum. */
+    public boolean hasHealthyQuorum(Configuration configuration) {
+        return isQuorum(configuration, node -> isHealthy(node) && !replicas.isRecovering(node));
+    }
+
+    private boolean isQuorum(Configuration configuration, IntPredicate counts) {
+        return configuration.isQuorum(member -> runs(member) && counts.test((int) member.nodeId()));
+    }
+
+    /** Whether a node runs this very member. */
+    public boolean runs(Member member) {
+        Replica replica = member.nodeId() > world.scenario().nodes() ? null : replicas.replica((int) member.nodeId());
+        return replica != null && replica.core().self().equals(member);
+    }
+
+    ReplicaSet replicas() {
+        return replicas;
+    }
+
+    /** Since when a majority has served; {@link Long#MAX_VALUE} if none does. */
+    public long servingSinceNanos() {
+        return sinceNanos;
+    }
+
+    /** The same for one member. */
+    public long servingSinceNanos(int node) {
+        return Math.max(sinceNanos, followsSinceNanos[node]);
+    }
+
+    /** Why a call that has arrived at this time need not succeed; null if it must. */
+    public String excuse(int node, long arrivedNanos) {
+        if (servingSinceNanos(node) <= arrivedNanos - bounds.settleNanos()) {
+            // Members are checked only periodically.
+            return replicas.replica(node).core().leaderId() == 0
+                            && world.network().hasStalled(arrivedNanos - bounds.settleNanos())
+                    ? "a delayed message holds up a link"
+                    : null;
+        } else if (!isMember(node)) {
+            return "the process is no member";
+        } else if (!isHealthy(node)) {
+            return "the process has a fault";
+        } else if (!hasHealthyQuorum(replicas.oracles().committedConfiguration())) {
+            return "no majority is healthy";
+        }
+        return leader != 0 && !isHealthy(leader) ? "the leader has a fault" : "the majority is settling";
+    }
+
+    /** Whether all members have had to serve since this time. */
+    public boolean allServe(long nanos) {
+        return replicas.oracles().committedConfiguration().members().stream()
+                .allMatch(it -> runs(it) && excuse((int) it.nodeId(), nanos) == null);
+    }
+
+    /** Something may hold up a member for a while, or {@linkplain Disturbances#ALL all}. */
+    public void disturb(int node) {
+        if (node == Disturbances.ALL || node == leader) {
+            Arrays.fill(followsSinceNanos, NEVER);
+        }
+        followsSinceNanos[node] = NEVER;
+        updateMajority();
+    }
+
+    public void onEvent(TriggerEvent event, int node) {
+        switch (event) {
+            case BECAME_LEADER -> disturb(Disturbances.ALL);
+            case STEPPED_DOWN, CONFIGURATION_APPENDED, TRANSFER_STARTED -> disturb(node);
+            default -> {}
+        }
+    }
+
+    /** Called twice per progress unit. */
+    public void check() {
+        leader = replicas.oracles().leader();
+        Replica leading = leader == 0 ? null : replicas.replica(leader);
+        boolean isLed = leading != null && isSteady(leading.core());
+        for (int node = 1; node < followsSinceNanos.length; node++) {
+            followsSinceNanos[node] = isLed && follows(node) ? Math.min(followsSinceNanos[node], world.now()) : NEVER;
+        }
+        updateMajority();
+        dueIndex = lastIndex;
+        lastIndex = leading == null ? lastIndex : leading.core().lastEntry().index();
+    }
+
+    /** During a transfer, the leader rejects writes. Other oracles bound how long it may take. */
+    private boolean isSteady(RaftCore leading) {
+        return (isHealthy(leader) || leadsInSpiteOfItsDisk())
+                && !leading.configuration().isJoint()
+                && leading.status().transferTarget() == null
+                && leading.configurationIndex() == replicas.oracles().committedConfigurationIndex();
+    }
+
+    /**
+     * The others commit without the leader's disk while it has their entries in memory, which a host does not ensure.
+     */
+    private boolean leadsInSpiteOfItsDisk() {
+        return replicas.runsNewestRelease(leader)
+                && !replicas.hasDatabase(leader)
+                && world.scenario().hosts() == null
+                && world.faults()
+                        .hasSufferedOnly(
+                                leader,
+                                TOLERABLE,
+                                AFTEREFFECT_UNITS * world.scenario().progressUnitNanos());
+    }
+
+    private boolean follows(int node) {
+        return isHealthy(node)
+                && isMember(node)
+                && !replicas.isRecovering(node)
+                && replicas.replica(node).core().leaderId() == leader
+                && replicas.replica(node).appliedIndex() >= dueIndex;
+    }
+
+    boolean isMember(int node) {
+        Configuration members = replicas.oracles().committedConfiguration();
+        Replica replica = replicas.replica(node);
+        return replica == null
+                ? members.members().stream().anyMatch(it -> it.nodeId() == node)
+                : members.contains(replica.core().self());
+    }
+
+    private void updateMajority() {
+        sinceNanos = NEVER;
+        for (long nanos : followsSinceNanos) {
+            if (nanos < sinceNanos
+                    && isQuorum(
+                            replicas.oracles().committedConfiguration(), node -> followsSinceNanos[node] <= nanos)) {
+                sinceNanos = nanos;
+            }
+        }
+    }
+}
