@@ -105,6 +105,10 @@ final class Group implements Transport {
         return leaderId;
     }
 
+    boolean isStarting() {
+        return startup != null && !startup.isDone(host.now) && !halted;
+    }
+
     boolean isQuiet() {
         return replica != null && liveness.isQuiet();
     }

@@ -288,7 +288,7 @@ public final class GroupHost {
     public HostHealth health() {
         return new HostHealth(
                 status(),
-                count(group -> group.startup != null && !group.startup.isDone(host.now) && !group.isHalted()),
+                (int) host.groups.all().stream().filter(Group::isStarting).count(),
                 count(group -> group.isRunning() && group.core().hardState().recovering()),
                 host.groups.all().stream()
                         .filter(Group::hasDamagedDatabase)

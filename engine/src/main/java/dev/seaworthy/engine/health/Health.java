@@ -82,7 +82,8 @@ public final class Health {
         HostStatus now = health.status();
         String ofAll = " of " + now.groups() + " replicas ";
         if (health.opening() > 0) {
-            return new HealthCheckResult("groups", health.opening() + ofAll + "are being opened or catch up");
+            return new HealthCheckResult(
+                    "groups", "replicas that have not caught up since its start: " + health.opening());
         }
         int failed = now.halted() + health.recovering();
         return new HealthCheckResult(

@@ -17,6 +17,7 @@ import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Explores the interleavings of a replica with the log's writer and timer, with Lincheck. */
 @Tag("e2e")
@@ -29,6 +30,7 @@ class LogHandOffTest {
     }
 
     @Test
+    @Timeout(600)
     void writerWakesUpForEveryRequestAndReportsInOrder() {
         new ModelCheckingOptions()
                 .iterations(1)

@@ -78,7 +78,7 @@ class HealthTest {
     void hostIsReadyWhileMostOfItsReplicasWorkEvenWithoutTheCatalog() {
         assertEquals("", ofHost(1, 2, 0, DiskCondition.OK));
         assertEquals("groups: 3 of 4 replicas have halted or lost data", ofHost(0, 3, 0, DiskCondition.OK));
-        assertEquals("groups: 1 of 4 replicas are being opened or catch up", ofHost(1, 0, 1, DiskCondition.OK));
+        assertEquals("groups: replicas that have not caught up since its start: 1", ofHost(1, 0, 1, DiskCondition.OK));
         assertEquals("leader: no replica knows a leader", ofHost(4, 0, 0, DiskCondition.OK));
         assertEquals("disk: it is full", ofHost(0, 0, 0, DiskCondition.FULL));
     }
