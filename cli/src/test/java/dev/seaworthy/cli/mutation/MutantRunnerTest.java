@@ -88,7 +88,20 @@ class MutantRunnerTest {
         MutantBuild.of(all, HOME).close();
         Set<String> unknown = new TreeSet<>(MutationScore.equivalentsIn(HOME));
         all.forEach(mutant -> unknown.remove(mutant.name()));
+        List<Mutant> guards = MutantBuild.drawGuards(HOME, "", Integer.MAX_VALUE, 1);
+        MutantBuild.of(guards, HOME).close();
+        guards.forEach(mutant -> unknown.remove(mutant.name()));
         assertEquals(Set.of(), unknown, "of " + all.size() + " mutants");
+    }
+
+    @Test
+    void guardIsForcedBothWaysAndAChoiceBetweenTwoCausesIsNoGuard() throws Exception {
+        assertEquals(
+                List.of("true", "false"),
+                MutantBuild.drawGuards(HOME, "PasswordHandler.hash", 10, 1).stream()
+                        .map(Mutant::replacement)
+                        .toList());
+        assertEquals(List.of(), MutantBuild.drawGuards(HOME, "RetryPolicy.forReconnect", 10, 1));
     }
 
     @Test

@@ -15,7 +15,12 @@ final class Quiescence {
             for (Progress peer : leader.peers()) {
                 peer.onReply(contactNanos.applyAsLong(peer.member()), 0, Long.MIN_VALUE);
             }
-            leader.heartbeatDeadlineNanos = state.nowNanos + state.limits().heartbeatNanos();
+            long sinceNanos = state.nowNanos - state.limits().electionTimeoutMaxNanos();
+            // Its next heartbeat is also when it steps down without a quorum.
+            if (state.configuration()
+                    .isQuorum(it -> it.equals(state.self()) || contactNanos.applyAsLong(it) > sinceNanos)) {
+                leader.heartbeatDeadlineNanos = state.nowNanos + state.limits().heartbeatNanos();
+            }
         } else if (state.role.leader() != null) {
             long nanos = contactNanos.applyAsLong(state.role.leader());
             long promisedUntilNanos = nanos + state.limits().electionTimeoutMinNanos();

@@ -7,7 +7,9 @@ import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.server.ServerUsage;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Request;
+import dev.seaworthy.server.call.RetryPolicy;
 import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.event.Sentence;
@@ -47,6 +49,7 @@ final class ServedCluster implements Environment {
     private final List<MembershipChange> asked = new ArrayList<>();
     private long restSinceNanos = -1;
     private long checkpointFailedNanos = -1;
+    private long refusedNanos = -1;
 
     ServedCluster(MemberCluster cluster, ServerSpec spec) {
         this.cluster = cluster;
@@ -204,7 +207,17 @@ final class ServedCluster implements Environment {
 
     @Override
     public long logFullNanos() {
-        return cluster.logLoad().fullNanos();
+        return refusedNanos < 0
+                ? refusedNanos
+                : Math.min(refusedNanos, cluster.logLoad().fullNanos());
+    }
+
+    @Override
+    public void onProposalEnded(ProposalOutcome outcome) {
+        if (outcome instanceof ProposalOutcome.Refused refused
+                && RetryPolicy.causeOf(refused.reason()) == Cause.TOO_MANY_REQUESTS) {
+            refusedNanos = now();
+        }
     }
 
     @Override
@@ -312,6 +325,7 @@ final class ServedCluster implements Environment {
 
     @Override
     public void membershipAnswered(int node, MembershipChange change, ProposalOutcome outcome) {
+        onProposalEnded(outcome);
         cluster.oracles().membershipAnswered(node, change, outcome);
     }
 
@@ -351,5 +365,15 @@ final class ServedCluster implements Environment {
     @Override
     public Configuration configurationKnownTo(int node) {
         return cluster.node(node).core().configuration();
+    }
+
+    @Override
+    public long termKnownTo(int node) {
+        return cluster.node(node).core().term();
+    }
+
+    @Override
+    public long termAt(long index) {
+        return cluster.oracles().committedEntry(index).term();
     }
 }

@@ -29,7 +29,7 @@ final class Coincidences {
     static void aimAtCalls(Dice dice, FaultPlan plan, boolean withFaults) {
         if (dice.chance(plan.voters() <= 2 ? 2 * FORBIDDEN_PERCENT : FORBIDDEN_PERCENT)) {
             plan.addAction(
-                    dice.between(plan.healNanos() / 2, plan.healNanos()), ActionKind.EXCEED_LIMITS, Manner.PATIENT);
+                    dice.between(plan.healNanos() / 4, plan.healNanos()), ActionKind.EXCEED_LIMITS, Manner.PATIENT);
         }
         for (TriggerEvent event : List.of(
                 TriggerEvent.LOGIN_BEGUN,

@@ -59,7 +59,7 @@ public final class ScenarioGenerator {
     private static final int LAGGING_MEMBER_PERCENT = 60;
     private static final int SMALL_ENTRIES_PERCENT = 20;
     private static final int LONG_WORKLOAD_PERCENT = 25;
-    private static final int SERVED_OPERATIONS_PERCENT = 70;
+    private static final int SERVED_OPERATIONS_PERCENT = 60;
     private static final int PATIENT_PERCENT = 70;
     private static final int PATIENCE_FACTOR = 4;
     private static final int CALM_WORKLOAD_UNITS = 20;

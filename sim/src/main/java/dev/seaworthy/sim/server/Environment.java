@@ -81,4 +81,7 @@ public interface Environment extends ClusterFacts {
 
     /** The operator has done all that frees disk space. */
     void onSpaceFreed();
+
+    /** A replica reports the outcome of a proposal to its server. */
+    void onProposalEnded(ProposalOutcome outcome);
 }

@@ -124,7 +124,7 @@ public final class RemoteCall<R> {
     /** The client has cancelled the call, has read its response, or is gone. */
     void closeAtServer() {
         if (handle != null) {
-            record.cancel();
+            record.cancel(world);
             server.core().close(handle);
             handle = null;
         }

@@ -281,6 +281,11 @@ public final class SimServer {
         }
 
         @Override
+        public void onProposalOutcome(ProposalOutcome outcome, long nanos) {
+            world.onProposalEnded(outcome);
+        }
+
+        @Override
         public void onStoreChanged(StoreView before, StoreView now) {
             watches.onStoreChanged(before, now);
         }

@@ -91,17 +91,17 @@ public final class ElectionMonitor {
     }
 
     /**
-     * A leader whose disk hangs works as long as it applies what the others commit. An older release may be unable to
-     * hand over.
+     * A leader whose disk hangs may stay if another member is broken too, as long as it applies what the others commit.
+     * An older release may be unable to hand over.
      */
     private boolean canLead(int node, Replica leading) {
-        boolean hangs = leading.appliedIndex() < lastIndex
-                && world.faults()
-                        .suffers(
-                                node,
-                                kind -> kind == FaultKind.STALL_DISK
-                                                && leading.core().durableIndex() < lastIndex
-                                        || kind == FaultKind.STALL_DATABASE && replicas.hasDatabase(node));
+        boolean lags = leading.appliedIndex() < lastIndex;
+        boolean othersWork = leading.core().configuration().members().stream()
+                .allMatch(it -> it.nodeId() == node || service.runs(it) && healthy.get((int) it.nodeId()));
+        boolean hangs = (lags || othersWork)
+                        && leading.core().durableIndex() < lastIndex
+                        && world.faults().suffers(node, FaultKind.STALL_DISK::equals)
+                || lags && replicas.hasDatabase(node) && world.faults().suffers(node, FaultKind.STALL_DATABASE::equals);
         return !world.faults().suffers(node, FaultKind::stopsProcess)
                 && !world.faults().isCutOff(node)
                 && !((hangs || replicas.suffersFromFullDisk(node)) && replicas.runsNewestRelease(node));

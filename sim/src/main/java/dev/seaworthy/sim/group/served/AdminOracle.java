@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.group.served;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.Check;
@@ -35,8 +36,11 @@ final class AdminOracle {
             return;
         }
         boolean justified = switch (failed.failure()) {
-            // ClientPort judges this.
-            case NO_GROUP -> true;
+            // ClientPort checks that the group was missing. The catalog never is.
+            case NO_GROUP ->
+                !failed.message()
+                        .equals(new GroupOutcome.Refused(GroupCatalog.GROUP_ID, GroupOutcome.Cause.UNKNOWN_GROUP)
+                                .sentence());
             case REFUSED -> false;
             case NOT_LEADER -> !mustServe || failed.redirectFrom(node) != 0;
             case OVERLOADED, UNAVAILABLE, UNKNOWN -> !mustServe;

@@ -236,6 +236,18 @@ public final class ClientPort {
         return exhaustedNanos == world.now();
     }
 
+    /** The core decides on a change of the hosts. */
+    void requireCurrentHosts() {
+        Status catalog = host().status(GroupCatalog.GROUP_ID).replica();
+        if (catalog.role() != RoleName.LEADER || !catalog.configurationCommitted()) {
+            world.report(
+                    ServedHosts.REPLY,
+                    "HOSTS_NOT_CURRENT",
+                    Sentence.node(node()),
+                    " decides by hosts that may not be the current ones");
+        }
+    }
+
     private void onAddress(long nodeId, String address) {
         if (!address.equals(JoinRequests.addressOf(nodeId))) {
             world.report(
@@ -267,14 +279,7 @@ public final class ClientPort {
 
         @Override
         public void onHostChangeProposed(MembershipChange change) {
-            Status catalog = host().status(GroupCatalog.GROUP_ID).replica();
-            if (catalog.role() != RoleName.LEADER || !catalog.configurationCommitted()) {
-                world.report(
-                        ServedHosts.REPLY,
-                        "HOSTS_NOT_CURRENT",
-                        Sentence.node(node()),
-                        " derives a change from hosts that may not be the current ones");
-            }
+            requireCurrentHosts();
             process.catalog().membershipAsked(node(), change);
         }
 

@@ -59,7 +59,7 @@ public final class InvalidCalls {
         all.add(this.<Long>invalid(
                 groupId,
                 "a transfer to no host",
-                "has no replica",
+                "has no replica|is not a voter",
                 (port, done) -> port.core().replicas().transfer(groupId, UNUSED, done)));
         calls.repeatable(
                 via, hasSessions && draws.percent(40) ? ofSession(groupId, draws.percent(50)) : draws.oneOf(all));
@@ -167,7 +167,11 @@ public final class InvalidCalls {
             String what, String reason, ToIntFunction<ClientPort> nodeId, BiConsumer<ClientPort, String> prepare) {
         return invalid(CATALOG, "the addition of " + what, reason, (port, done) -> {
             prepare.accept(port, what);
-            port.core().hosts().add(nodeId.applyAsInt(port), what, done);
+            port.core().hosts().add(nodeId.applyAsInt(port), what, done.andThen(reply -> {
+                if (reply instanceof GroupReply.Failed<?> failed && failed.failure() == GroupReply.Failure.REFUSED) {
+                    port.requireCurrentHosts();
+                }
+            }));
         });
     }
 

@@ -1,15 +1,20 @@
 package dev.seaworthy.sim.server.client;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
+import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.server.Environment;
+import dev.seaworthy.sim.server.ResponseListener;
 import dev.seaworthy.sim.server.SimServer;
+import dev.seaworthy.sim.server.oracle.EventOracle;
 import java.util.ArrayDeque;
 import java.util.List;
 
@@ -52,6 +57,25 @@ final class ForbiddenRequests {
 
     void send() {
         int any = 1 + session.operation().draws.below(world.scenario().voters());
+        for (int node = 1; node <= world.scenario().voters(); node++) {
+            if (!world.isReady(node)) {
+                requests.addFirst(new MaintenanceRequest.MoveLeader(node));
+                awaitAt(node, new LockRequest.AwaitLeader(LockWorkload.ELECTION, 0));
+                awaitAt(
+                        node,
+                        new ApplicationRequest.AwaitEvents(
+                                EventOracle.topic(0), ApplicationRequest.AwaitEvents.FROM_NOW, 0));
+            }
+        }
+        session.channel()
+                .send(
+                        session.operation(),
+                        any,
+                        new LockRequest.Acquire(LockWorkload.ELECTION, 0, new byte[0]),
+                        Call.NO_TIMEOUT,
+                        false,
+                        ResponseListener.ignoring())
+                .cancel();
         // Any client can claim to be a member that relays.
         session.channel().sendAsRelay(session.operation(), any, new LeaseRequest.Renew(List.of()));
         session.call(
@@ -61,6 +85,14 @@ final class ForbiddenRequests {
                         outcome instanceof Outcome.Done<MaintenanceRequest.MemberStatus> done
                                 ? (int) done.value().replica().leaderId()
                                 : 0));
+    }
+
+    /** A member that is cut off must end such a wait by itself. */
+    private void awaitAt(int node, Request<?> request) {
+        Operation operation = session.operation();
+        Channel.Attempt attempt =
+                session.channel().send(operation, node, request, Call.NO_TIMEOUT, false, ResponseListener.ignoring());
+        operation.after(world.spec().limits().calls().timeoutNanos() + operation.units(3), attempt::cancel);
     }
 
     private void sendNext(int leader) {

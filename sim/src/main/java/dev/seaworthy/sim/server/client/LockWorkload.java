@@ -24,7 +24,7 @@ final class LockWorkload implements ClientLibrary.SessionListener {
     /** The lock under which clients write {@link FencingOracle#GUARDED}. */
     private static final byte[] LOCK = (ServerOracles.LOCK_PREFIX + "a").getBytes(US_ASCII);
 
-    private static final byte[] ELECTION = (ServerOracles.LOCK_PREFIX + "e").getBytes(US_ASCII);
+    static final byte[] ELECTION = (ServerOracles.LOCK_PREFIX + "e").getBytes(US_ASCII);
     private static final byte[] NO_VALUE = {};
 
     private final Operation operation;

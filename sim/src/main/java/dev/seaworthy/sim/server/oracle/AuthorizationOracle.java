@@ -142,6 +142,12 @@ final class AuthorizationOracle {
         if (states.stream().noneMatch(state -> state.store().auth().enabled())) {
             return false;
         }
+        if (call.credentials instanceof Credentials.Certificate
+                && call.rejection() == Cause.INVALID_TOKEN
+                && states.stream().allMatch(state -> logins.userIn(call, state) == null)) {
+            // The client has no token, and would log in for nothing.
+            return false;
+        }
         if (!sink.judges(
                 Check.ACCESS_DENIED_RIGHTLY,
                 logins.areValid(call) ? null : "the credentials are invalid, or may have expired")) {

@@ -77,6 +77,7 @@ final class AvailabilityOracle {
         if (call.request() instanceof KvRequest.Write
                 && call.rejection() == Cause.NO_LEADER
                 && call.arrivedNanos < retryNanos
+                && call.excuse(cluster) != null
                 && cluster.spec().relayNodes().isEmpty()
                 && cluster.excuse(call.node, retryNanos) == null
                 && !mayBeFirstUse(call)) {

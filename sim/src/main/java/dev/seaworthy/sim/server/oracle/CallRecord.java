@@ -50,6 +50,9 @@ public final class CallRecord<R> {
     /** The leader that it knew then; 0 for none. */
     final long leader;
 
+    /** Whether the member had to serve then. */
+    final boolean atServingMember;
+
     /** A serializable outcome reflects this index. */
     long localIndex;
     /** By the member's clock: when the core first saw the call, and when it must have ended it. */
@@ -62,6 +65,11 @@ public final class CallRecord<R> {
     long openedNanos = Long.MAX_VALUE;
 
     boolean cancelled;
+
+    /** If so, the term of its member and the committed index at that time. */
+    long cancelledTerm;
+
+    long cancelledIndex;
 
     /** Whether a queue or a budget of its member may have been exhausted while it was open. */
     boolean metLimit;
@@ -84,12 +92,16 @@ public final class CallRecord<R> {
         authenticatedIndex = stream == null ? appliedIndex : stream.appliedIndex;
         leader = cluster.leaderKnownTo(node);
         atLeader = leader == node;
+        atServingMember = cluster.servingSinceNanos(node)
+                < arrivedNanos - cluster.scenario().progressUnitNanos();
         atCurrentMember = cluster.isMember(node) && committedIndex - appliedIndex <= AvailabilityOracle.LAG_MAX;
     }
 
     /** The client has closed the call. */
-    public void cancel() {
+    public void cancel(ClusterFacts cluster) {
         cancelled = true;
+        cancelledTerm = cluster.termKnownTo(node);
+        cancelledIndex = cluster.committedIndex();
     }
 
     Request<R> request() {

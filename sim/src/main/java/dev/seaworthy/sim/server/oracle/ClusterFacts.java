@@ -55,7 +55,7 @@ public interface ClusterFacts extends ViolationSink {
     /** Why a call that has arrived at this time need not succeed; null if it must. */
     String excuse(int node, long arrivedNanos);
 
-    /** When a log last had so many pending writes that it may have refused more; negative if none ever had. */
+    /** When a log last had so many pending writes that it has refused more; negative if none ever had. */
     long logFullNanos();
 
     /** Whether a running node shuts down or has halted. */
@@ -74,4 +74,10 @@ public interface ClusterFacts extends ViolationSink {
 
     /** The newest configuration in the log of a running node. */
     Configuration configurationKnownTo(int node);
+
+    /** The term of a running node. */
+    long termKnownTo(int node);
+
+    /** The term of a committed entry. */
+    long termAt(long index);
 }

@@ -43,7 +43,8 @@ public final class EventOracle {
     void ended(CallRecord<?> call) {
         if (call.request() instanceof ApplicationRequest.AwaitEvents await
                 && call.done() != null
-                && ((EventLog.Page) call.done().value()).next() == await.from()
+                && (await.from() == ApplicationRequest.AwaitEvents.FROM_NOW
+                        || ((EventLog.Page) call.done().value()).next() == await.from())
                 && cluster.appliedIndex(call.node) < call.committedIndex) {
             call.report(cluster, EVENTS, "STALE_PAGE", "was told that there is no new event, by a member that lags");
         }

@@ -130,6 +130,19 @@ final class LeaderLossOracle {
             lostNanos = nowNanos;
         } else if (!hasLeader && nowNanos - lostNanos > limits.leaderGraceNanos()) {
             checkGracePeriodEnforced(open);
+            for (CallRecord<?> call : open) {
+                if (call.request() instanceof LockRequest.AwaitLeader
+                        && call.leader == 0
+                        && knewLeaderNanos < call.arrivedNanos
+                        && nowNanos - call.startedNanos
+                                > limits.timeoutNanos() + cluster.scenario().progressUnitNanos()) {
+                    call.report(
+                            cluster,
+                            LEADER_LOSS,
+                            "OBSERVER_STAYS",
+                            "waits at a member that cannot know the election's state");
+                }
+            }
         }
     }
 

@@ -139,6 +139,11 @@ final class LockOracle {
         }
         for (KeyValue pair : pairs(log.latest(), QUEUES)) {
             ByteBuffer value = ByteBuffer.wrap(pair.value());
+            CallRecord<?> joiner = joining.get(value);
+            if (joiner != null && wasCancelledBeforeItsGrant(joiner)) {
+                joiner.report(
+                        cluster, LOCK_QUEUE, "JOINED_WHEN_CANCELLED", "has joined its queue after it was cancelled");
+            }
             joining.computeIfPresent(value, (same, call) -> hasJoined(call) ? null : call);
             writtenNanos.putIfAbsent(value, cluster.now());
             Abandoned owner = abandoned.get(value);
@@ -166,6 +171,12 @@ final class LockOracle {
                 && cluster.servingSinceNanos(call.node) <= call.arrivedNanos
                 && timeoutNanos > 2 * joinNanos
                 && cluster.now() > call.arrivedNanos + joinNanos;
+    }
+
+    private static boolean wasCancelledBeforeItsGrant(CallRecord<?> call) {
+        return call.cancelled
+                && call.cancelledIndex == call.committedIndex
+                && ((LockRequest.Acquire) call.request()).lease() == 0;
     }
 
     private boolean isOverdue(Abandoned owner, ByteBuffer value) {

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
@@ -116,7 +117,9 @@ record MemberCauses(
             case BAD_TRANSFEREE ->
                 request instanceof MaintenanceRequest.MoveLeader
                         && (!has(members.voters(), nodeId)
-                                || members.voters().stream().anyMatch(it -> it.nodeId() == nodeId && !serves(it)));
+                                || !hasBegunTransfer()
+                                        && members.voters().stream()
+                                                .anyMatch(it -> it.nodeId() == nodeId && !serves(it)));
             default -> false;
         };
     }
@@ -170,6 +173,14 @@ record MemberCauses(
             return true;
         }
         return 2 * voters.stream().filter(this::serves).count() > voters.size();
+    }
+
+    /** Such a call needs no read before, so it is either rejected at once, or its transfer begins. */
+    private boolean hasBegunTransfer() {
+        return call.atServingMember
+                && !(call.credentials instanceof Credentials.Token)
+                && cluster.now() - call.arrivedNanos
+                        > cluster.scenario().limits().electionTimeoutMinNanos();
     }
 
     private boolean serves(Member member) {

@@ -163,6 +163,15 @@ final class WriteOracle {
         if (command == null || call.outcome instanceof Outcome.Unknown) {
             return null;
         } else if (call.done() != null) {
+            if (call.cancelled
+                    && call.done().index() != 0
+                    && cluster.termAt(call.done().index()) > call.cancelledTerm) {
+                call.report(
+                        cluster,
+                        EXACTLY_ONCE,
+                        "CANCELLED_BUT_RETRIED",
+                        "was sent to a new leader after its client had cancelled it");
+            }
             return findExecution(call, command);
         }
         Tally tally = tally(command);

@@ -33,7 +33,9 @@
  *   <li>{@code Timers}: a timer fires once, in order, never early, and soon while a majority serves.
  *   <li>{@code Versions}: a cluster upgrades once all members can, and rejects exactly the commands above its version.
  *   <li>{@code Backup}: a backup of the final state is summarized, restored and converted without a change.
- *   <li>{@code Idle}: at rest, all counters and budgets of all members are zero.
+ *   <li>{@code Idle}: a member holds memory only for calls that need it, and none at rest.
+ *   <li>{@code Proposal}: a leader enforces the quota, and uses no feature that a member lacks.
+ *   <li>{@code Shutdown}: a server that shuts down admits no stream, lock or forwarded write.
  * </ul>
  *
  * <p>A member decides some things from its own state, which may be old. Such a decision is accepted if it is right in

@@ -22,7 +22,7 @@ final class RejectionScanner extends TreeScanner<Boolean, Void> {
     private static final Pattern CAUSE =
             Pattern.compile("(Cause|(GroupReply\\.)?Failure|WatchReply\\.Reason)\\.([A-Z_]+|of)");
 
-    private static final Pattern PASSED_CAUSE = Pattern.compile("cause|\\w+\\.cause\\(\\)");
+    private static final Pattern PASSED_CAUSE = Pattern.compile("cause|[\\w.(]+\\.cause\\(\\)\\)?");
 
     private RejectionScanner() {}
 
