@@ -20,18 +20,21 @@ class CaseFloorsTest {
     /** How many of its cases a check must judge. */
     private static int floorPercent(Check check) {
         return switch (check) {
-            case CALL_SUCCEEDS -> 24;
+            case CALL_SUCCEEDS -> 31;
             case LEADER_ELECTED -> 46;
             case REPLICATION_PROGRESSES -> 37;
             case HEALTH_IS_TRUE -> 44;
             case DISK_IS_BOUNDED -> 40;
-            case UNKNOWN_IS_EXPLAINED -> 6;
+            case UNKNOWN_IS_EXPLAINED -> 2;
             case ACCESS_DENIED_RIGHTLY -> 2;
             case LEASE_LASTS -> 85;
             case LEASE_EXPIRES -> 70;
-            case LOCK_HANDED_OVER -> 33;
+            case LOCK_HANDED_OVER -> 20;
             case TIMER_FIRES -> 55;
-            case RESTART_KEEPS_QUORUM, MOVE_ENDS, SPACE_CAN_BE_FREED, QUOTA_ENFORCED -> 5;
+            case QUOTA_ENFORCED -> 100;
+            case RESTART_KEEPS_QUORUM -> 55;
+            case MOVE_ENDS -> 2;
+            case SPACE_CAN_BE_FREED -> 40;
         };
     }
 

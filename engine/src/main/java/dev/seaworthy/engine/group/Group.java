@@ -279,7 +279,7 @@ final class Group implements Transport {
         liveness.afterRun();
         noteLeader(core().leaderId(), core().term());
         if (startup != null) {
-            startup.update(core(), host.now);
+            startup.update(core(), host.peers, host.now);
         }
         boolean quiet = liveness.isQuiet();
         long cacheBytes = host.options.memoryPartBytes() / (host.cachingGroups + (caches ? 0 : 1));

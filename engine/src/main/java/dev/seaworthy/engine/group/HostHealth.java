@@ -7,7 +7,7 @@ import java.util.List;
  * A host's status with the further facts that its health checks need. Immutable. Not part of the supported API.
  *
  * @param opening how many of the replicas that the host found at its start, the catalog's too, have not been opened, or
- *     have not caught up with their leaders yet
+ *     have not caught up yet; without those that have long had no leader
  * @param recovering how many replicas may have lost acknowledged data, and do not vote until they have it again
  * @param damaged the groups whose last checkpoint on this host has failed its verification
  * @param disk {@code OK}, {@code STALLED} or {@code FULL}

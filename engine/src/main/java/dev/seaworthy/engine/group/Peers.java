@@ -44,6 +44,10 @@ final class Peers {
         return peer != null && peer.up;
     }
 
+    boolean isAnyUp() {
+        return peers.values().stream().anyMatch(peer -> peer.up);
+    }
+
     /** When the host of a replica was last heard from; {@link Long#MIN_VALUE} if it is unknown. */
     long contactNanos(Member replica) {
         PeerProcess peer = peers.get(replica.nodeId());

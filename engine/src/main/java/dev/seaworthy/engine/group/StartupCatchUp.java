@@ -27,6 +27,9 @@ final class StartupCatchUp {
     /** Since when it has known no leader. */
     private long leaderlessNanos = UNKNOWN;
 
+    /** The same, while other hosts could be heard. Only that shows that the group is at fault, and not this host. */
+    private long connectedNanos = UNKNOWN;
+
     private boolean done;
 
     StartupCatchUp(Limits limits) {
@@ -47,11 +50,12 @@ final class StartupCatchUp {
     }
 
     /** Called after each turn. */
-    void update(RaftCore core, long nowNanos) {
-        if (isDone(nowNanos)) {
-            done = true;
+    void update(RaftCore core, Peers peers, long nowNanos) {
+        done |= nowNanos - patienceNanos > connectedNanos;
+        if (done) {
             return;
         }
+        connectedNanos = core.leaderId() == 0 && peers.isAnyUp() ? Math.min(connectedNanos, nowNanos) : UNKNOWN;
         leaderlessNanos = core.leaderId() == 0 ? Math.min(leaderlessNanos, nowNanos) : UNKNOWN;
         // A new leader knows what is committed only with its first entry.
         done = (core.role() == RoleName.LEADER || core.commitIndex() >= targetIndex)

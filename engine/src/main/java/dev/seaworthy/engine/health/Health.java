@@ -58,7 +58,10 @@ public final class Health {
         return new HealthReport(checks, disk == DiskCondition.FULL || now.storeFull());
     }
 
-    /** The same for a host. A few failed groups, or the catalog, must not take the other groups out of service. */
+    /**
+     * The same for a host. A few failed groups, or the catalog, must not take the other groups out of service, once its
+     * replicas have caught up.
+     */
     public static HealthReport ofHost(HostHealth health) {
         HostStatus now = health.status();
         boolean knowsLeader =

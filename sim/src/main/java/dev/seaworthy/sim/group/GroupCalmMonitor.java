@@ -30,7 +30,6 @@ final class GroupCalmMonitor {
     void start() {
         world.checkAfter(world.timeoutNanos(), () -> {
             if (!group.isDeleted()) {
-
                 check();
                 start();
             }

@@ -166,7 +166,6 @@ final class SimHost implements Node {
 
     /** The machine, which is down, gets an empty disk and is another member from now on. */
     void replaceDisk() {
-
         world.disturbances().occur(id);
         format(new Member(id, member().diskId() + 1), Configuration.NONE);
         world.emit(() -> new MachineEvent.DiskReplaced(id, MemberName.in(member())));
@@ -183,7 +182,6 @@ final class SimHost implements Node {
 
     @Override
     public void crash() {
-
         if (process != null) {
             end(true);
         }

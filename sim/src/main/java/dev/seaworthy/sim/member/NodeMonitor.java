@@ -408,7 +408,6 @@ final class NodeMonitor implements ReplicaObserver {
             reportExecuted(request.client(), request.operation(), entry.index());
             cluster.recorder().timed(entry.index(), entry.timeNanos());
             cluster.recorder().executed(entry.index(), request, result);
-
         } else if (node.process().machine().lastExecuted() == entry.index()
                 && SessionCommand.decode(entry.payload()) instanceof SessionCommand.Execute command) {
             onSessionCommand(entry, command, result);

@@ -315,6 +315,14 @@ final class SimNode implements Node {
                     node(id),
                     " starts with a database that is behind its snapshot");
         } catch (IllegalArgumentException refusal) {
+            if (!String.valueOf(refusal.getMessage()).contains("replace this member")) {
+                world.report(
+                        "Recovery",
+                        "CANNOT_START",
+                        node(id),
+                        " does not name its old database, but: ",
+                        refusal.getMessage());
+            }
             world.emit(() -> new MachineEvent.StartRefused(id, refusal.getMessage()));
         }
         application().close();

@@ -63,7 +63,7 @@ final class Glossary {
             "Memory",
             "caches and responses stay within their limits",
             "Operator",
-            "the procedures of the manual work, and never cost the quorum",
+            "a rolling restart keeps a quorum, and full disks can be freed",
             "Proposal",
             "a leader enforces the quota, and uses no feature that a member lacks",
             "Shutdown",

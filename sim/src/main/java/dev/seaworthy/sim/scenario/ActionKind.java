@@ -27,7 +27,10 @@ public enum ActionKind {
     /** Sends the servers requests that exceed a limit, or break a rule about members. */
     EXCEED_LIMITS;
 
-    /** Whether it is a request to the leader's replica. These are carried out one after the other. */
+    /**
+     * Whether it is a request to the leader's replica. These are carried out one after the other. The others name no
+     * node, and those that use servers do nothing in a scenario without any.
+     */
     public boolean isDirect() {
         return compareTo(TRANSFER) <= 0;
     }

@@ -75,13 +75,15 @@ public final class ApplicationScenarios {
     }
 
     private void addDatabaseFaults() {
-        if (drawn.profile().contains(Profile.DEGRADED.word()) && dice.chance(50)) {
+        if (drawn.profile().contains(Profile.DEGRADED.word())
+                && dice.chance(50)
+                && plan.allows(FaultKind.STALL_DATABASE)) {
             plan.faults().clear();
             stallDatabase(drawn.healNanos());
             return;
         }
         if (dice.chance(30)) {
-            stallDatabase(dice.between(1, 8 * plan.electionNanos()));
+            stallDatabase(dice.between(1_000_000, 8 * plan.electionNanos()));
         }
         if (dice.chance(30)) {
             Coincidences.loseFiles(dice, plan);

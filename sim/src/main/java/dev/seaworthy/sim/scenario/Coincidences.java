@@ -22,7 +22,7 @@ final class Coincidences {
                 FaultKind.LOSE_FILES,
                 null,
                 dice.between(1, plan.voters()),
-                dice.between(1, plan.electionNanos()));
+                dice.between(1_000_000, plan.electionNanos()));
     }
 
     /** @param withFaults false for conflicting requests alone */
@@ -39,14 +39,17 @@ final class Coincidences {
                 TriggerEvent.SNAPSHOT_INSTALLED)) {
             for (int left = dice.chance(AIMED_PERCENT) ? 2 : 0; left > 0; left--) {
                 Trigger trigger = new Trigger(
-                        event, 0, dice.logUniform(1, 10), dice.logUniform(10_000L, plan.electionNanos() / 20));
+                        event,
+                        0,
+                        dice.logUniform(1, 10),
+                        event == TriggerEvent.LOGIN_BEGUN ? 0 : dice.logUniform(10_000L, plan.electionNanos() / 20));
                 if (withFaults && dice.chance(30)) {
                     FaultKind kind = dice.oneOf(FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION);
                     plan.on(
                             trigger,
                             kind,
                             kind == FaultKind.PARTITION ? PartitionShape.DEAF : null,
-                            dice.between(1, 3 * plan.electionNanos()));
+                            dice.between(1_000_000, 3 * plan.electionNanos()));
                 } else {
                     plan.actOn(trigger, ActionKind.INTERFERE, Manner.HASTY);
                 }

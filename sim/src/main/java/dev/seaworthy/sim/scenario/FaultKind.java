@@ -103,7 +103,7 @@ public enum FaultKind {
     STALL_DATABASE,
     /**
      * The process dies, and one kind of its files is lost or replaced by an older copy: the log, the hard state, the
-     * marks, the snapshots or the database. Otherwise like {@link #BIT_ROT}.
+     * marks, the snapshots or the database. Hosts lose only the last two. Otherwise like {@link #BIT_ROT}.
      */
     LOSE_FILES,
     /**

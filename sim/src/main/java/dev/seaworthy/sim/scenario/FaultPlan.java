@@ -35,6 +35,10 @@ final class FaultPlan {
         return new FaultPlan(nodes, voters, limits, nanos, hazards, faults);
     }
 
+    boolean allows(FaultKind kind) {
+        return hazards.allows(kind);
+    }
+
     int nodes() {
         return nodes;
     }

@@ -2,7 +2,7 @@ package dev.seaworthy.sim.scenario;
 
 /**
  * An action of the cluster's operator, begun either at a time or when a trigger fires. The operator carries out its
- * actions one after the other.
+ * {@linkplain ActionKind#isDirect direct} actions one after the other.
  *
  * @param id identifies the action within the scenario and keys every draw about it
  * @param kind the kind of action

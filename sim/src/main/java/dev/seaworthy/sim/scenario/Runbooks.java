@@ -13,7 +13,7 @@ final class Runbooks {
     /** Returns whether it has added one. */
     static boolean addRollingRestart(Dice dice, FaultPlan plan) {
         int before = plan.actions().size();
-        if (plan.voters() > 2 && dice.chance(RESTART_PERCENT)) {
+        if (plan.voters() > 2 && dice.chance(RESTART_PERCENT) && plan.allows(FaultKind.UPGRADE)) {
             plan.addAction(dice.between(1, plan.healNanos() / 2), ActionKind.ROLLING_RESTART, Manner.PATIENT);
         }
         return plan.actions().size() > before;
@@ -24,7 +24,7 @@ final class Runbooks {
         boolean hasReserve = scenario.disk().mergeBytesMax() != null
                 && scenario.machines().get(0).capabilities() == Capabilities.ALL;
         long atNanos = dice.between(plan.healNanos() / 6, plan.healNanos() / 3);
-        if (hasReserve && dice.chance(LOW_SPACE_PERCENT)) {
+        if (hasReserve && dice.chance(LOW_SPACE_PERCENT) && plan.allows(FaultKind.LOW_SPACE)) {
             plan.faults().clear();
             plan.actions().clear();
             plan.at(atNanos, FaultKind.LOW_SPACE, null, 0, plan.healNanos());

@@ -228,7 +228,10 @@ public final class ScenarioGenerator {
                 * timeouts.electionTimeoutMaxNanos();
         FaultPlan plan = new FaultPlan(nodes, voters, timeouts, healNanos, hazards);
         addFaults(plan);
-        if (profile == Profile.SLOW || !Runbooks.addRollingRestart(randomFor(Dice.Part.MAINTENANCE), plan)) {
+        boolean restartsAll =
+                profile != Profile.SLOW && Runbooks.addRollingRestart(randomFor(Dice.Part.MAINTENANCE), plan);
+        // The operator does not get far while a member stays broken.
+        if (!restartsAll || profile == Profile.DEGRADED) {
             addUpgrades(plan, machines);
         }
         if (profile != Profile.DEGRADED) {

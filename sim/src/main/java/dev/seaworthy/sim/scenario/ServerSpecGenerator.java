@@ -127,7 +127,6 @@ final class ServerSpecGenerator {
 
     /** A reply can always hold one pair, which is all that a lock reads. */
     private StoreLimits storeLimits(int valueBytesMax) {
-
         return new StoreLimits(
                 random.chance(40) ? valueBytesMax + random.logUniform(100L, 1_000L) : KvLimits.REPLY_BYTES_MAX,
                 random.chance(50) ? random.between(1, 2) : KvLimits.EXPIRIES_MAX,

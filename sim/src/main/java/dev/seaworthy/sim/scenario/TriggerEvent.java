@@ -74,7 +74,7 @@ public enum TriggerEvent {
     CHECKPOINT_FETCHING,
     /** A replica is replacing its database by a checkpoint. A crash now interrupts that at any step. */
     CHECKPOINT_INSTALLING,
-    /** A login arrives at a server. */
+    /** A login arrives at a server while authentication is enabled. */
     LOGIN_BEGUN,
     /** A request for a lock arrives at a server. */
     LOCK_REQUESTED,

@@ -22,12 +22,8 @@ import java.util.List;
  */
 final class PublishingCounter implements InMemoryStateMachine {
     private static final int TIMERS = 4;
-    private static final List<ActionKind> REMOVALS = List.of(
-            ActionKind.REMOVE,
-            ActionKind.REPLACE,
-            ActionKind.SWAP,
-            ActionKind.REPLACE_UNREADY,
-            ActionKind.EXCEED_LIMITS);
+    private static final List<ActionKind> REMOVALS =
+            List.of(ActionKind.REMOVE, ActionKind.REPLACE, ActionKind.SWAP, ActionKind.REPLACE_UNREADY);
 
     private final CounterMachine counter;
     private final Environment world;
@@ -46,7 +42,10 @@ final class PublishingCounter implements InMemoryStateMachine {
     /** Returns the version of a process that starts, and tells it to the oracles. */
     static int startVersion(Environment world, int node, int incarnation) {
         boolean keepsMembers = world.spec().memberPpm() == 0
-                && world.scenario().actions().stream().noneMatch(it -> REMOVALS.contains(it.kind()));
+                && world.scenario().actions().stream()
+                        .noneMatch(it -> REMOVALS.contains(it.kind())
+                                || it.kind() == ActionKind.EXCEED_LIMITS
+                                        && world.scenario().voters() <= 2);
         boolean old = keepsMembers
                 && node <= world.scenario().voters()
                 && world.spec().application().oldNodes().contains(node);

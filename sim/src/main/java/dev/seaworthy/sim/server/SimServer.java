@@ -59,6 +59,7 @@ public final class SimServer {
     private long membersDigest;
     private boolean ended;
     private long busyUntilNanos;
+    private long workersHeldUntilNanos;
 
     /** @param incarnation how many processes the machine has had, this one included */
     public SimServer(Environment world, int node, int incarnation) {
@@ -197,6 +198,11 @@ public final class SimServer {
         List.copyOf(connections).forEach(Connection::reset);
     }
 
+    /** No job of a worker begins for so long. */
+    public void holdWorkers(long nanos) {
+        workersHeldUntilNanos = world.now() + nanos;
+    }
+
     /** What the server still holds, in words. */
     public String load() {
         return core.usage() + (watches.isIdle() ? "" : " and watches") + (hasCheckpoint() ? " and a checkpoint" : "");
@@ -258,10 +264,13 @@ public final class SimServer {
     }
 
     private void submitJob(Workers.Kind kind, Runnable work, Runnable done) {
-        schedule(world.now() + draws.exponential(world.spec().workerMeanNanos()), () -> {
-            work.run();
-            input(() -> core.execute(done));
-        });
+        schedule(
+                Math.max(world.now(), workersHeldUntilNanos)
+                        + draws.exponential(world.spec().workerMeanNanos()),
+                () -> {
+                    work.run();
+                    input(() -> core.execute(done));
+                });
     }
 
     private final class Observer implements ServerObserver {

@@ -37,8 +37,12 @@ public final class ElectionMonitor {
         replicas = service.replicas();
         ledNanos = world.now();
         world.disturbances().onBegin(node -> {
-            // What happens to a machine that is broken already changes nothing.
-            if (node == Disturbances.ALL || healthy.get(node)) {
+            // What happens to a follower that the majority does not need changes nothing.
+            if (node == Disturbances.ALL
+                    || healthy.get(node)
+                            && (node == replicas.oracles().leader()
+                                    || !service.hasHealthyQuorum(
+                                            replicas.oracles().committedConfiguration()))) {
                 ledNanos = world.now();
             }
         });

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The members or hosts of a run, by their nodes: what an operator can do with them, and what is true of them. */
 public interface Processes {
-    /** What the probes would answer, without a read; null if the process is down or paused. */
+    /** What the probes would answer, without a read; null if the process is down, paused or halted. */
     ProcessHealth health(int node);
 
     /** For a process that has passed those, makes the further checks that the manual asks for. May never call back. */

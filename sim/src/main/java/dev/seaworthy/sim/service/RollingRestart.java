@@ -75,7 +75,9 @@ public final class RollingRestart {
         }
         long unitNanos = world.scenario().progressUnitNanos();
         world.after(draws.logUniform(1 + unitNanos / 100, unitNanos), () -> {
-            if (unconfirmed.isEmpty() && world.now() < world.scenario().healNanos()) {
+            if (unconfirmed.isEmpty()
+                    && !world.faults().isActive(FaultKind.LULL)
+                    && world.now() < world.scenario().healNanos()) {
                 restart(next, disturbances == world.disturbances().count());
             }
             poll();

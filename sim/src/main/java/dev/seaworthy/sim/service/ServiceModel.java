@@ -37,6 +37,9 @@ public final class ServiceModel {
     /** By node, since when it has been healthy and has followed the leader closely. */
     private final long[] followsSinceNanos;
 
+    /** By node, when something last held it up. */
+    private final long[] disturbedNanos;
+
     /** Since when that holds for a majority. */
     private long sinceNanos = NEVER;
 
@@ -53,6 +56,7 @@ public final class ServiceModel {
         bounds = ServiceBounds.of(world.scenario());
         followsSinceNanos = new long[world.scenario().nodes() + 1];
         Arrays.fill(followsSinceNanos, NEVER);
+        disturbedNanos = new long[followsSinceNanos.length];
         world.disturbances().onBegin(this::disturb);
     }
 
@@ -125,6 +129,7 @@ public final class ServiceModel {
             Arrays.fill(followsSinceNanos, NEVER);
         }
         followsSinceNanos[node] = NEVER;
+        disturbedNanos[node] = world.now();
         updateMajority();
     }
 
@@ -175,8 +180,21 @@ public final class ServiceModel {
         return isHealthy(node)
                 && isMember(node)
                 && !replicas.isRecovering(node)
-                && replicas.replica(node).core().leaderId() == leader
-                && replicas.replica(node).appliedIndex() >= dueIndex;
+                && (replicas.replica(node).core().leaderId() == leader
+                                && replicas.replica(node).appliedIndex() >= dueIndex
+                        || hasHadTimeToCatchUp(node));
+    }
+
+    /** Only the disks and links of hosts have a longest delay. */
+    private boolean hasHadTimeToCatchUp(int node) {
+        long undisturbedNanos = world.now() - Math.max(disturbedNanos[node], disturbedNanos[Disturbances.ALL]);
+        return world.scenario().hosts() != null
+                && Math.min(
+                                undisturbedNanos,
+                                Math.min(
+                                        world.disturbances().healthyNanos(node),
+                                        world.disturbances().healthyNanos(leader)))
+                        >= 3 * world.timeoutNanos() / 2;
     }
 
     boolean isMember(int node) {

@@ -86,7 +86,6 @@ public final class DiskQueue {
     }
 
     void stall() {
-
         stalled = true;
     }
 

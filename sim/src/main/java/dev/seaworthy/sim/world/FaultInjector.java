@@ -257,7 +257,8 @@ public final class FaultInjector {
             case STALL_DISK -> machine.work().endStall();
             case STALL_DATABASE -> machine.database().endStall();
             case FULL_DISK, LOW_SPACE -> {
-                if (machine.volume().usableBytes() < Long.MAX_VALUE) {
+                if (machine.volume().usableBytes() < Long.MAX_VALUE
+                        && !suffers(id, it -> it == FaultKind.FULL_DISK || it == FaultKind.LOW_SPACE)) {
                     machine.volume().setUsableBytes(Long.MAX_VALUE);
                     cluster.node(id).onSpaceChanged();
                 }

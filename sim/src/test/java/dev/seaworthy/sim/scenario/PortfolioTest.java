@@ -93,6 +93,8 @@ class PortfolioTest {
                 wanted.addAll(only.kinds());
                 // A lull would end the lasting faults, and the other phases would excuse or leave out the calls.
                 wanted.removeIf(kind -> kind.isPhase() && profile == Profile.DEGRADED);
+                // These need circumstances that only some profiles have. The default mixture must draw them all.
+                wanted.removeIf(kind -> kind.isAimed() && !struck.contains(kind));
                 assertEquals(wanted, struck, () -> word.getKey() + " alone in " + profile);
             }
         }
@@ -174,5 +176,14 @@ class PortfolioTest {
             Scenario child = ScenarioGenerator.generate(seed, of(Profile.CORPUS));
             assertTrue(child.workload().giveUpNanos() > child.disk().syncMinNanos(), child::profile);
         }
+    }
+
+    @Test
+    void defaultMixtureDrawsEveryKindOfFault() {
+        EnumSet<FaultKind> missing = EnumSet.allOf(FaultKind.class);
+        for (long seed = 1; seed <= 1_000; seed++) {
+            ScenarioGenerator.generate(seed, Portfolio.DEFAULT).faults().forEach(fault -> missing.remove(fault.kind()));
+        }
+        assertEquals(EnumSet.noneOf(FaultKind.class), missing);
     }
 }

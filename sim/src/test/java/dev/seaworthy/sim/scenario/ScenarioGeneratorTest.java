@@ -75,7 +75,7 @@ class ScenarioGeneratorTest {
         WorkloadSpec workload = scenario.workload();
         boolean served = scenario.server() != null;
         assertEquals(served, scenario.effectiveServer() != null);
-        int percent = served ? 70 : 100;
+        int percent = served ? 60 : 100;
         assertTrue(isWithin(workload.clients(), 2, 4));
         assertTrue(isWithin(
                 workload.operationsPerClient(), (slow ? 10 : 40) * percent / 100, (slow ? 30 : 160) * percent / 100));
@@ -241,6 +241,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("112ab796f658e12b5815f975ae1ecaf9", digest.hex());
+        assertEquals("0ad1447cbf32fc1e8007527f0b2b623b", digest.hex());
     }
 }

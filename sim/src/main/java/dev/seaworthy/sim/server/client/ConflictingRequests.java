@@ -45,6 +45,10 @@ final class ConflictingRequests {
     void send(OperatorSession session, Trigger trigger, int node) {
         Operation operation = session.operation();
         Request<?> target = trigger == null ? null : latest.get(trigger.event());
+        if (target instanceof AuthRequest.Authenticate && session.world().server(node) != null) {
+            // Hashing a password takes longer than a commit.
+            session.world().server(node).holdWorkers(operation.units(1) / 5);
+        }
         session.call(Math.max(1, node), operation.draws.oneOf(conflictsWith(target, operation)), operation::end);
     }
 

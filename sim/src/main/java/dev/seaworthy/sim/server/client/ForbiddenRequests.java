@@ -41,7 +41,7 @@ final class ForbiddenRequests {
                 new KvRequest.CompactAt(-1)));
         if (session.operation().draws.percent(40)) {
             addLearners();
-        } else if (members.voters().size() <= 2) {
+        } else if (world.scenario().voters() <= 2) {
             members.voters().forEach(it -> requests.add(new MemberRequest.Remove(it.nodeId())));
         }
     }

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.server.client;
 
+import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.scenario.MembershipAction;
 import dev.seaworthy.sim.scenario.TriggerEvent;
@@ -53,7 +54,9 @@ public final class ServedClients {
 
     /** Returns the trigger if a request that has reached a server takes several steps. */
     public Optional<TriggerEvent> onRequest(Request<?> request) {
-        return conflicts.onRequest(request);
+        boolean needsNoPassword = request instanceof AuthRequest.Authenticate
+                && !world.oracles().log().latest().store().auth().enabled();
+        return needsNoPassword ? Optional.empty() : conflicts.onRequest(request);
     }
 
     /** Begins an action that uses the servers. The node has triggered it; 0 if none has. */

@@ -13,6 +13,7 @@ import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.oracle.CallFormatter;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The manual's procedure for a quorum of full disks: delete keys, compact, and take a snapshot on each member. It
@@ -95,7 +96,9 @@ final class SpaceRecovery {
     }
 
     private String excuse() {
-        if (!world.lacksOnlySpace() || world.spec().memberPpm() > 0) {
+        if (!world.lacksOnlySpace()
+                || world.spec().memberPpm() > 0
+                || !IntStream.rangeClosed(1, world.scenario().voters()).allMatch(world::isMember)) {
             return "there are other faults or changes";
         }
         return world.spec().hasAmpleCapacity() ? null : "a queue or a budget may be exhausted";

@@ -129,22 +129,23 @@ final class LockHandoverOracle {
     }
 
     private boolean isDue(CallRecord<?> call) {
-        if (call.cancelled
-                || !cluster.judges(
-                        Check.LOCK_HANDED_OVER,
-                        cluster.excuse(
-                                call.node,
-                                Math.max(
-                                        call.arrivedNanos,
-                                        cluster.now() - 2 * cluster.scenario().progressUnitNanos())))) {
+        // A read from before the member served may have to time out first.
+        String excuse = cluster.excuse(
+                call.node,
+                Math.max(
+                        call.arrivedNanos,
+                        cluster.now() - 2 * cluster.scenario().progressUnitNanos()));
+        if (call.cancelled) {
             return false;
         } else if (call.request() instanceof LockRequest.Acquire acquire) {
             KeyValue head = LockOracle.head(log.latest(), acquire.name());
-            return head != null && Arrays.equals(head.value(), acquire.value());
+            return cluster.judges(Check.LOCK_HANDED_OVER, excuse)
+                    && head != null
+                    && Arrays.equals(head.value(), acquire.value());
         }
         LockRequest.AwaitLeader await = (LockRequest.AwaitLeader) call.request();
         KeyValue head = LockOracle.head(log.latest(), await.name());
-        return head != null && head.modRevision() != await.seenRevision();
+        return excuse == null && head != null && head.modRevision() != await.seenRevision();
     }
 
     void processEnded(int node) {
