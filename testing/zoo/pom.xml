@@ -64,6 +64,7 @@
                     <!-- com.sun.source is the compiler's supported API, whatever its name suggests. -->
                     <excludes>
                         <exclude>**/mutation/Mutator*.class</exclude>
+                        <exclude>**/mutation/RejectionScanner*.class</exclude>
                         <exclude>**/zoo/Declarations*.class</exclude>
                     </excludes>
                 </configuration>

@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.sim.scenario.FailureSignature;
@@ -17,11 +19,13 @@ record HostProcesses(World world, HostCluster cluster) implements Processes {
         return process == null || world.faults().suffers(node, FaultKind::stopsProcess) ? null : process.health();
     }
 
-    /** A host stays ready with a few failed replicas, which its status shows. */
+    /** A host stays ready with a few failed replicas, which its status and the list of groups show. */
     @Override
     public void confirmReadiness(int node, Runnable passed) {
         HostHealth health = cluster.host(node).process.host().health();
-        if (health.status().halted() + health.status().degraded() + health.recovering() == 0) {
+        if (health.status().halted() + health.status().degraded() + health.recovering() == 0
+                && cluster.host(node).process.host().placementsAfter(GroupCatalog.GROUP_ID, Integer.MAX_VALUE).stream()
+                        .noneMatch(GroupPlacement::moving)) {
             passed.run();
         }
     }

@@ -38,7 +38,8 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
 
     @Override
     public boolean hasDatabase(int node) {
-        return cluster.node(node).hasDatabase();
+        return cluster.node(node).hasDatabase()
+                || cluster.served() != null && cluster.served().databases() != null;
     }
 
     @Override

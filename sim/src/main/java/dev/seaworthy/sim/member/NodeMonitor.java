@@ -61,6 +61,7 @@ final class NodeMonitor implements ReplicaObserver {
     private boolean aboutRead;
     private long turns;
     private long chunks;
+    private long fetchedNanos = Long.MIN_VALUE;
     private long heardNanos;
 
     /** When the oldest request for a read index arrived that this leader has not answered. */
@@ -137,6 +138,12 @@ final class NodeMonitor implements ReplicaObserver {
     /** A part of a checkpoint has arrived, which counts as a chunk. */
     void countChunk() {
         chunks++;
+        fetchedNanos = world.now();
+    }
+
+    /** Whether that has happened since this time. */
+    boolean hasFetchedSince(long nanos) {
+        return fetchedNanos >= nanos;
     }
 
     /** The replica begins a turn at this time of its clock. */

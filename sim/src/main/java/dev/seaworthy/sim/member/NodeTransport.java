@@ -128,6 +128,9 @@ final class NodeTransport implements Transport {
                 new SimLink.Transmission(frame, outgoing.bytes(), outgoing.identity(), outgoing.rare(), checksum),
                 receiver);
         world.emit(() -> world.network().routed(node, to, outgoing.number(), copies));
+        if (copies == 0) {
+            cluster.service().onFrameLost(node, to);
+        }
         if (copies == 0 && outgoing.aboutRead()) {
             // Unlike entries, a read is repeated only after an election timeout, so this loss is a fault.
             cluster.service().disturb(cluster.node(node).isLeader() ? to : node);

@@ -376,4 +376,9 @@ final class ServedCluster implements Environment {
     public long termAt(long index) {
         return cluster.oracles().committedEntry(index).term();
     }
+
+    @Override
+    public void unlessDatabaseHangs(int node, Runnable job) {
+        world.machine(node).database().unlessStalled(job);
+    }
 }

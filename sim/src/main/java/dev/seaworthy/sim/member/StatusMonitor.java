@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.HealthOracle;
 import dev.seaworthy.sim.oracle.ghost.Check;
@@ -44,7 +45,7 @@ final class StatusMonitor {
         for (SimNode node : cluster.nodes()) {
             if (node.isUp() && !node.process().isPaused()) {
                 String excuse = cluster.service().excuse(node.id(), world.now());
-                checkDisk(node, excuse);
+                checkDisk(node, excuse == null && sendsCheckpoint(node) ? "it keeps its log for a checkpoint" : excuse);
                 if (excuse == null && cacheBytesMax < ReplicaSpec.PLAIN.logCacheBytesMax()) {
                     LogCacheOracle.check(cluster.processes(), node.id(), cacheBytesMax);
                 }
@@ -63,6 +64,14 @@ final class StatusMonitor {
             }
         }
         world.checkAfter(world.timeoutNanos() / 2, this::checkRecovering);
+    }
+
+    /** The receiver needs the entries after it, and gets some time to catch up with them. */
+    private boolean sendsCheckpoint(SimNode node) {
+        long sinceNanos = world.now()
+                - NodeHost.CHECKPOINT_RETRY_TIMEOUTS * world.scenario().progressUnitNanos();
+        return node.isLeader()
+                && cluster.nodes().stream().anyMatch(it -> it.monitor().hasFetchedSince(sinceNanos));
     }
 
     private void checkDisk(SimNode node, String excuse) {

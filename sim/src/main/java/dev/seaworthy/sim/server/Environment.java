@@ -84,4 +84,7 @@ public interface Environment extends ClusterFacts {
 
     /** A replica reports the outcome of a proposal to its server. */
     void onProposalEnded(ProposalOutcome outcome);
+
+    /** Runs a job of a database now, or when the fault that holds it has ended. */
+    void unlessDatabaseHangs(int node, Runnable job);
 }

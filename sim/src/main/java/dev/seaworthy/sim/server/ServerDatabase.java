@@ -83,7 +83,8 @@ final class ServerDatabase implements DurableObserver {
     private void later(StateWorkers.Lane lane, Runnable action) {
         long nanosMax =
                 world.scenario().limits().electionTimeoutMinNanos() / (lane == StateWorkers.Lane.CHECKPOINT ? 4 : 50);
-        server.schedule(world.now() + draws.between(0, nanosMax), action);
+        server.schedule(
+                world.now() + draws.between(0, nanosMax), () -> world.unlessDatabaseHangs(server.node(), action));
     }
 
     /** A backup must have the database as it was after the last command of its captured state. */

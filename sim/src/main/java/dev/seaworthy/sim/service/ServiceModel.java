@@ -40,6 +40,9 @@ public final class ServiceModel {
     /** By node, when something last held it up. */
     private final long[] disturbedNanos;
 
+    /** By node, when a frame from the leader was last lost. */
+    private final long[] lostNanos;
+
     /** Since when that holds for a majority. */
     private long sinceNanos = NEVER;
 
@@ -57,6 +60,7 @@ public final class ServiceModel {
         followsSinceNanos = new long[world.scenario().nodes() + 1];
         Arrays.fill(followsSinceNanos, NEVER);
         disturbedNanos = new long[followsSinceNanos.length];
+        lostNanos = new long[followsSinceNanos.length];
         world.disturbances().onBegin(this::disturb);
     }
 
@@ -104,8 +108,9 @@ public final class ServiceModel {
         if (servingSinceNanos(node) <= arrivedNanos - bounds.settleNanos()) {
             // Members are checked only periodically.
             return replicas.replica(node).core().leaderId() == 0
-                            && world.network().hasStalled(arrivedNanos - bounds.settleNanos())
-                    ? "a delayed message holds up a link"
+                            && (world.network().hasStalled(arrivedNanos - bounds.settleNanos())
+                                    || lostNanos[node] > arrivedNanos - bounds.settleNanos())
+                    ? "heartbeats were delayed or lost"
                     : null;
         } else if (!isMember(node)) {
             return "the process is no member";
@@ -131,6 +136,11 @@ public final class ServiceModel {
         followsSinceNanos[node] = NEVER;
         disturbedNanos[node] = world.now();
         updateMajority();
+    }
+
+    /** The network has lost a frame. */
+    public void onFrameLost(int from, int to) {
+        lostNanos[to] = from == leader ? world.now() : lostNanos[to];
     }
 
     public void onEvent(TriggerEvent event, int node) {
