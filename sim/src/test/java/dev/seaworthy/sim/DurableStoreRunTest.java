@@ -19,7 +19,10 @@ class DurableStoreRunTest {
     private static final Portfolio DURABLE = new Portfolio(0, Profile.DURABLE, Hazards.ALL);
 
     /** A checkpoint is replaced during its transfer in only about one of 200 seeds. */
-    private static final long REPLACES_A_CHECKPOINT = 376;
+    private static final long REPLACES_A_CHECKPOINT = 400;
+
+    /** An installation waits for queries in few seeds. */
+    private static final long INSTALL_WAITS = 102;
 
     /** A query expires in about one of 250 seeds. */
     private static final long EXPIRES_A_QUERY = 64;
@@ -28,7 +31,8 @@ class DurableStoreRunTest {
     void seedsAreCleanAndHitEveryProbe() {
         EnumSet<DurableProbe> missed = EnumSet.allOf(DurableProbe.class);
         for (long seed : LongStream.concat(
-                        LongStream.rangeClosed(1, 20), LongStream.of(REPLACES_A_CHECKPOINT, EXPIRES_A_QUERY))
+                        LongStream.rangeClosed(1, 20),
+                        LongStream.of(REPLACES_A_CHECKPOINT, INSTALL_WAITS, EXPIRES_A_QUERY))
                 .toArray()) {
             RunResult result = ScenarioRun.run(ScenarioGenerator.generate(seed, DURABLE), null);
 

@@ -174,4 +174,9 @@ final class GroupServiceOracle implements ReplicaSet {
     public void report(FailureSignature failure, Object... story) {
         group.report(failure.property(), failure.culprit(), story);
     }
+
+    @Override
+    public boolean isPaused(int node) {
+        return cluster.host(node).process.isPaused();
+    }
 }

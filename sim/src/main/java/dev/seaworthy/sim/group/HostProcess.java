@@ -145,6 +145,10 @@ final class HostProcess implements HostObserver {
         runAt(world.now() + cluster.spec.hosts().wakeNanos());
     }
 
+    boolean isPaused() {
+        return paused;
+    }
+
     void pause() {
         paused = true;
         world.emit(() -> new MachineEvent.Paused(machine.id));
@@ -188,8 +192,11 @@ final class HostProcess implements HostObserver {
 
     private void afterRun() {
         busyUntilNanos = world.now() + RUN_NANOS + budget.takeSpentNanos();
-        // A query waits for its database.
+        // A query waits for its database, and that for the disk.
         world.outcomes().resumed(machine.id, machine.hardware.database().lastStalledNanos());
+        if (!machine.applications.owners().isEmpty()) {
+            world.outcomes().resumed(machine.id, machine.hardware.work().lastStalledNanos());
+        }
         world.outcomes().ran(machine.id, world.now());
         cluster.clients.catalog().pollHosts();
         machine.lifeCycle.askForStatus(host);

@@ -108,4 +108,9 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     public boolean judgesCause(FailureSignature cause) {
         return cluster.judgesCause(cause);
     }
+
+    @Override
+    public boolean isPaused(int node) {
+        return cluster.node(node).process().isPaused();
+    }
 }

@@ -106,7 +106,7 @@ public final class ElectionMonitor {
                         && leading.core().durableIndex() < lastIndex
                         && world.faults().suffers(node, FaultKind.STALL_DISK::equals)
                 || lags && replicas.hasDatabase(node) && world.faults().suffers(node, FaultKind.STALL_DATABASE::equals);
-        return !world.faults().suffers(node, FaultKind::stopsProcess)
+        return !replicas.isPaused(node)
                 && !world.faults().isCutOff(node)
                 && !((hangs || replicas.suffersFromFullDisk(node)) && replicas.runsNewestRelease(node));
     }

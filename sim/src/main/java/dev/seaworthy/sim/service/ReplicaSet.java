@@ -14,6 +14,9 @@ public interface ReplicaSet {
     /** Whether it has lost entries that it has not recovered yet. */
     boolean isRecovering(int node);
 
+    /** Whether its running process is paused. */
+    boolean isPaused(int node);
+
     boolean runsNewestRelease(int node);
 
     /** Whether its state machine is on disk. */

@@ -146,7 +146,7 @@ public final class ServiceModel {
     public void onEvent(TriggerEvent event, int node) {
         switch (event) {
             case BECAME_LEADER -> disturb(Disturbances.ALL);
-            case STEPPED_DOWN, CONFIGURATION_APPENDED, TRANSFER_STARTED -> disturb(node);
+            case STEPPED_DOWN, CONFIGURATION_APPENDED, TRANSFER_STARTED, SNAPSHOT_INSTALLED -> disturb(node);
             default -> {}
         }
     }

@@ -101,6 +101,9 @@ final class SpaceRecovery {
                 || !IntStream.rangeClosed(1, world.scenario().voters()).allMatch(world::isMember)) {
             return "there are other faults or changes";
         }
-        return world.spec().hasAmpleCapacity() ? null : "a queue or a budget may be exhausted";
+        // Only a log with a queue can use the reserve.
+        return world.spec().hasAmpleCapacity() && world.scenario().disk().mergeBytesMax() != null
+                ? null
+                : "a queue or a budget may be exhausted";
     }
 }
