@@ -109,9 +109,12 @@ final class GroupServiceOracle implements ReplicaSet {
                 && failed.failure() == GroupReply.Failure.NOT_LEADER
                 && failed.nextNodeId() == group.oracles.leader()
                 && failed.nextNodeId() != node;
-        if (world.judges(Check.CALL_SUCCEEDS, excuse(node, arrivedNanos))
-                && !redirected
-                && !(reply instanceof GroupReply.Done)) {
+        boolean awaitsVersions = reply instanceof GroupReply.Failed<?> failed
+                && failed.message().contains("runs version")
+                && !model.allServe(arrivedNanos - world.timeoutNanos());
+        String excuse =
+                awaitsVersions ? "a broken member may run a release without the feature" : excuse(node, arrivedNanos);
+        if (world.judges(Check.CALL_SUCCEEDS, excuse) && !redirected && !(reply instanceof GroupReply.Done)) {
             group.report(
                     ServiceBounds.AVAILABILITY,
                     "NOT_SERVED",
