@@ -91,7 +91,7 @@ public final class RemoteWatchStream {
             WatchCommand command = commands.remove();
             server.schedule(world.now(), () -> server.input(() -> server.core().recordTokenUse(caller)));
             server.watches().post(now -> {
-                oracle.onCommand(command);
+                oracle.onCommand(command, server.watches().delayNanos());
                 core().onCommand(now, end, command);
             });
         }

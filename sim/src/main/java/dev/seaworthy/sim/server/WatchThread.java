@@ -23,6 +23,8 @@ final class WatchThread {
 
     private long dueNanos = Long.MAX_VALUE;
 
+    private long delayNanos;
+
     WatchThread(Environment world, SimServer server, StoreView first, DrawSequence draws) {
         this.world = world;
         this.server = server;
@@ -69,6 +71,7 @@ final class WatchThread {
             return;
         }
         if (!world.isPaused(server.node())) {
+            delayNanos = at - dueNanos;
             long now = world.localNow(server.node());
             while (!tasks.isEmpty()) {
                 tasks.remove().accept(now);
@@ -81,6 +84,11 @@ final class WatchThread {
         if (!world.isPaused(server.node())) {
             schedule();
         }
+    }
+
+    /** For how long the simulator has held up the current turn. */
+    long delayNanos() {
+        return delayNanos;
     }
 
     boolean isIdle() {

@@ -47,12 +47,12 @@ public final class StreamOracle {
         this.user = user;
     }
 
-    /** The watch core gets a command. */
-    public void onCommand(WatchCommand command) {
+    /** The watch core gets a command, after the simulator has held up its thread for so long. */
+    public void onCommand(WatchCommand command, long delayNanos) {
         creating = command instanceof WatchCommand.Create create ? create : null;
         creatingIndex = cluster.appliedIndex(node);
         if (progressDueNanos >= cluster.servingSinceNanos(node)
-                && cluster.now() - progressDueNanos
+                && cluster.now() - delayNanos - progressDueNanos
                         > PROGRESS_UNITS * cluster.scenario().progressUnitNanos()) {
             report("NO_PROGRESS", "has not answered a progress request");
         }
