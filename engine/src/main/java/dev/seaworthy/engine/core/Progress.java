@@ -171,6 +171,14 @@ final class Progress {
         }
     }
 
+    /** Records that the member's host was heard. While the member lacks nothing, no catch-up round is under way. */
+    void onHostContact(long nanos, long lastIndex) {
+        contactNanos = Math.max(contactNanos, nanos);
+        if (matchIndex >= lastIndex) {
+            catchUpSinceNanos = Math.max(catchUpSinceNanos, nanos);
+        }
+    }
+
     /** Whether entries may be sent now. */
     boolean maySend(Limits limits) {
         return switch (mode) {

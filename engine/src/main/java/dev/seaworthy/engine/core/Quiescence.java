@@ -13,7 +13,7 @@ final class Quiescence {
     static void onHostContact(CoreState state, ToLongFunction<Member> contactNanos) {
         if (state.role instanceof Leader leader) {
             for (Progress peer : leader.peers()) {
-                peer.onReply(contactNanos.applyAsLong(peer.member()), 0, Long.MIN_VALUE);
+                peer.onHostContact(contactNanos.applyAsLong(peer.member()), state.log.lastIndex());
             }
             long sinceNanos = state.nowNanos - state.limits().electionTimeoutMaxNanos();
             // Its next heartbeat is also when it steps down without a quorum.

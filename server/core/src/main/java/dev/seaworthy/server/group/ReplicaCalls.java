@@ -99,9 +99,8 @@ public final class ReplicaCalls {
     private void transferIfReady(long groupId, Status leader, long nodeId, Consumer<GroupReply<Long>> done) {
         List<Long> reachable = host.status().reachable();
         Optional<Long> target = leader.peers().stream()
-                // In a group that was quiet, no follower counts as caught up until it has the first new entry.
-                .filter(peer -> (peer.caughtUp() || peer.matchIndex() >= leader.commitIndex())
-                        && leader.configuration().voters().contains(peer.member()))
+                .filter(peer ->
+                        peer.caughtUp() && leader.configuration().voters().contains(peer.member()))
                 .sorted(Comparator.comparingLong(PeerStatus::matchIndex).reversed())
                 .map(peer -> peer.member().nodeId())
                 .filter(it -> reachable.contains(it) && (nodeId == 0 || it == nodeId))
