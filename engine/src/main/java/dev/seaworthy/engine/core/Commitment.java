@@ -112,7 +112,7 @@ final class Commitment {
     /** Sends the leader one request for all reads that have arrived since the last one. */
     void flushAskedReads() {
         if (state.askedReads.isAskDue() && state.role.leader() != null) {
-            state.askedReads.asked();
+            state.askedReads.asked(state.nowNanos + state.limits().heartbeatNanos());
             state.send(new Message.ReadIndex(
                     state.self(),
                     state.role.leader(),

@@ -16,6 +16,9 @@ final class ForwardedReads {
     private long lastSequence;
     private boolean askDue;
 
+    /** When the last request is repeated, if reads still wait. */
+    private long resendNanos;
+
     /** The newest read that has timed out; 0 if none has. */
     private long timedOutSequence;
 
@@ -42,8 +45,14 @@ final class ForwardedReads {
         return askDue;
     }
 
-    void asked() {
+    void asked(long nextResendNanos) {
         askDue = false;
+        resendNanos = nextResendNanos;
+    }
+
+    /** The leader is heard, so a reply that is overdue was probably lost, or its request. */
+    void onLeaderHeard(long nowNanos) {
+        askDue |= !pending.isEmpty() && nowNanos >= resendNanos;
     }
 
     long accept(long deadlineNanos) {
@@ -97,6 +106,7 @@ final class ForwardedReads {
                 .writeLong(timedOutSequence)
                 .writeLong(timedOutNanos)
                 .writeBoolean(askDue)
+                .writeLong(pending.isEmpty() ? 0 : resendNanos)
                 .writeLong(pending.size());
         for (Pending read : pending) {
             out.writeLong(read.sequence()).writeLong(read.deadlineNanos());
@@ -109,6 +119,7 @@ final class ForwardedReads {
         reads.timedOutSequence = in.readLong();
         reads.timedOutNanos = in.readLong();
         reads.askDue = in.readBoolean();
+        reads.resendNanos = in.readLong();
         int count = in.count();
         for (int i = 0; i < count; i++) {
             reads.pending.add(new Pending(in.readLong(), in.readLong()));

@@ -155,6 +155,7 @@ final class Replication {
             return;
         }
         transitions.leaderContact(message.from());
+        state.askedReads.onLeaderHeard(state.nowNanos);
         if (state.hardState.recovering() && message.recovered() == state.hardState.incarnation()) {
             state.probes.hit(ReplicaProbe.LOST_ENTRIES_RECOVERED);
             transitions.finishRecovery();

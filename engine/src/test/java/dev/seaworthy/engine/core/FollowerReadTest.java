@@ -79,6 +79,23 @@ class FollowerReadTest {
     }
 
     @Test
+    void requestIsRepeatedWhenTheLeaderIsHeardAndTheReplyIsOverdue() {
+        Message heartbeat =
+                new Message.AppendEntries(member(2), member(1), 1, EntryId.ZERO, 0, 0, Progress.UNKNOWN, Entries.NONE);
+        CoreHarness node = follower();
+        node.read();
+        node.flush();
+        node.pass(CoreHarness.LIMITS.heartbeatNanos() - 1);
+        node.receive(heartbeat);
+        node.flush();
+        assertEquals(1, requests(node));
+        node.pass(1);
+        node.receive(heartbeat);
+        node.flush();
+        assertEquals(2, requests(node));
+    }
+
+    @Test
     void aNewTermFailsTheRead() {
         CoreHarness node = follower();
         node.read();
@@ -111,5 +128,11 @@ class FollowerReadTest {
         node.persistAll();
         node.forget();
         return node;
+    }
+
+    private static long requests(CoreHarness node) {
+        return node.effects(Effect.Send.class).stream()
+                .filter(it -> it.message() instanceof Message.ReadIndex)
+                .count();
     }
 }
