@@ -31,6 +31,9 @@ final class DurableExtension implements ExternalState {
     /** Saves the replica's snapshot; null unless that waits for members to catch up. */
     private Runnable postponedSave;
 
+    /** The index that a requested snapshot must cover. */
+    private long requestedIndex;
+
     DurableExtension(
             DurablePorts ports,
             DatabaseHandle database,
@@ -111,6 +114,11 @@ final class DurableExtension implements ExternalState {
     }
 
     @Override
+    public void onSnapshotRequested(long index) {
+        requestedIndex = index;
+    }
+
+    @Override
     public void catchUp(SnapshotMeta snapshot, long senderTerm, Consumer<Boolean> listener) {
         receiver.catchUp(snapshot.last().index(), senderTerm, listener);
     }
@@ -133,7 +141,8 @@ final class DurableExtension implements ExternalState {
         sender.afterRun();
         receiver.afterRun();
         scheduler.startWaiting();
-        if (postponedSave != null && !sender.needsLog()) {
+        if (postponedSave != null
+                && (!sender.needsLog() || requestedIndex > host.core().status().snapshotIndex())) {
             postponedSave.run();
             postponedSave = null;
         }

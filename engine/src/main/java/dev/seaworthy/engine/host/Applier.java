@@ -285,6 +285,7 @@ final class Applier {
     /** Makes a snapshot of the present state due, if one can be taken. Returns the index that a snapshot will cover. */
     long wantSnapshot(boolean isDiskFull) {
         wantedIndex = takesSnapshots && appliedTerm > 0 ? appliedIndex : snapshotIndex;
+        external.onSnapshotRequested(wantedIndex);
         if (isDiskFull && saving != null && wantedIndex > saving.index()) {
             // That save may wait for space that only a snapshot of the smaller, present state can free.
             ports.snapshots().cancelSave();

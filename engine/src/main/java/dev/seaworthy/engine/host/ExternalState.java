@@ -41,6 +41,9 @@ public interface ExternalState extends ReplicaExtension {
     /** Runs {@code save} when the log may be compacted up to the applied index. */
     void beforeSnapshot(Runnable save);
 
+    /** A snapshot up to this index was requested. Until it is saved, no log is kept for members that catch up. */
+    default void onSnapshotRequested(long index) {}
+
     /**
      * Makes this state durable up to the end of a snapshot that the leader has sent.
      *
