@@ -10,6 +10,7 @@ import dev.seaworthy.kv.UserCommand;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.leader.LeaderTask.Trait;
+import dev.seaworthy.server.read.ReplicaRead;
 import dev.seaworthy.server.state.ServerContext;
 import java.util.function.Consumer;
 
@@ -43,8 +44,28 @@ public final class CommandExecution {
 
     /** Starts the execution. */
     public void start() {
+        check(isCurrent());
+    }
+
+    /** A new leader, or one that applies slowly, may know less than the member that has admitted the command. */
+    private boolean isCurrent() {
+        long commitIndex = server.raft().commitIndex();
+        return server.replica().appliedIndex() >= commitIndex
+                && server.raft().termAt(commitIndex) == term
+                && server.leads(term);
+    }
+
+    private void check(boolean isCurrent) {
         Cause rejectionCause = rejectionCause();
-        if (rejectionCause != null) {
+        if (rejectionCause != null && !isCurrent) {
+            ReplicaRead.detachedBarrier(server, read -> {
+                if (read.cause() == null) {
+                    check(true);
+                } else {
+                    listener.accept(read);
+                }
+            });
+        } else if (rejectionCause != null) {
             listener.accept(new Outcome.Rejected<>(rejectionCause));
         } else if (has(Trait.LARGE_TRANSACTION) && !server.store().hasLargeTransactions()) {
             ifAllSupport(Capabilities.STORE_LARGE_TRANSACTIONS, () -> enable(KvCodec.encodeEnableLargeTransactions()));
