@@ -86,6 +86,7 @@ final class AbandonedEntries {
 
         private void deleteIfAbandoned() {
             if (unknown && applied instanceof KvReply.TransactionReply reply) {
+                applied = null;
                 // Not while the replica applies a command.
                 server.timers()
                         .scheduleAfter(

@@ -19,6 +19,7 @@ import dev.seaworthy.server.state.ServerContext;
 import dev.seaworthy.server.write.Write;
 import dev.seaworthy.server.write.Writer;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * One call that waits for a lock or campaigns in an election.
@@ -56,6 +57,9 @@ final class LockAcquisition {
     private QueueEntry entry;
     private long joinedRevision;
     private KeyWaiters.Waiter waiter;
+
+    /** See {@link AbandonedEntries#watch}; null until the entry is being written. */
+    private Consumer<Outcome<KvReply>> watchedJoin;
 
     LockAcquisition(
             ServerContext server,
@@ -98,10 +102,9 @@ final class LockAcquisition {
         Transaction transaction =
                 LockQueue.join(key, lease, request.value(), shared.nonces().next());
         Write<KvReply> write = Write.of(new KvRequest.Write(transaction), call.user());
+        watchedJoin = shared.abandoned().watch(write, request.name(), lease);
         // A scope of its own, so that the call's end does not make the outcome unknown.
-        writer.writeDetached(
-                write,
-                shared.abandoned().watch(write, request.name(), lease).andThen(outcome -> onJoined(lease, outcome)));
+        writer.writeDetached(write, watchedJoin.andThen(outcome -> onJoined(lease, outcome)));
     }
 
     private void onJoined(long lease, Outcome<KvReply> outcome) {
@@ -163,6 +166,10 @@ final class LockAcquisition {
         }
         if (phase == Phase.WAITING || phase == Phase.CHECKING) {
             leave(cause);
+        }
+        if (phase == Phase.JOINING && watchedJoin != null && cause == Cause.TIMED_OUT) {
+            // The write may wait for a former leader long after the next one has committed it.
+            watchedJoin.accept(new Outcome.Unknown<>(Cause.OUTCOME_UNKNOWN));
         }
         // The client cannot wait until the entry is deleted. A cancelled join stays counted, as any write does.
         if (cause == Cause.TIMED_OUT || cause == Cause.CANCELLED && phase != Phase.JOINING) {
