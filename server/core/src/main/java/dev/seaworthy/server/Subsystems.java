@@ -103,6 +103,7 @@ final class Subsystems {
 
     private void execute(LeaderTask task, long term, Consumer<Outcome<byte[]>> listener) {
         if (task instanceof LeaderTask.Command command) {
+            expiry.retry();
             new CommandExecution(server, proposer, command, term, listener).start();
         } else {
             new MemberChangeExecution(server, proposer, (LeaderTask.MemberChange) task, term, listener).start(ids);
@@ -134,7 +135,7 @@ final class Subsystems {
     void afterRun() {
         forwarding.afterRun();
         writer.afterRun();
-        expiry.afterRun();
+
         lockWaiters.afterRun();
         gate.afterRun();
         if (server.store().takeSnapshotWanted()) {

@@ -19,8 +19,8 @@ public final class LeaseExpiry {
     private final TaskExecutor executor;
     private boolean proposing;
 
-    /** The applied index when the last command failed; {@link Long#MAX_VALUE} if no retry is due. */
-    private long failedAtIndex = Long.MAX_VALUE;
+    /** Whether the last command has failed, and has not been retried. */
+    private boolean failed;
 
     /** How many large commands had begun when the expiry became due; -1 if none is due. */
     private long awaitedCommands = -1;
@@ -56,7 +56,7 @@ public final class LeaseExpiry {
                         check();
                     } else {
                         server.observer().onProbe(ServerProbe.LEASE_EXPIRY_FAILED);
-                        failedAtIndex = server.replica().appliedIndex();
+                        failed = true;
                     }
                 });
     }
@@ -77,13 +77,10 @@ public final class LeaseExpiry {
         return server.timers().now() < proposeAtNanos;
     }
 
-    /**
-     * Called after the replica has run. A command that met backpressure is retried with the next commit, because
-     * clients that retry more often than {@link #check} is called could use up all free capacity of the log.
-     */
-    public void afterRun() {
-        if (server.replica().appliedIndex() > failedAtIndex) {
-            failedAtIndex = Long.MAX_VALUE;
+    /** Called before any other command is proposed, or clients could use up all capacity that the log regains. */
+    public void retry() {
+        if (failed && !proposing) {
+            failed = false;
             check();
         }
     }
