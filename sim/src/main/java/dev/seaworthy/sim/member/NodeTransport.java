@@ -102,6 +102,7 @@ final class NodeTransport implements Transport {
         int capabilities = process.capabilities();
         int required = process.requiredCapabilities();
         long sentNanos = world.now();
+        boolean wasNewest = cluster.node(node).isNewest();
         SimLink.Receiver receiver = (bytes, damaged) -> {
             if (!cluster.node(to).isUp()) {
                 return true;
@@ -116,6 +117,12 @@ final class NodeTransport implements Transport {
                     && ExtensionMessage.DISK_NOTICE.isTypeOf(frame)) {
                 // The leader cannot know that the network has held this back, and believes it for one timeout.
                 world.disturbances().occurUntil(node, world.now() + world.timeoutNanos());
+            }
+            if (!wasNewest && cluster.node(node).isNewest()) {
+                // Until the next frame, this one from before an upgrade looks like a rollback.
+                world.disturbances()
+                        .occurUntil(
+                                node, world.now() + world.scenario().limits().heartbeatNanos());
             }
             peer.onFrame(bytes, damaged, outgoing.number());
             return true;
@@ -132,7 +139,7 @@ final class NodeTransport implements Transport {
             cluster.service().onFrameLost(node, to);
         }
         if (copies == 0 && outgoing.aboutRead()) {
-            // Unlike entries, a read is repeated only after an election timeout, so this loss is a fault.
+            // Unlike an entry, a read times out after an election timeout, which a few losses in a row use up.
             cluster.service().disturb(cluster.node(node).isLeader() ? to : node);
         }
         return copies;

@@ -213,6 +213,11 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public long lastIndex(int node) {
+        return cluster.node(node).core().lastEntry().index();
+    }
+
+    @Override
     public void onProposalEnded(ProposalOutcome outcome) {
         if (outcome instanceof ProposalOutcome.Refused refused
                 && RetryPolicy.causeOf(refused.reason()) == Cause.TOO_MANY_REQUESTS) {

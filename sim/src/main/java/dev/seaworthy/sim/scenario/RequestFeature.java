@@ -21,5 +21,7 @@ public enum RequestFeature {
      */
     LONG_WATCHES,
     /** Clients of etcd double the pause before each retry, and retry only at current members. */
-    BACKOFF
+    BACKOFF,
+    /** Clients of etcd also make their first attempt at a current member. */
+    SYNCED_ENDPOINTS
 }

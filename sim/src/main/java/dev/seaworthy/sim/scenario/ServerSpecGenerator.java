@@ -136,7 +136,12 @@ final class ServerSpecGenerator {
 
     private List<RequestFeature> requestFeatures() {
         List<RequestFeature> features = Stream.of(RequestFeature.values())
-                .filter(feature -> random.chance(feature == RequestFeature.BACKOFF ? 90 : 50))
+                .filter(feature -> random.chance(
+                        switch (feature) {
+                            case BACKOFF -> 90;
+                            case SYNCED_ENDPOINTS -> 80;
+                            default -> 50;
+                        }))
                 .toList();
         return features.isEmpty() ? null : features;
     }

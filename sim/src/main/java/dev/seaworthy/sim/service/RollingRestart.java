@@ -68,8 +68,9 @@ public final class RollingRestart {
             return;
         }
         long disturbances = world.disturbances().count();
+        List<Integer> probed = List.copyOf(unconfirmed);
         if (unconfirmed.stream().allMatch(this::isReady)) {
-            for (int node : List.copyOf(unconfirmed)) {
+            for (int node : probed) {
                 processes.confirmReadiness(node, () -> unconfirmed.remove(node));
             }
         }
@@ -78,7 +79,11 @@ public final class RollingRestart {
             if (unconfirmed.isEmpty()
                     && !world.faults().isActive(FaultKind.LULL)
                     && world.now() < world.scenario().healNanos()) {
-                restart(next, disturbances == world.disturbances().count());
+                // A fault that began before the probes may stop its process only now.
+                restart(
+                        next,
+                        disturbances == world.disturbances().count()
+                                && probed.stream().allMatch(it -> processes.health(it) != null));
             }
             poll();
         });

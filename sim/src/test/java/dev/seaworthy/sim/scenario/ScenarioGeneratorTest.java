@@ -241,6 +241,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("0ad1447cbf32fc1e8007527f0b2b623b", digest.hex());
+        assertEquals("31c0f7d1ed97ab7c7a6ecb98981381e5", digest.hex());
     }
 }

@@ -10,10 +10,12 @@ import dev.seaworthy.server.api.Request;
 import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.scenario.RequestFeature;
 import dev.seaworthy.sim.server.Environment;
 import dev.seaworthy.sim.server.oracle.CallFormatter;
 import dev.seaworthy.sim.server.oracle.CallRecord;
 import dev.seaworthy.sim.server.oracle.Passwords;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** One operation of a client or watcher, which may take many calls. Times are virtual nanoseconds. */
@@ -43,6 +45,8 @@ final class Operation {
         this.client = client;
         this.number = number;
         draws = new DrawSequence(world.draws(), RandomStream.CALL, client, number);
+        List<RequestFeature> features = world.spec().requestFeatures();
+        syncedEndpoints = features != null && features.contains(RequestFeature.SYNCED_ENDPOINTS);
         timeoutNanos = draws.percent(50) ? world.scenario().workload().giveUpNanos() : units(LONG_TIMEOUT_UNITS);
         cancelNanos = draws.chance(world.spec().cancelPpm()) ? draws.logUniform(1 + units(1) / 1000, units(2)) : 0;
     }

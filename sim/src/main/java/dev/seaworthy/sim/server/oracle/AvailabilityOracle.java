@@ -16,8 +16,10 @@ import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.oracle.ServiceBounds;
 import dev.seaworthy.sim.oracle.ghost.Check;
+import dev.seaworthy.sim.scenario.DiskSpec;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -39,6 +41,11 @@ final class AvailabilityOracle {
 
     /** How many batches of renewals may precede that of a call. */
     private static final int BATCH_INTERVALS = 10;
+
+    private static final long SMALL_MERGE_BYTES = 1024;
+
+    /** What a forwarded command has beyond its request, at most. */
+    private static final long FORWARDING_OVERHEAD_BYTES = 256;
 
     private static final Set<Cause> TRANSIENT = EnumSet.of(
             Cause.NO_LEADER,
@@ -142,10 +149,20 @@ final class AvailabilityOracle {
             // Checkpoints are written one at a time.
             nanos += 2 * cluster.scenario().progressUnitNanos();
         }
-        nanos += capabilityWaitNanos(call);
+        nanos += capabilityWaitNanos(call) + backlogNanos(call);
         return call.request() instanceof MaintenanceRequest.TakeSnapshot
                 ? nanos + JOB_MEANS * cluster.scenario().disk().snapshotMeanNanos()
                 : nanos;
+    }
+
+    /** A disk that merges few entries may need a sync for each one that the leader had appended before the call. */
+    private long backlogNanos(CallRecord<?> call) {
+        DiskSpec disk = cluster.scenario().disk();
+        return disk.mergeBytesMax() != null
+                        && disk.mergeBytesMax() < SMALL_MERGE_BYTES
+                        && call.uncommittedEntries > LAG_MAX
+                ? call.uncommittedEntries * (disk.syncMinNanos() + disk.syncMeanNanos())
+                : 0;
     }
 
     private long capabilityWaitNanos(CallRecord<?> call) {
@@ -153,10 +170,19 @@ final class AvailabilityOracle {
         return mayBeFirstUse(call) ? limits.capabilityWaitNanos() + limits.pauseNanos() : 0;
     }
 
-    /** Whether a write may fill its member's forwarding window while it waits at the leader for an unheard member. */
-    boolean mayBlockForwarding(CallRecord<?> call) {
-        return cluster.spec().limits().forwarding().windowBytes() < ServerSpec.AMPLE
-                && !call.atLeader
+    /** Whether the writes that wait at the leader for an unheard member may fill the forwarding window of their own. */
+    boolean mayBlockForwarding(List<CallRecord<?>> open) {
+        long windowBytes = cluster.spec().limits().forwarding().windowBytes();
+        return windowBytes < ServerSpec.AMPLE
+                && open.stream()
+                                .filter(this::mayAwaitUnheardMember)
+                                .mapToLong(call -> call.call.bytes() + FORWARDING_OVERHEAD_BYTES)
+                                .sum()
+                        >= windowBytes;
+    }
+
+    private boolean mayAwaitUnheardMember(CallRecord<?> call) {
+        return !call.atLeader
                 && mayBeFirstUse(call)
                 && !cluster.configuration().members().stream().allMatch(it -> call.isServingThroughout(it, cluster));
     }

@@ -37,6 +37,8 @@ public final class CallRecord<R> {
     final long arrivedNanos;
     /** A linearizable outcome reflects this index. */
     final long committedIndex;
+    /** How many entries its member had beyond that. */
+    final long uncommittedEntries;
     /** What the member had applied when the call arrived. */
     final long appliedIndex;
     /** What the member had applied when the call or its stream arrived. */
@@ -88,6 +90,7 @@ public final class CallRecord<R> {
         credentials = stream == null ? call.credentials() : stream.credentials;
         arrivedNanos = cluster.now();
         committedIndex = cluster.committedIndex();
+        uncommittedEntries = cluster.lastIndex(node) - committedIndex;
         appliedIndex = cluster.appliedIndex(node);
         authenticatedIndex = stream == null ? appliedIndex : stream.appliedIndex;
         leader = cluster.leaderKnownTo(node);

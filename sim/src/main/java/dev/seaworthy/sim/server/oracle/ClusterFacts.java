@@ -58,6 +58,9 @@ public interface ClusterFacts extends ViolationSink {
     /** When a log last had so many pending writes that it has refused more; negative if none ever had. */
     long logFullNanos();
 
+    /** The end of the log of a running member. */
+    long lastIndex(int node);
+
     /** Whether a running node shuts down or has halted. */
     boolean isStopping(int node);
 

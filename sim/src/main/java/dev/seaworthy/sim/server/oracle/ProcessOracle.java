@@ -61,8 +61,7 @@ public final class ProcessOracle {
     /** A call is submitted to the core. */
     public void arrived(CallRecord<?> call) {
         call.localIndex = localIndex;
-        call.metLimit =
-                !(call.request() instanceof KvRequest.Read) && open.stream().anyMatch(oracles::mayBlockForwarding);
+        call.metLimit = !(call.request() instanceof KvRequest.Read) && oracles.mayBlockForwarding(open);
         arrived.add(call);
         noteLimits();
         if (!call.call.relayed()) {

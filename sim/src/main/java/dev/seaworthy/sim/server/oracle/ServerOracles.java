@@ -12,6 +12,7 @@ import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.oracle.FencingOracle;
 import dev.seaworthy.sim.oracle.HeldLeaseOracle;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
+import java.util.List;
 
 /** The entry point to the oracles of a served run. Not thread safe. */
 public final class ServerOracles {
@@ -207,8 +208,8 @@ public final class ServerOracles {
         shutdowns.opened(call);
     }
 
-    boolean mayBlockForwarding(CallRecord<?> call) {
-        return availability.mayBlockForwarding(call);
+    boolean mayBlockForwarding(List<CallRecord<?>> open) {
+        return availability.mayBlockForwarding(open);
     }
 
     /** A call that a member relays meets the limits of the leader, too. */
