@@ -4,16 +4,20 @@ import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.node.transport.Complaints;
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.HostDirectory;
+import dev.seaworthy.storage.HostLogRebuild;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.concurrent.LaneThreads;
 import dev.seaworthy.storage.group.GroupStorage;
+import dev.seaworthy.storage.group.LogSalvage;
 import dev.seaworthy.storage.group.SharedLog;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import dev.seaworthy.storage.thread.StorageWorkers;
+import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,22 +31,68 @@ final class HostDisk implements StorageWorkers {
     private final LaneThreads<Lane> lanes;
     private final Complaints warnings = new Complaints(System::nanoTime, LOG::warn);
     private final Inbox<GroupHost> inbox;
+    private final Path path;
     private final HostDirectory directory;
     private final SharedLog log;
     private final GroupStorage storage;
     private final long patienceNanos;
     private volatile boolean closing;
 
-    HostDisk(RaftHostBuilder wanted, Inbox<GroupHost> inbox) {
-        this.inbox = inbox;
-        StorageLimits limits = wanted.storage.withQueueBytesMax(wanted.options.memoryPartBytes());
-        patienceNanos = limits.closePatienceNanos();
+    /**
+     * Opens the directory, and rebuilds a store with a damaged block, which would stop all groups at some compaction.
+     */
+    static HostDisk open(RaftHostBuilder wanted, Inbox<GroupHost> inbox) {
+        if (!HostLogRebuild.isRequested(wanted.directory)) {
+            try {
+                HostDisk disk = new HostDisk(wanted, inbox);
+                if (!disk.log.hasDamagedBlock()) {
+                    return disk;
+                }
+                disk.close(/* sound= */ false);
+            } catch (DamagedStoreException e) {
+                HostLogRebuild.request(wanted.directory);
+            }
+        }
+        rebuild(wanted);
+        return new HostDisk(wanted, inbox);
+    }
+
+    private static void rebuild(RaftHostBuilder wanted) {
+        HostDirectory files = openDirectory(wanted);
+        try (files) {
+            Path old = HostLogRebuild.run(
+                    wanted.directory,
+                    files.store(),
+                    target ->
+                            LogSalvage.copy(files.store(), files.slots(), wanted.member, files.packBytesMax(), target));
+            LOG.warn(
+                    "host {}: the log was rebuilt without its damaged block; the old one is in {}",
+                    wanted.member.nodeId(),
+                    old);
+        } catch (StoreException e) {
+            LOG.error(
+                    "host {}: the log has a damaged block, and cannot be rebuilt. The host can halt"
+                            + " at any time, so move its groups now: {}",
+                    wanted.member.nodeId(),
+                    e.getMessage());
+        }
+    }
+
+    private static HostDirectory openDirectory(RaftHostBuilder wanted) {
         HostDirectory.identityOf(wanted.directory);
-        directory = DirectoryStartup.open(
+        return DirectoryStartup.open(
                 wanted.directory,
                 wanted.runtime,
                 () -> HostDirectory.open(wanted.directory, new StoreIdentity(wanted.clusterId, wanted.member)),
                 HostDirectory::close);
+    }
+
+    private HostDisk(RaftHostBuilder wanted, Inbox<GroupHost> inbox) {
+        path = wanted.directory;
+        this.inbox = inbox;
+        StorageLimits limits = wanted.storage.withQueueBytesMax(wanted.options.memoryPartBytes());
+        patienceNanos = limits.closePatienceNanos();
+        directory = openDirectory(wanted);
         try {
             log = SharedLog.open(
                             directory.store(), directory.slots(), wanted.member, directory.verdict(), MarkSync.LATER)
@@ -100,6 +150,10 @@ final class HostDisk implements StorageWorkers {
         try (directory) {
             if (sound) {
                 log.syncMark();
+            }
+            if (log.hasDamagedBlock()) {
+                HostLogRebuild.request(path);
+                LOG.warn("the log in {} has a damaged block. Keep the directory: a start rebuilds the log", path);
             }
         }
     }

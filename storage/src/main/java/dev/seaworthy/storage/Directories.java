@@ -50,6 +50,13 @@ public final class Directories {
         }
     }
 
+    /**
+     * Gives all files in a directory to its owner, if this account may: root runs tools for nodes with other accounts.
+     */
+    public static void giveToOwner(Path directory) throws IOException {
+        FileOwner.of(directory).giveIfPermitted(directory);
+    }
+
     /** Atomically and durably renames a file or directory. Both paths must be on the same file system. */
     public static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);

@@ -1,6 +1,7 @@
 package dev.seaworthy.storage;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -55,6 +56,19 @@ public record FileOwner(UserPrincipal user, GroupPrincipal group) {
             }
             for (Path child : children) {
                 give(child);
+            }
+        }
+    }
+
+    /**
+     * The same, but need not succeed for root: a mounted volume belongs to root, and is writable by the node's group.
+     */
+    public void giveIfPermitted(Path root) throws IOException {
+        try {
+            give(root);
+        } catch (FileSystemException e) {
+            if (user == null || !user.getName().equals("root")) {
+                throw e;
             }
         }
     }

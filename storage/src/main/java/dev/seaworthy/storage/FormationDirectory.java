@@ -28,11 +28,14 @@ import java.util.stream.Stream;
  * therefore cannot create them again under the same disk id. Not thread-safe.
  */
 public final class FormationDirectory implements AutoCloseable {
+    /** The folder of the backup that the cluster is to begin with. It stays until the formation is complete. */
+    public static final String RESTORED = "restored";
+
     static final String FOLDER = "formation";
 
     private static final String HEADER = "seaworthy formation\nformat 1\n";
     /** The entries that do not count as data. File systems create {@code lost+found} at their root. */
-    private static final List<String> IGNORED = List.of(FOLDER, DirectoryLock.FILE, "lost+found");
+    private static final List<String> IGNORED = List.of(FOLDER, RESTORED, DirectoryLock.FILE, "lost+found");
 
     private final Path path;
     private final Path stateFile;
@@ -160,7 +163,7 @@ public final class FormationDirectory implements AutoCloseable {
     public void discard() {
         try {
             deleteMovedFiles(path.resolve(FOLDER).resolve("data"));
-            deleteState(path);
+            deleteFolder(path, FOLDER);
             Files.deleteIfExists(path.resolve(DirectoryLock.FILE));
         } catch (IOException e) {
             throw new StoreException(stateFile + " could not be deleted", e);
@@ -176,7 +179,14 @@ public final class FormationDirectory implements AutoCloseable {
     /** Durably deletes what a formation has left in a data directory, if anything. */
     static void deleteState(Path path) throws IOException {
         if (Files.exists(path.resolve(FOLDER))) {
-            Directories.delete(path.resolve(FOLDER));
+            deleteFolder(path, RESTORED);
+            deleteFolder(path, FOLDER);
+        }
+    }
+
+    private static void deleteFolder(Path path, String name) throws IOException {
+        if (Files.exists(path.resolve(name))) {
+            Directories.delete(path.resolve(name));
             Directories.sync(path);
         }
     }

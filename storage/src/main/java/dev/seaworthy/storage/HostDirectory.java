@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -47,6 +48,44 @@ public record HostDirectory(
         return StoreIdentity.decodeHost(content);
     }
 
+    /** Whether a data directory is that of a host. Throws as {@link #identityOf} does if it is none at all. */
+    public static boolean isOfHost(Path path) {
+        return StoreIdentity.isOfHost(DataDirectory.readIdentity(path));
+    }
+
+    /**
+     * Lets a function read the files without changing them: it gets a temporary copy of the log, as the
+     * {@link Inspector} does, and must not close it. Throws as {@link #open} does.
+     */
+    public static <T> T read(Path path, Function<HostDirectory, T> reader) {
+        try (DirectoryLock lock = DirectoryLock.acquireIfExists(path)) {
+            return Inspector.withCopy(
+                    path,
+                    LogStoreKind.LEVELDB,
+                    /* packs= */ false,
+                    copy -> {
+                        try (SlotStore slots = FileSlotStore.open(copy.data());
+                                BlobStore blobs = FileBlobStore.view(path.resolve(DataDirectory.SNAPSHOTS))) {
+                            LogFolder.OpenedStore log = Inspector.openCopy(copy, slots, path);
+                            try (OrderedStore store = log.store()) {
+                                return reader.apply(new HostDirectory(
+                                        lock,
+                                        store,
+                                        slots,
+                                        blobs,
+                                        log.verdict(),
+                                        () -> Long.MAX_VALUE,
+                                        packBytesOf(path)));
+                            }
+                        }
+                    });
+        }
+    }
+
+    private static int packBytesOf(Path path) {
+        return StoreIdentity.isOfPackedHost(DataDirectory.readIdentity(path)) ? PackedStore.PACK_BYTES_MAX : 0;
+    }
+
     /** Opens the files. Throws as {@link DataDirectory#open} does. */
     public static HostDirectory open(Path path, StoreIdentity expected) {
         DataDirectory.requireIdentity(path, identityOf(path), expected);
@@ -54,15 +93,14 @@ public record HostDirectory(
         SlotStore slots = null;
         BlobStore blobs = null;
         try {
-            deleteFormationState(path);
+            completeInterruptedStart(path);
             slots = FileSlotStore.open(path);
             blobs = FileBlobStore.open(path.resolve(DataDirectory.SNAPSHOTS));
-            boolean packs = StoreIdentity.isOfPackedHost(DataDirectory.readIdentity(path));
+            int packBytesMax = packBytesOf(path);
             LogFolder folder = LogFolder.ofHost(path);
             LongSupplier space = folder.leftBytesOrUnlimited();
             LogFolder.OpenedStore log = folder.open(slots);
-            return new HostDirectory(
-                    lock, log.store(), slots, blobs, log.verdict(), space, packs ? PackedStore.PACK_BYTES_MAX : 0);
+            return new HostDirectory(lock, log.store(), slots, blobs, log.verdict(), space, packBytesMax);
         } catch (RuntimeException | Error e) {
             if (slots != null) {
                 slots.close();
@@ -79,10 +117,11 @@ public record HostDirectory(
      * With what an interrupted start has left, a host that loses a file could be formatted again, or resume its old
      * identity.
      */
-    private static void deleteFormationState(Path path) {
+    private static void completeInterruptedStart(Path path) {
         try {
             Files.deleteIfExists(path.resolve(DataDirectory.INITIALISING));
             FormationDirectory.deleteState(path);
+            HostLogRebuild.complete(path);
         } catch (IOException e) {
             throw new StoreException("the data directory " + path + " cannot be written", e);
         }

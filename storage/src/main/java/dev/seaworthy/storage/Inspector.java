@@ -1,10 +1,12 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.Entries;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.storage.leveldb.LevelDbHardLinks;
 import dev.seaworthy.storage.leveldb.NativeLibrary;
 import dev.seaworthy.storage.leveldb.TempDirectories;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Inspects a data directory that is not in use, without changing it. Opening a store writes to it, so the inspector
@@ -76,18 +79,36 @@ public final class Inspector {
     /** @param reader gets the store after the log has been verified */
     private static Inspection inspectCopyOf(
             Path directory, List<Inspection.Snapshot> snapshots, Consumer<OrderedStore> reader) {
+        Found found = new Found(directory, DataDirectory.identityOf(directory), snapshots);
+        return withCopy(
+                directory,
+                DataDirectory.logStoreOf(directory),
+                /* packs= */ true,
+                copy -> found.inspectCopy(copy, reader));
+    }
+
+    static <T> T withCopy(Path directory, LogStoreKind kind, boolean packs, Function<LogFolder, T> reader) {
         Path copy = null;
         try {
-            LogStoreKind kind = DataDirectory.logStoreOf(directory);
             copy = TempDirectories.create(FreeSpaceGuard.forCopy(copiedBytes(kind.in(directory)), OPTIONS), directory);
             copy(directory, copy, kind);
-            return new Found(directory, DataDirectory.identityOf(directory), snapshots)
-                    .inspectCopy(new LogFolder(copy, kind, true, OPTIONS, SEGMENTS), reader);
+            return reader.apply(new LogFolder(copy, kind, packs, OPTIONS, SEGMENTS));
         } catch (IOException e) {
             throw new StoreException("the data directory " + directory + " could not be copied to be looked at", e);
         } finally {
             clear(copy);
         }
+    }
+
+    static LogFolder.OpenedStore openCopy(LogFolder copy, SlotStore slots, Path original) {
+        if (!Files.exists(copy.path())) {
+            throw new AmnesiaException("the directory '" + copy.path().getFileName() + "' is missing");
+        }
+        if (copy.kind() == LogStoreKind.LEVELDB) {
+            NativeLibrary.ensureUnpacked(
+                    copy.data().resolve(DataDirectory.NATIVE), original.resolve(DataDirectory.NATIVE));
+        }
+        return copy.open(slots);
     }
 
     private static long copiedBytes(Path log) throws IOException {
@@ -142,7 +163,8 @@ public final class Inspector {
         return snapshots;
     }
 
-    private static Inspection.Snapshot snapshot(BlobStore blobs, String name, boolean contents) {
+    /** Inspects one snapshot, and optionally its contents. Not part of the supported API. */
+    public static Inspection.Snapshot snapshot(BlobStore blobs, String name, boolean contents) {
         SnapshotMeta meta = null;
         try {
             meta = SnapshotFormat.read(blobs, name);
@@ -153,6 +175,38 @@ public final class Inspector {
         } catch (StoreException e) {
             return new Inspection.Snapshot(name, meta, e.getMessage());
         }
+    }
+
+    /** Summarizes an opened log. Not part of the supported API. */
+    public static Inspection.Log summarize(Restored log) {
+        Entries entries = log.log();
+        long payloadBytes = 0;
+        List<Inspection.TermRun> terms = new ArrayList<>();
+        List<Inspection.ConfigurationEntry> configurations = new ArrayList<>();
+        for (int offset = 0; offset < entries.count(); offset++) {
+            long index = log.base().index() + 1 + offset;
+            payloadBytes += entries.bytes(offset);
+            int end = terms.size() - 1;
+            boolean continues = end >= 0 && terms.get(end).term() == entries.term(offset);
+            long first = continues ? terms.get(end).firstIndex() : index;
+            Inspection.TermRun run = new Inspection.TermRun(entries.term(offset), first, index);
+            if (continues) {
+                terms.set(end, run);
+            } else {
+                terms.add(run);
+            }
+            if (entries.kind(offset) == EntryKind.CONFIGURATION) {
+                configurations.add(new Inspection.ConfigurationEntry(index, entries.configuration(offset)));
+            }
+        }
+        return new Inspection.Log(
+                log.base(),
+                terms.isEmpty() ? log.base() : new EntryId(entries.term(entries.count() - 1), log.lastIndex()),
+                payloadBytes,
+                log.start() == null ? null : log.start().snapshot(),
+                log.configuration(),
+                terms,
+                configurations);
     }
 
     /** The findings, collected step by step. If one part cannot be read, the parts after it are left out. */
@@ -188,17 +242,10 @@ public final class Inspector {
             hardState = HardStateCopies.read(slots).state();
             DurabilityMarks marks = DurabilityMarks.read(slots, MarkSync.LATER);
             acknowledged = marks.newest() == null ? 0 : marks.newest().sequence();
-            if (!Files.exists(copy.path())) {
-                return new Verdict.Amnesia("the directory '" + copy.path().getFileName() + "' is missing");
-            }
-            if (copy.kind() == LogStoreKind.LEVELDB) {
-                NativeLibrary.ensureUnpacked(
-                        copy.data().resolve(DataDirectory.NATIVE), original.resolve(DataDirectory.NATIVE));
-            }
-            LogFolder.OpenedStore files = copy.open(slots);
+            LogFolder.OpenedStore files = openCopy(copy, slots, original);
             try (OrderedStore store = files.store()) {
                 LogScan scan = LogScan.of(store, hardState, marks, 0);
-                log = summarizeLog(scan, scan.restored(hardState).log());
+                log = summarize(scan.restored(hardState));
                 batches = scan.head().chained().stream()
                         .map(header -> new Inspection.Batch(
                                 header.sequence(),
@@ -220,34 +267,6 @@ public final class Inspector {
                     ? verdict
                     : new Verdict.Amnesia("the snapshot of entry "
                             + log.snapshot().last().index() + ", on which the log stands, is missing or damaged");
-        }
-
-        private static Inspection.Log summarizeLog(LogScan scan, Entries entries) {
-            List<Inspection.TermRun> terms = new ArrayList<>();
-            List<Inspection.ConfigurationEntry> configurations = new ArrayList<>();
-            for (int offset = 0; offset < entries.count(); offset++) {
-                long index = scan.base().entry().index() + 1 + offset;
-                int end = terms.size() - 1;
-                boolean continues = end >= 0 && terms.get(end).term() == entries.term(offset);
-                long first = continues ? terms.get(end).firstIndex() : index;
-                Inspection.TermRun run = new Inspection.TermRun(entries.term(offset), first, index);
-                if (continues) {
-                    terms.set(end, run);
-                } else {
-                    terms.add(run);
-                }
-                if (entries.kind(offset) == EntryKind.CONFIGURATION) {
-                    configurations.add(new Inspection.ConfigurationEntry(index, entries.configuration(offset)));
-                }
-            }
-            return new Inspection.Log(
-                    scan.base().entry(),
-                    scan.last().entry(),
-                    scan.payloadBytes(),
-                    scan.start() == null ? null : scan.start().snapshot(),
-                    scan.configuration(),
-                    terms,
-                    configurations);
         }
     }
 }

@@ -27,9 +27,9 @@ public final class SetAside {
         return target;
     }
 
-    /** The snapshots and databases of a data directory that were set aside, as far as its folders can be read. */
+    /** The logs, snapshots and databases of a data directory that were set aside, as far as its folders can be read. */
     public static List<Path> list(Path data) {
-        return Stream.of(DataDirectory.SNAPSHOTS, StateFolders.ROOT)
+        return Stream.of("", DataDirectory.SNAPSHOTS, StateFolders.ROOT)
                 .map(folder -> data.resolve(folder).toFile().listFiles((parent, name) -> name.endsWith(SUFFIX)))
                 .filter(Objects::nonNull)
                 .flatMap(Stream::of)

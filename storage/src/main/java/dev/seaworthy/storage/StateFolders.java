@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.engine.core.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,11 @@ public final class StateFolders {
     public static final Pattern OF_REPLICA = Pattern.compile("([0-9]{1,19})-([0-9]{1,18})");
 
     private StateFolders() {}
+
+    /** The name of the folder of a host's replica. */
+    public static String nameOf(long groupId, Member replica) {
+        return groupId + "-" + replica.diskId();
+    }
 
     /** Returns a folder on the disk of the state machines, if a link or a mount has put the log on another one. */
     public static Optional<Path> onOtherDiskThanLog(Path data) {

@@ -76,6 +76,26 @@ public sealed interface CatalogCommand {
     }
 
     /**
+     * Creates a group from a backup, or replaces all its replicas. Release 0.3.0 does not know this command.
+     *
+     * @param hosts the first one has the backup
+     * @param replacedVersion the {@link GroupPlacement#version} that the group must have; 0 if it must not exist
+     */
+    record Restore(long groupId, List<Member> hosts, int groupsPerHostMax, long replacedVersion)
+            implements CatalogCommand {
+        public Restore {
+            requireValid(groupId, hosts.stream().map(Member::nodeId).toList());
+        }
+
+        @Override
+        public void writeTo(DataOutputStream out) throws IOException {
+            out.writeByte('R');
+            writePlacement(out, groupId, hosts, groupsPerHostMax);
+            out.writeLong(replacedVersion);
+        }
+    }
+
+    /**
      * Checks the arguments with which a group is placed.
      *
      * @throws IllegalArgumentException if they are not valid
@@ -101,6 +121,7 @@ public sealed interface CatalogCommand {
             case 'V' -> readConditionalMove(in);
             case 'F' -> new FinishMove(in.readLong(), in.readLong());
             case 'D' -> new Delete(in.readLong());
+            case 'R' -> new Restore(in.readLong(), MemberCodec.readList(in), in.readInt(), in.readLong());
             default -> throw new IOException("a catalog command of the unknown kind " + kind);
         };
     }

@@ -26,6 +26,13 @@ public final class GroupCatalog implements StateMachine {
     public static final long GROUP_ID = 0;
 
     private static final int SNAPSHOT_FORMAT = 1;
+
+    /** Ends with the fenced hosts. Written only if there are some, because release 0.3.0 does not read it. */
+    private static final int FORMAT_WITH_FENCED_HOSTS = 2;
+
+    /** More versions than lost hosts can have committed beyond a survivor's log. */
+    private static final long LOST_VERSIONS_MAX = 1L << 32;
+
     private static final byte[] NOTHING = {};
 
     /**
@@ -40,6 +47,7 @@ public final class GroupCatalog implements StateMachine {
     private final TreeSet<Long> deleted = new TreeSet<>();
     private final TreeMap<Member, LastBatch> lastBatches = new TreeMap<>();
     private final TreeMap<Member, Integer> replicaCounts = new TreeMap<>();
+    private final TreeSet<Member> fenced = new TreeSet<>();
     private long version;
 
     /** @param changed gets the id of each group whose placement may have changed */
@@ -47,7 +55,7 @@ public final class GroupCatalog implements StateMachine {
         this.changed = changed;
     }
 
-    /** The number of commands that have changed the catalog. */
+    /** Grows with every command that changes the catalog. */
     public long version() {
         return version;
     }
@@ -65,6 +73,20 @@ public final class GroupCatalog implements StateMachine {
     /** Whether the group has existed, and was deleted. */
     public boolean isDeleted(long groupId) {
         return deleted.contains(groupId);
+    }
+
+    /** Whether a host was lost when the catalog was recovered. It may have another catalog, so it must be ignored. */
+    public boolean isFenced(Member host) {
+        return fenced.contains(host);
+    }
+
+    /**
+     * Turns a copy into the state of a recovered catalog, which uses no replica id that the lost hosts may have given
+     * out.
+     */
+    public void fence(Collection<Member> lostHosts) {
+        fenced.addAll(lostHosts);
+        version += LOST_VERSIONS_MAX;
     }
 
     /** The outcomes of a batch's commands; null unless it is the last one of its host that was executed. */
@@ -109,6 +131,10 @@ public final class GroupCatalog implements StateMachine {
             return current != null
                     ? Cause.DUPLICATE_GROUP
                     : place(GroupPlacement.created(groupId, version + 1, create.hosts()), create.groupsPerHostMax());
+        } else if (command instanceof CatalogCommand.Restore restore) {
+            return restore.replacedVersion() != (current == null ? 0 : current.version())
+                    ? Cause.PLACEMENT_CHANGED
+                    : place(GroupPlacement.restored(groupId, version + 1, restore.hosts()), restore.groupsPerHostMax());
         } else if (current == null) {
             return Cause.UNKNOWN_GROUP;
         } else if (command instanceof CatalogCommand.Move move) {
@@ -129,8 +155,9 @@ public final class GroupCatalog implements StateMachine {
     }
 
     private Cause place(GroupPlacement next, int groupsPerHostMax) {
+        GroupPlacement current = groups.get(next.groupId());
         for (GroupPlacement.Assignment replica : next.replicas()) {
-            boolean isNew = replica.replicaId() == next.version();
+            boolean isNew = current == null || current.replicaOn(replica.host()) == null;
             if (isNew && replicaCounts.getOrDefault(replica.host(), 0) >= groupsPerHostMax) {
                 return Cause.TOO_MANY_GROUPS;
             }
@@ -165,9 +192,10 @@ public final class GroupCatalog implements StateMachine {
         List<GroupPlacement> placements = List.copyOf(groups.values());
         List<Long> tombstones = List.copyOf(deleted);
         Map<Member, LastBatch> batches = new TreeMap<>(lastBatches);
+        List<Member> fencedHosts = List.copyOf(fenced);
         return stream -> {
             DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
-            out.writeByte(SNAPSHOT_FORMAT);
+            out.writeByte(fencedHosts.isEmpty() ? SNAPSHOT_FORMAT : FORMAT_WITH_FENCED_HOSTS);
             out.writeLong(capturedVersion);
             out.writeInt(placements.size());
             for (GroupPlacement placement : placements) {
@@ -184,6 +212,12 @@ public final class GroupCatalog implements StateMachine {
                 out.writeLong(batch.getValue().sequence());
                 Encodable.writeBytes(out, batch.getValue().results());
             }
+            if (!fencedHosts.isEmpty()) {
+                out.writeInt(fencedHosts.size());
+                for (Member host : fencedHosts) {
+                    MemberCodec.write(out, host);
+                }
+            }
             out.flush();
         };
     }
@@ -193,7 +227,7 @@ public final class GroupCatalog implements StateMachine {
     public void restore(InputStream stream) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
         int format = in.readUnsignedByte();
-        if (format != SNAPSHOT_FORMAT) {
+        if (format != SNAPSHOT_FORMAT && format != FORMAT_WITH_FENCED_HOSTS) {
             throw new IllegalArgumentException(
                     "the catalog's snapshot has format " + format + ": run the newer release that wrote it");
         }
@@ -215,6 +249,10 @@ public final class GroupCatalog implements StateMachine {
         }
         for (int left = in.readInt(); left > 0; left--) {
             lastBatches.put(MemberCodec.read(in), new LastBatch(in.readLong(), in.readLong(), Encodable.readBytes(in)));
+        }
+        fenced.clear();
+        for (int left = format == SNAPSHOT_FORMAT ? 0 : in.readInt(); left > 0; left--) {
+            fenced.add(MemberCodec.read(in));
         }
     }
 }

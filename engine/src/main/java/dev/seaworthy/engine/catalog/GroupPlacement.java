@@ -12,7 +12,7 @@ import java.util.List;
  * Where the catalog has placed a group. Immutable.
  *
  * @param version the catalog's version when the group was last placed
- * @param founders the group's initial voters
+ * @param founders the group's initial voters; empty if it was restored from a backup
  * @param replicas all replicas that may exist, including those that a move in progress will retire
  * @param moving whether the group's configuration has yet to be confirmed as {@link #target}
  */
@@ -74,6 +74,16 @@ public record GroupPlacement(
     /** The configuration with which a replica's log is created. */
     public Configuration initialConfiguration(Member replica) {
         return founders.contains(replica) ? Configuration.ofVoters(founders) : Configuration.NONE;
+    }
+
+    /** The replica that starts from a backup, until the others have joined it; null if no restore is in progress. */
+    public Assignment restoringReplica() {
+        return moving && founders.isEmpty() && replicas.get(0).replicaId() == version ? replicas.get(0) : null;
+    }
+
+    /** All replicas are new, so no earlier one can reach them. */
+    static GroupPlacement restored(long groupId, long version, List<Member> hosts) {
+        return new GroupPlacement(groupId, 0, List.of(), List.of(), false).movedTo(hosts, version);
     }
 
     static GroupPlacement created(long groupId, long version, List<Member> hosts) {

@@ -4,7 +4,8 @@
  *
  * <ul>
  *   <li>Neither the id of a deleted group nor that of a retired replica is ever used again.
- *   <li>A replica is retired only after the group's leader has confirmed a committed configuration without it.
+ *   <li>A replica is retired only after the group's leader has confirmed a committed configuration without it, or when
+ *       an operator restores the group.
  *   <li>Each host's commands are executed at most once, however often the network repeats them.
  * </ul>
  */

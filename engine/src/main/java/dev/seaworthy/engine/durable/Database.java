@@ -106,6 +106,19 @@ public final class Database {
         return results;
     }
 
+    /** Applies those commands of a survivor's log that come after {@link #lastCommand}. They need not be committed. */
+    public void applyMissing(List<LogEntry> commands, CommandPrefix prefix) throws Exception {
+        // An uncommitted entry of a former leader can be older than an installed checkpoint.
+        long timeNanosMin = application.sessions().timeNanos();
+        applyAll(
+                commands.stream()
+                        .filter(it -> it.index() > lastCommand())
+                        .map(it -> new LogEntry(
+                                it.index(), it.term(), it.kind(), Math.max(it.timeNanos(), timeNanosMin), it.payload()))
+                        .toList(),
+                prefix);
+    }
+
     /**
      * Applies the first commands of a batch in one transaction, and returns their results. Small commands can have
      * large results and events, so the transaction ends when those reach {@link DurableLimits#batchBytesMax}.

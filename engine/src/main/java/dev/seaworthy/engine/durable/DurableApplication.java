@@ -168,6 +168,11 @@ public final class DurableApplication implements HostedApplication {
         extension.scheduler().checkpoint(listener);
     }
 
+    /** The same without waiting for the replica to reach the database, which it cannot do without a quorum. */
+    public void checkpointEvenIfAhead(CheckpointListener listener) {
+        extension.scheduler().checkpointForMembers(listener);
+    }
+
     /** Deletes a checkpoint in the background. */
     public void deleteCheckpoint(Manifest manifest) {
         extension.scheduler().deleteCheckpoint(manifest.id());

@@ -227,7 +227,9 @@ public final class Formation {
     private Optional<Obstacle> mismatch(long node, Forming peer) {
         if (peer.listDigest() != list.digest()) {
             return Optional.of(new Obstacle(
-                    node, Kind.MISCONFIGURED, "it has another member list or token; give all members the same"));
+                    node,
+                    Kind.MISCONFIGURED,
+                    "it has another member list or token, or another backup; give all members the same"));
         }
         if (peer.member().nodeId() != node) {
             String reason = "node " + peer.member().nodeId() + " answers at its address; check the members' names";

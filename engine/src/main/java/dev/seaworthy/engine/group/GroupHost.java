@@ -36,6 +36,7 @@ public final class GroupHost {
     private final LeaderBalancer balancer;
     private final RemovalNotices removal;
     private final GroupRequests requests;
+    private final GroupRecovery recovery;
     private final ArrayDeque<ByteBuffer> frames = new ArrayDeque<>();
     private Group catalogGroup;
     private long tickNanos;
@@ -62,6 +63,7 @@ public final class GroupHost {
         balancer = new LeaderBalancer(host, catalog);
         removal = new RemovalNotices(host, catalog);
         requests = new GroupRequests(host, catalog, reconciler);
+        recovery = new GroupRecovery(host, catalog, client, reconciler);
     }
 
     /** Starts the host. Its replicas are opened in the runs that follow, the catalog's first. */
@@ -93,6 +95,11 @@ public final class GroupHost {
     /** The requests to the groups. */
     public GroupRequests requests() {
         return requests;
+    }
+
+    /** Backups and restores. */
+    public GroupRecovery recovery() {
+        return recovery;
     }
 
     /**
@@ -205,7 +212,10 @@ public final class GroupHost {
         PeerProcess sender = addressed ? host.peers.senderOf(frame) : null;
         if (sender != null) {
             boolean current = host.peers.onBundle(sender, bundle);
-            bundle.items().forEach(item -> deliver(item, sender, current));
+            // A fenced host still counts as up, so that it is notified of its removal.
+            if (!catalog.isFenced(sender.host)) {
+                bundle.items().forEach(item -> deliver(item, sender, current));
+            }
         }
     }
 

@@ -53,10 +53,20 @@ final class GroupMover {
         moves.forEach((groupId, move) -> {
             Group group = host.groups.get(groupId);
             GroupPlacement placement = catalog.placement(groupId);
-            if (!move.waiting && group.leads() && placement != null && placement.moving()) {
+            if (!move.waiting
+                    && group.leads()
+                    && placement != null
+                    && placement.moving()
+                    && !isReplaced(group, placement)) {
                 step(move, group, placement);
             }
         });
+    }
+
+    /** A leader from before a restore runs until it is removed, and must not give its data to the new replicas. */
+    private static boolean isReplaced(Group group, GroupPlacement placement) {
+        return placement.founders().isEmpty()
+                && placement.replicas().stream().noneMatch(it -> it.member().equals(group.id.member()));
     }
 
     private void step(Move move, Group group, GroupPlacement placement) {

@@ -2,6 +2,8 @@ package dev.seaworthy.engine.group;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStore;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.Restored;
@@ -55,6 +57,17 @@ public interface HostStorage {
 
     /** Durably creates a replica. Creations and removals take effect in the order of the calls. */
     void create(ReplicaId id, Configuration initial, long catalogVersion, Consumer<Stored> then);
+
+    /** Durably saves the state of a replica that does not exist yet, as a snapshot in which it is the only voter. */
+    void saveImage(ReplicaId id, ReplicaImage image, Consumer<SnapshotMeta> then, Consumer<String> onFailure);
+
+    /** Like {@link #create}, with a log that starts from that snapshot. */
+    void createFrom(ReplicaId id, SnapshotMeta snapshot, long catalogVersion, Consumer<Stored> then);
+
+    /**
+     * Reads durable entries, both indexes inclusive, apart from the replica's own reads. Yields none after a failure.
+     */
+    void read(ReplicaId id, long firstIndex, long lastIndex, Consumer<List<LogEntry>> then);
 
     /** Durably removes a replica, and drops its pending requests. */
     void remove(ReplicaId id, long catalogVersion, Runnable then);

@@ -3,6 +3,7 @@ package dev.seaworthy.engine.group;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.SnapshotMeta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -88,7 +89,7 @@ final class Reconciler {
         if (existing != null && (assigned == null || !assigned.member().equals(existing.id.member()))) {
             remove(existing);
         }
-        boolean isMissing = assigned != null && host.groups.get(groupId) == null;
+        boolean isMissing = assigned != null && host.groups.get(groupId) == null && restoringReplica(groupId) == null;
         if (isMissing && host.disk() == DiskCondition.FULL) {
             awaitingSpace.add(groupId);
         } else if (isMissing) {
@@ -103,6 +104,25 @@ final class Reconciler {
                             group::onStored);
         }
         mover.track(groupId, host.groups.get(groupId) != null && placement.moving());
+    }
+
+    /** This host's replica of a group if it starts from a backup, so that it is not created empty; otherwise null. */
+    ReplicaId restoringReplica(long groupId) {
+        GroupPlacement placement = catalog.placement(groupId);
+        GroupPlacement.Assignment first = placement == null ? null : placement.restoringReplica();
+        return first != null && first.host().equals(host.self) ? new ReplicaId(groupId, first.member()) : null;
+    }
+
+    void createRestored(ReplicaId id, SnapshotMeta snapshot, Runnable then) {
+        // The removal of its predecessor may still wait for its turn.
+        reconcile(id.groupId());
+        Group group = new Group(host, id, host.ports.applications());
+        host.groups.add(group);
+        host.ports.storage().createFrom(id, snapshot, catalog.version(), stored -> {
+            group.onStored(stored);
+            then.run();
+        });
+        mover.track(id.groupId(), true);
     }
 
     private void remove(Group group) {

@@ -48,6 +48,11 @@ public final class ReplicaControl {
         return replica.parts().applier().external().hasFailedVerification();
     }
 
+    /** Whether the state machine must not be used, because it has yet to load a snapshot. */
+    public boolean isLoading() {
+        return replica.parts().applier().isLoading();
+    }
+
     /**
      * Evicts entries from memory. Entries that are not yet committed and durable always stay.
      *

@@ -42,4 +42,17 @@ public record Restored(
     public long lastIndex() {
         return base().index() + unloaded.count() + entries.size();
     }
+
+    /**
+     * The last of the entries from {@code firstIndex} on with which their payloads reach so many bytes, or the log
+     * ends.
+     */
+    public long endOfBatch(long firstIndex, long bytesMin) {
+        Entries all = log();
+        long end = firstIndex - 1;
+        for (long bytes = 0; end < lastIndex() && bytes < bytesMin; end++) {
+            bytes += all.bytes((int) (end - base().index()));
+        }
+        return end;
+    }
 }

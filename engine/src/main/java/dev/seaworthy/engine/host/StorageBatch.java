@@ -1,6 +1,7 @@
 package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import java.util.List;
 
@@ -14,5 +15,14 @@ import java.util.List;
  * @param start the new start of the log; null if unchanged. Entries up to its base (inclusive) are removed
  * @param entries the entries to append, ascending and without gaps; may be empty
  */
-public record StorageBatch(
-        long ioSeq, HardState hardState, long truncateFrom, LogStart start, List<LogEntry> entries) {}
+public record StorageBatch(long ioSeq, HardState hardState, long truncateFrom, LogStart start, List<LogEntry> entries) {
+    /** The first batch of an empty log that is to start from a durable snapshot. */
+    public static StorageBatch startingFrom(SnapshotMeta snapshot) {
+        return new StorageBatch(
+                1,
+                new HardState(snapshot.last().term(), null, 0, false),
+                1,
+                new LogStart(snapshot, snapshot.last()),
+                List.of());
+    }
+}

@@ -2,8 +2,11 @@ package dev.seaworthy.storage.group;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.HostStorage;
 import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.host.InitialMembersDigest;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Replica;
@@ -17,6 +20,7 @@ import dev.seaworthy.storage.thread.SnapshotJobs;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
 import dev.seaworthy.storage.thread.StorageWorkers;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,10 +71,7 @@ public final class GroupStorage implements HostStorage {
         for (Stored stored : log.openReplicas(limits.queueBytesMax())) {
             found.add(matchSnapshots(stored, names));
         }
-        if (found.get(0).restored() == null) {
-            throw new AmnesiaException(
-                    "the catalog of groups is lost: " + found.get(0).evidence());
-        }
+        requireUsableCatalog(found.get(0));
         accounted = log.accountedReplicaIds();
         removeSnapshots(names);
         // Also covers the names of the kept snapshots, which a process killed before its sync may have left unsynced.
@@ -81,6 +82,12 @@ public final class GroupStorage implements HostStorage {
         scheduler = new LogScheduler(log, workers, space, limits);
         jobs = new SnapshotJobs(workers, space, limits, scheduler::usableBytes);
         shared = new AttachedReplica.Shared(log, scheduler, jobs, workers, space);
+    }
+
+    static void requireUsableCatalog(Stored catalog) {
+        if (catalog.restored() == null) {
+            throw new AmnesiaException("the catalog of groups is lost: " + catalog.evidence());
+        }
     }
 
     /** Takes the snapshots that a replica keeps out of {@code names}. One whose data is unusable keeps all. */
@@ -158,6 +165,51 @@ public final class GroupStorage implements HostStorage {
                     return () -> then.accept(stored);
                 },
                 false);
+    }
+
+    @Override
+    public void saveImage(ReplicaId id, ReplicaImage image, Consumer<SnapshotMeta> then, Consumer<String> onFailure) {
+        Runnable[] result = new Runnable[1];
+        shared.workers()
+                .submit(
+                        StorageWorkers.Lane.SAVE,
+                        () -> {
+                            try {
+                                image.database().installFor(id);
+                                SnapshotMeta snapshot = new SnapshotArchive(new PrefixedBlobs(blobs, id))
+                                        .save(
+                                                image.last(),
+                                                image.timeNanos(),
+                                                image.last().index(),
+                                                Configuration.ofVoters(List.of(id.member())),
+                                                image.state());
+                                result[0] = () -> then.accept(snapshot);
+                            } catch (IOException | RuntimeException e) {
+                                result[0] = () -> onFailure.accept(e.toString());
+                            }
+                        },
+                        () -> result[0].run());
+    }
+
+    @Override
+    public void createFrom(ReplicaId id, SnapshotMeta snapshot, long version, Consumer<Stored> then) {
+        foundBlobs.put(id, List.of(SnapshotArchive.nameOf(snapshot)));
+        scheduler.change(
+                () -> {
+                    Stored stored = log.createFrom(id, snapshot, version);
+                    return () -> then.accept(stored);
+                },
+                false);
+    }
+
+    @Override
+    public void read(ReplicaId id, long firstIndex, long lastIndex, Consumer<List<LogEntry>> then) {
+        scheduler.change(
+                () -> {
+                    List<LogEntry> entries = log.tryRead(id, firstIndex, lastIndex);
+                    return () -> then.accept(entries);
+                },
+                true);
     }
 
     @Override

@@ -4,11 +4,13 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.HostStorage.Stored;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.DurableLogStore;
 import dev.seaworthy.storage.HardStateCopies;
 import dev.seaworthy.storage.HardStateRecord;
@@ -24,9 +26,11 @@ import dev.seaworthy.storage.thread.LogScheduler;
 import dev.seaworthy.storage.thread.ReplicaLogQueue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /**
@@ -64,6 +68,7 @@ public final class SharedLog implements LogScheduler.Store {
     private final Map<ReplicaId, DurableLogStore> logs = new LinkedHashMap<>();
     private HostRecord counters;
     private int packBytesMax;
+    private boolean hasDamagedBlock;
 
     private SharedLog(OrderedStore store, Member self, Journal journal, HostRecord counters) {
         this.store = store;
@@ -126,6 +131,7 @@ public final class SharedLog implements LogScheduler.Store {
             } catch (AmnesiaException e) {
                 found.add(unusable(id, e.verdict().why()));
             } catch (StoreException e) {
+                hasDamagedBlock |= e instanceof DamagedStoreException;
                 found.add(unusable(id, "its log cannot be read: " + e.getMessage()));
             }
         }
@@ -203,11 +209,24 @@ public final class SharedLog implements LogScheduler.Store {
 
     /** Stages the creation of a replica. */
     Stored create(ReplicaId id, Configuration initial, long catalogVersion) {
+        return create(id, initial, null, catalogVersion);
+    }
+
+    /** The same for a replica whose log starts from a durable snapshot. */
+    Stored createFrom(ReplicaId id, SnapshotMeta snapshot, long catalogVersion) {
+        return create(id, snapshot.configuration(), snapshot, catalogVersion);
+    }
+
+    private Stored create(ReplicaId id, Configuration initial, SnapshotMeta snapshot, long catalogVersion) {
         PrefixedStore keys = range(LOG, id);
         PrefixedStore slots = range(SLOTS, id);
         keys.beginEmpty();
         slots.beginEmpty();
         DurableLogStore.init(keys, new KeyedSlots(slots), initial);
+        if (snapshot != null) {
+            journal.coverTerm(snapshot.last().term());
+            DurableLogStore.open(keys, new KeyedSlots(slots)).write(StorageBatch.startingFrom(snapshot));
+        }
         boolean lost = false;
         if (id.groupId() != GroupCatalog.GROUP_ID) {
             lost = id.member().diskId() <= counters.lostReplicaId();
@@ -232,7 +251,7 @@ public final class SharedLog implements LogScheduler.Store {
             try {
                 range.scan(NOTHING, AFTER_ALL, (key, value) -> deletes.delete(key));
             } catch (StoreException unreadable) {
-                // Removing a damaged replica must succeed. Its remaining keys are never read again.
+                // Removing a damaged replica must succeed. Its remaining keys stay until the store is rebuilt.
             }
             range.write(deletes, true);
         }
@@ -264,6 +283,15 @@ public final class SharedLog implements LogScheduler.Store {
     /** See {@link DurableLogStore#read}. Nothing of the replica may be staged. */
     List<LogEntry> read(ReplicaId id, long firstIndex, long lastIndex) {
         return logs.get(id).read(firstIndex, lastIndex);
+    }
+
+    /** The same, but empty if the log is gone or unreadable. */
+    List<LogEntry> tryRead(ReplicaId id, long firstIndex, long lastIndex) {
+        try {
+            return logs.containsKey(id) ? read(id, firstIndex, lastIndex) : List.of();
+        } catch (StoreException unreadable) {
+            return List.of();
+        }
     }
 
     /** The log of one replica, for its queue. */
@@ -327,6 +355,24 @@ public final class SharedLog implements LogScheduler.Store {
     @Override
     public StoreException failure() {
         return store.failure();
+    }
+
+    /**
+     * Whether the store is known to have a damaged block. A compaction fails when it reaches one; see
+     * {@link LogSalvage}.
+     */
+    public boolean hasDamagedBlock() {
+        return hasDamagedBlock || store.failure() instanceof DamagedStoreException;
+    }
+
+    /** The prefix of the log of the replica that a key belongs to; empty for a key of the host. */
+    static Optional<byte[]> logPrefixOf(byte[] key) {
+        if (key.length < PREFIX_BYTES || key[0] != LOG && key[0] != SLOTS) {
+            return Optional.empty();
+        }
+        byte[] prefix = Arrays.copyOf(key, PREFIX_BYTES);
+        prefix[0] = LOG;
+        return Optional.of(prefix);
     }
 
     private void setCounters(HostRecord next) {
