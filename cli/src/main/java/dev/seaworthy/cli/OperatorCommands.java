@@ -56,9 +56,9 @@ final class OperatorCommands {
             case "member" -> new MemberCommand();
             case "transfer" -> new TransferCommand();
             case "group" -> new GroupCommand();
-            case "snapshot" -> new SnapshotCommand();
+            case "snapshot" -> new SnapshotCommand(context);
             case "import" -> new ImportCommand(context);
-            case "recover" -> new RecoverCommand();
+            case "recover" -> new RecoverCommand(context);
             case "storage" -> new StorageCommand();
             case "options" -> new OptionsCommand();
             default -> throw new IllegalArgumentException("no command " + name);

@@ -29,6 +29,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.ArgGroup;
@@ -137,7 +138,7 @@ public final class ImportCommand implements Callable<Integer> {
         try {
             Directories.create(beginning.folder);
             try {
-                if (!StateTransfer.download(from, snapshot)) {
+                if (!StateTransfer.download(from, snapshot, Optional.empty(), piece -> {})) {
                     throw new BadInputException(StateTransfer.WRONG_CHECKSUM);
                 }
                 last = Backup.read(snapshot, state, true).last();

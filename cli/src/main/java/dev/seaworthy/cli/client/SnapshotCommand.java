@@ -2,37 +2,25 @@ package dev.seaworthy.cli.client;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.protobuf.ByteString;
+import dev.seaworthy.cli.common.AtomicFileCreator;
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
-import dev.seaworthy.cli.common.NumberFormats;
-import dev.seaworthy.cli.common.TerminalEscaper;
-import dev.seaworthy.cli.node.AddressMap;
-import dev.seaworthy.cli.node.RevisionBump;
-import dev.seaworthy.etcd.KVGrpc;
+import dev.seaworthy.cli.recovery.BackupFiles;
 import dev.seaworthy.etcd.MaintenanceGrpc;
-import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.TakeSnapshotRequest;
 import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.etcd.groups.GroupSnapshotResponse;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
-import dev.seaworthy.kv.members.CompositeStateMachine;
-import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
-import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.service.backup.Backup;
-import dev.seaworthy.service.backup.CheckpointArchive;
-import dev.seaworthy.service.backup.Standby;
-import io.grpc.Status;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -49,69 +37,29 @@ import picocli.CommandLine.Spec;
         description = "Back up the state of a running cluster to a file, verify such a file, create a new cluster "
                 + "from it, or convert it for etcd. Snapshots of etcd can be used like our own. Or let members "
                 + "take a snapshot on their own disks.",
+        subcommands = {SnapshotSaveCommand.class, SnapshotRestoreCommand.class},
         commandListHeading = "%nCommands:%n",
         footerHeading = "%nExit codes: ",
-        footer = "0 success, or valid; 1 the file is not a valid snapshot; 2 bad usage; 4 no member "
-                + "can be reached, or none leads.")
+        footer = "0 success, or valid; 1 the file is not a valid snapshot; 2 bad usage; 3 a group may or may "
+                + "not be restored; 4 no member can be reached, or none leads.")
 public final class SnapshotCommand implements Runnable {
-    private static final RangeRequest ANY_KEY =
-            RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1])).build();
 
-    private static final String SKIP_HASH_CHECK =
+    static final String SKIP_HASH_CHECK =
             "Use the file even if its checksum is wrong. Not needed for etcd's member/snap/db, which has none.";
+
+    final CommandContext context;
 
     @Spec
     private CommandSpec spec;
 
+    /** Creates the command. */
+    public SnapshotCommand(CommandContext context) {
+        this.context = context;
+    }
+
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "expected save, verify, restore, convert or take");
-    }
-
-    @Command(
-            name = "save",
-            mixinStandardHelpOptions = true,
-            description = "Write the complete state of a running cluster to FILE, including every write "
-                    + "acknowledged so far. The file gets its name when its checksum has been verified.")
-    int save(
-            @Parameters(paramLabel = "FILE", description = "The file to create. It must not exist yet.") Path file,
-            @Mixin GroupOption group,
-            @Mixin ClientOptions options) {
-        group.reject("a group cannot be backed up to a file; 'snapshot take' compacts its log");
-        return AtomicFileCreator.create(
-                file,
-                part -> options.run(client -> {
-                    long acknowledged = currentRevision(client);
-                    if (!StateTransfer.download(client, part)) {
-                        return invalidSnapshot(StateTransfer.WRONG_CHECKSUM);
-                    }
-                    try {
-                        Backup.Summary summary = Backup.summarize(part);
-                        long revision = summary.state().revision();
-                        return revision >= acknowledged
-                                ? print(file, summary, options.json())
-                                : invalidSnapshot("the backup has revision " + revision
-                                        + ", but the cluster had reached " + acknowledged
-                                        + ": the member that sent it is behind; name another one first");
-                    } catch (IOException e) {
-                        return failed(e);
-                    }
-                }));
-    }
-
-    /** A member of an etcd sends what it has, however far it is behind. This read lets it catch up. */
-    private static long currentRevision(KvClient client) {
-        try {
-            return client.callIdempotent(KVGrpc.getRangeMethod(), ANY_KEY)
-                    .getHeader()
-                    .getRevision();
-        } catch (KvClientException e) {
-            if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
-                // A RaftServer without the store, which catches up by itself.
-                return 0;
-            }
-            throw e;
-        }
     }
 
     @Command(
@@ -168,45 +116,14 @@ public final class SnapshotCommand implements Runnable {
             description = "Read and verify every byte of a file written by 'snapshot save' or 'etcdctl snapshot save', "
                     + "or of etcd's member/snap/db. Loads the store, and needs a heap of its size.")
     int verify(
-            @Parameters(paramLabel = "FILE", description = "The file.") Path file,
+            @Parameters(paramLabel = "FILE", description = "The file, or the folder of --all-groups.") Path file,
             @Option(names = "--skip-hash-check", description = SKIP_HASH_CHECK) boolean skipHashCheck,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
-        return verify(file, file, skipHashCheck, json);
-    }
-
-    private int verify(Path file, Path name, boolean skipHashCheck, boolean json) {
-        CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        Backup backup = read(file, state, skipHashCheck);
-        return backup == null ? ExitCode.FOUND : print(name, new Backup.Summary(backup, StateSummary.of(state)), json);
-    }
-
-    private int print(Path name, Backup.Summary summary, boolean json) {
-        Backup backup = summary.backup();
-        StateSummary state = summary.state();
-        long bytes = backup.stateBytes() + backup.checkpointBytes();
-        PrintWriter out = spec.commandLine().getOut();
-        ObjectNode found = Json.object()
-                .put("file", name.toString())
-                .put("clusterId", backup.clusterId())
-                .put("node", backup.nodeId())
-                .put("term", backup.last().term())
-                .put("index", backup.last().index())
-                .put("revision", state.revision())
-                .put("compactedRevision", state.compactedRevision())
-                .put("keys", state.keys())
-                .put("stateMachine", state.hasApplicationState())
-                .put("bytes", bytes);
-        if (json) {
-            Json.print(out, found);
-        } else {
-            out.println(name + ": valid; " + NumberFormats.count(state.keys(), "key") + " at revision "
-                    + state.revision() + (state.hasApplicationState() ? " and a state machine, " : ", ")
-                    + bytes + " bytes, "
-                    + (backup.clusterId() == 0
-                            ? "from etcd"
-                            : "up to entry " + backup.last().index() + " of cluster " + backup.clusterId()));
-        }
-        return ExitCode.CLEAN;
+        BackupReport report = new BackupReport(spec);
+        return BackupFiles.isAt(file)
+                ? report.verifyGroups(
+                        file, file, new ByteProgress(spec.commandLine().getErr(), context), json)
+                : report.verify(file, file, skipHashCheck, json);
     }
 
     @Command(
@@ -219,121 +136,23 @@ public final class SnapshotCommand implements Runnable {
             @Parameters(paramLabel = "FILE", description = "A snapshot of either kind.") Path from,
             @Parameters(paramLabel = "NEW-FILE", description = "The file to create. It must not exist yet.") Path to,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
+        BackupReport report = new BackupReport(spec);
         try {
             if (Files.exists(AtomicFileCreator.partOf(to)) && Files.isSameFile(from, AtomicFileCreator.partOf(to))) {
                 throw new BadInputException(
                         to + " is first written as " + AtomicFileCreator.partOf(to) + ": choose another name for it");
             }
         } catch (IOException e) {
-            return failed(e);
+            return report.failed(e);
         }
         return AtomicFileCreator.create(to, part -> {
             try {
                 Backup.convert(from, part);
-                warnIfUnchecked(from, false);
+                report.warnIfUnchecked(from, false);
             } catch (IOException e) {
-                return failed(e);
+                return report.failed(e);
             }
-            return verify(part, to, false, json);
+            return report.verify(part, to, false, json);
         });
-    }
-
-    /** A file that cannot be opened may well be valid. */
-    private int failed(IOException failure) {
-        if (failure instanceof NoSuchFileException) {
-            throw new BadInputException("there is no file or folder " + failure.getMessage(), failure);
-        } else if (failure instanceof AccessDeniedException) {
-            throw new BadInputException(
-                    "the account " + System.getProperty("user.name") + " has no access to " + failure.getMessage(),
-                    failure);
-        } else if (failure instanceof FileSystemException) {
-            throw new BadInputException("cannot open " + failure.getMessage(), failure);
-        }
-        return invalidSnapshot(failure.getMessage());
-    }
-
-    private int invalidSnapshot(String why) {
-        printError(why);
-        return ExitCode.FOUND;
-    }
-
-    private void printError(String message) {
-        spec.commandLine()
-                .getErr()
-                .println("seaworthy snapshot: " + TerminalEscaper.inMessages().text(message));
-    }
-
-    /** Returns null, after reporting the problem, if the file is invalid. */
-    private Backup read(Path file, CompositeStateMachine state, boolean skipHashCheck) {
-        try {
-            Backup backup = Backup.read(file, state, skipHashCheck);
-            warnIfUnchecked(file, skipHashCheck);
-            return backup;
-        } catch (NoSuchFileException e) {
-            throw new BadInputException("there is no file " + file, e);
-        } catch (IOException e) {
-            int unused = failed(e);
-            return null;
-        }
-    }
-
-    private void warnIfUnchecked(Path file, boolean skipHashCheck) throws IOException {
-        if (!Backup.hasChecksum(file)) {
-            printError("warning: " + file + " is a database of etcd without a checksum, so only its structure was"
-                    + " verified. It may lack the last writes, which etcd keeps in its write-ahead log");
-        } else if (skipHashCheck) {
-            printError("warning: the checksum of " + file + " was not verified, only its structure");
-        }
-    }
-
-    @Command(
-            name = "restore",
-            mixinStandardHelpOptions = true,
-            description = "Create the data directories and configuration files of a new cluster, as 'init' "
-                    + "does, with the state in FILE. The original cluster is not affected; clients must "
-                    + "not use both.")
-    int restore(
-            @Parameters(paramLabel = "FILE", description = "A snapshot of either kind, or etcd's member/snap/db.")
-                    Path file,
-            @Option(
-                            names = "--dir",
-                            paramLabel = "DIR",
-                            required = true,
-                            description = "The folder in which to create the folders of the nodes.")
-                    Path folder,
-            @Option(
-                            names = "--peers",
-                            paramLabel = "1=HOST:PORT,...",
-                            required = true,
-                            converter = AddressMap.Converter.class,
-                            description = "The members, and the address at which each listens for other members.")
-                    AddressMap peers,
-            @Option(
-                            names = "--clients",
-                            paramLabel = "1=HOST:PORT,...",
-                            required = true,
-                            converter = AddressMap.Converter.class,
-                            description = "The address at which each member listens for clients.")
-                    AddressMap clients,
-            @Option(names = "--skip-hash-check", description = SKIP_HASH_CHECK) boolean skipHashCheck,
-            @Mixin RevisionBump bump) {
-        bump.validate();
-        CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        Backup backup = read(file, state, skipHashCheck);
-        if (backup == null) {
-            return ExitCode.FOUND;
-        }
-        bump.applyTo(state);
-        StateTransfer.createCluster(
-                        folder,
-                        peers,
-                        clients,
-                        Standby.end(state, backup.last()),
-                        state,
-                        target -> CheckpointArchive.extract(file, backup, target))
-                .forEach(spec.commandLine().getOut()::println);
-        StateTransfer.warnOfLargeValues(
-                state, "seaworthy snapshot", spec.commandLine().getErr());
-        return ExitCode.CLEAN;
     }
 }

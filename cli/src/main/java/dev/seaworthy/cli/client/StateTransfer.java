@@ -9,13 +9,16 @@ import dev.seaworthy.cli.node.ClusterInitializer;
 import dev.seaworthy.cli.node.NodeConfigFile;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.etcd.PutRequest;
+import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.kv.KeyRange;
 import dev.seaworthy.kv.KeyValue;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ApiOptions;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.SnapshotDownload;
+import dev.seaworthy.service.backup.AddressFile;
 import dev.seaworthy.service.backup.InitialState;
 import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.storage.LogStoreKind;
@@ -29,6 +32,8 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The way of a state out of one cluster and into another one. */
 final class StateTransfer {
@@ -49,9 +54,10 @@ final class StateTransfer {
      * @return whether its checksum is right
      * @throws BadInputException if the file cannot be written
      */
-    static boolean download(KvClient client, Path file) {
+    static boolean download(
+            KvClient client, Path file, Optional<HostPort> survivor, Consumer<SnapshotResponse> progress) {
         try {
-            return SnapshotDownload.save(client, file);
+            return SnapshotDownload.save(client, file, survivor, progress);
         } catch (FileNotFoundException e) {
             // The message has the name of the file and the reason.
             throw new BadInputException("cannot write " + e.getMessage(), e);
@@ -117,14 +123,12 @@ final class StateTransfer {
         InitialState.removeMembers(state);
         EntryId start = InitialState.enableLeases(state, last);
         long clusterId = ClusterInitializer.randomId(new SecureRandom());
-        ClusterInitializer.create(
-                folder,
-                clusterId,
-                peers,
-                clients,
-                (directory, cluster, self, initial) -> new MemberData(
-                                new StoreIdentity(cluster, self), initial, start, state)
-                        .writeTo(directory, LogStoreKind.LEVELDB, database));
+        ClusterInitializer.create(folder, clusterId, peers, clients, (directory, cluster, self, initial) -> {
+            new MemberData(new StoreIdentity(cluster, self), initial, start, state)
+                    .writeTo(directory, LogStoreKind.LEVELDB, database);
+            // A node that is started with etcd's flags cannot tell the ids of the others from their names.
+            new AddressFile(directory).write(peers.byNode());
+        });
         return peers.byNode().keySet().stream()
                 .map(node -> "seaworthy node --config "
                         + ClusterInitializer.nodeFolder(folder, node).resolve(NodeConfigFile.NAME))

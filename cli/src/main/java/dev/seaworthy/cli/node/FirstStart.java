@@ -5,6 +5,7 @@ import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
 import dev.seaworthy.service.backup.MemberBootstrap;
+import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
@@ -20,7 +21,7 @@ record FirstStart(FormationOptions options, HostPort address, boolean existing) 
     private static final String MANUAL = "; see docs/operators/bootstrap.md";
 
     FirstStart {
-        if (existing && options.members().peers().isEmpty()) {
+        if (existing && options.members().peers().isEmpty() && !RestorePlan.isIn(options.data())) {
             throw new BadInputException(options.data() + " holds no data, and --initial-cluster-state is existing. Is"
                     + " the right volume mounted? To join a cluster, list its members in --initial-cluster. For a new"
                     + " cluster, set --initial-cluster-state=new" + MANUAL);

@@ -1,329 +1,131 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
-import dev.seaworthy.cli.common.ExitCode;
-import dev.seaworthy.cli.common.NumberFormats;
-import dev.seaworthy.engine.core.Configuration;
-import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.engine.core.Member;
-import dev.seaworthy.kv.members.CompositeStateMachine;
-import dev.seaworthy.node.transport.HostPort;
-import dev.seaworthy.service.application.UserMachine;
-import dev.seaworthy.service.backup.DurableReplay;
-import dev.seaworthy.service.backup.InitialState;
-import dev.seaworthy.service.backup.MemberData;
-import dev.seaworthy.storage.DataDirectory;
-import dev.seaworthy.storage.DataReplacement;
-import dev.seaworthy.storage.Directories;
-import dev.seaworthy.storage.FileOwner;
-import dev.seaworthy.storage.Inspection;
-import dev.seaworthy.storage.Inspector;
-import dev.seaworthy.storage.RuntimeMarker;
-import dev.seaworthy.storage.SetAside;
+import dev.seaworthy.cli.common.ByteProgress;
+import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.cli.common.CommandContext;
+import dev.seaworthy.cli.recovery.CatalogRecover;
+import dev.seaworthy.cli.recovery.Consent;
+import dev.seaworthy.cli.recovery.GroupRecover;
+import dev.seaworthy.cli.recovery.GroupSelection;
+import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.storage.StoreException;
-import dev.seaworthy.storage.StoreIdentity;
-import dev.seaworthy.storage.Verdict;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/**
- * {@code seaworthy recover}: creates a single-member cluster from one member's data, when the majority is permanently
- * lost.
- */
+/** {@code seaworthy recover}: continues with the data of a survivor, when a majority is permanently lost. */
 @Command(
         name = "recover",
         description = {
-            "Create a new cluster from one surviving member, after a majority is permanently lost.",
-            "The new cluster has one member, with the data of this node, which must not be "
-                    + "running. Writes that only the other members had are lost, even if they were "
-                    + "acknowledged. Writes that this node had are kept, even if they were never "
-                    + "acknowledged."
+            "Continue with one survivor's data, after a majority is permanently lost.",
+            "Writes that only the others had are lost, even if they were acknowledged. Writes that the survivor had "
+                    + "are kept, even if they were never acknowledged.",
+            "A stopped member becomes a new cluster of one. Groups are recovered on running hosts, with --group or "
+                    + "--all-groups. The catalog of hosts is recovered on a stopped one, with --group 0, "
+                    + "--data and --lost."
         },
         footerHeading = "%nExit codes: ",
-        footer = "0 created; 2 bad usage, not confirmed, or the data cannot be used, and nothing was " + "changed.")
+        footer = "0 recovered; 1 some groups have no replica left; 2 bad usage, not confirmed, or the data cannot be "
+                + "used, and it was not changed; 3 the outcome is unknown: repeat the command; "
+                + "4 no host can be reached.")
 public final class RecoverCommand implements Callable<Integer> {
     /** What has to be typed. */
-    public static final String CONFIRMATION = "the others are permanently lost";
+    public static final String CONFIRMATION = Consent.WORDS;
 
-    /** What releases before 0.3.0 asked for, and runbooks still contain. */
-    private static final String EARLIER_CONFIRMATION = "the others are gone for good";
-
-    private static final String BEFORE = "-before-recovery";
-
-    @Spec
-    private CommandSpec spec;
-
-    @Option(
-            names = "--force-new-cluster",
-            required = true,
-            description = "Required, to prevent running this command by accident.")
-    private boolean forceNewCluster;
-
-    @Option(
-            names = "--config",
-            paramLabel = "FILE",
-            description = "The node's configuration file; default: the variable SEAWORTHY_NODE_CONFIG.")
-    private Path config;
-
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = "The node's data directory; default: the variable SEAWORTHY_NODE_DATA, else the one in "
-                    + "the file.")
-    private Path directory;
-
-    @Option(
-            names = "--state-machine",
-            paramLabel = "CLASS",
-            description = "The state machine that the cluster runs beside its store, as for 'seaworthy node'; default: "
-                    + "the variable SEAWORTHY_NODE_STATE_MACHINE, else the one in the file.")
-    private String stateMachine;
-
-    @Option(names = "--confirm", paramLabel = "WORDS", description = "The words \"" + CONFIRMATION + "\".")
-    private String confirmation;
-
-    @Option(
-            names = "--accept-damage",
-            description = "Go on even if this node's log has lost entries, with the part before the damage. Skips the "
-                    + "inspection, which needs space for a copy of the log.")
-    private boolean acceptDamage;
+    private final CommandContext context;
 
     @Mixin
-    private RevisionBump bump;
+    private Consent consent;
+
+    @Mixin
+    private MemberRecover member;
+
+    @Mixin
+    private GroupSelection groups;
+
+    @Option(
+            names = "--lost",
+            paramLabel = "1,2",
+            split = ",",
+            description = "For the catalog: the hosts that are lost. All others must answer at --endpoints; "
+                    + "default: none.")
+    private List<Long> lost = new ArrayList<>();
+
+    @Option(
+            names = "--hosts",
+            paramLabel = "1,2,3",
+            split = ",",
+            description = "For groups: the hosts for the new replicas; default: those that are left of each.")
+    private List<Long> hosts = new ArrayList<>();
+
+    @Option(
+            names = "--keep-in",
+            paramLabel = "DIR",
+            description = "For groups: the folder for a backup of each survivor; default: the current one.")
+    private Path folder = Path.of("");
+
+    @Mixin
+    private ClientOptions options;
+
+    /** Creates the command. */
+    public RecoverCommand(CommandContext context) {
+        this.context = context;
+    }
 
     @Override
     public Integer call() {
-        bump.validate();
-        Map<String, String> environment = System.getenv();
-        config = NodeConfigFile.chosen(config, environment)
-                .orElseThrow(() -> new BadInputException("--config is required, as an option or in the environment"));
-        NodeConfigFile file = NodeConfigFile.read(config).withEnvironment(environment);
-        stateMachine =
-                stateMachine != null ? stateMachine : file.text("state-machine").orElse(null);
-        Path data = Optional.ofNullable(directory)
-                .or(() -> file.path("data"))
-                .orElseThrow(
-                        () -> new BadInputException(config + " does not set 'data'; name the directory with --data"));
+        boolean ofCatalog = groups.one().equals(Optional.of(GroupCatalog.GROUP_ID));
+        if (!lost.isEmpty() && !ofCatalog) {
+            throw new BadInputException("--lost needs --group 0");
+        }
+        if (!hosts.isEmpty() && (ofCatalog || !groups.isGiven())) {
+            throw new BadInputException("--hosts needs --all-groups, or a --group other than 0");
+        }
+        if (!groups.isGiven()) {
+            return onFiles(() -> member.run(consent, options.json()));
+        }
+        if (member.isGiven()) {
+            throw new BadInputException("--config, --state-machine and --bump-revision are for members, not for hosts");
+        }
+        if (ofCatalog != (member.directory != null)) {
+            throw new BadInputException(
+                    ofCatalog
+                            ? "the catalog is recovered on a stopped host: name its directory with --data"
+                            : "groups are recovered on running hosts: give --endpoints instead of --data");
+        }
+        try (ByteProgress progress = new ByteProgress(options.err(), context)) {
+            return options.run(client -> onFiles(() -> ofCatalog
+                    ? new CatalogRecover(consent, member.directory, lost, options, progress).run(client)
+                    : new GroupRecover(consent, folder, hosts, options, progress).run(groups, client)));
+        }
+    }
+
+    private interface Recovery {
+        int run() throws IOException;
+    }
+
+    private static int onFiles(Recovery recovery) {
         try {
-            DataReplacement replacement = DataReplacement.of(data);
-            boolean isUnderWay = replacement.isUnderWay();
-            if (!isUnderWay && Files.notExists(data)) {
-                throw new BadInputException("there is no data directory " + data + ". If a service runs the node, its"
-                        + " unit may name another one, as SEAWORTHY_NODE_DATA: repeat that with --data");
-            }
-            StoreIdentity before = DataDirectory.identityOf(isUnderWay ? replacement.made() : data);
-            HostPort peer = own(file, "listen-peer", "peers", before.member());
-            HostPort client = own(file, "listen-client", "clients", before.member());
-            if (!forceNewCluster || !(CONFIRMATION.equals(confirmation) || EARLIER_CONFIRMATION.equals(confirmation))) {
-                warn(spec.commandLine().getErr(), before, data);
-                return ExitCode.BAD_INPUT;
-            }
-            Optional<CompositeStateMachine> state =
-                    isUnderWay ? Optional.empty() : Optional.of(prepare(data, before, replacement));
-            finish(data, replacement, peer, client);
-            printResult(data, replacement, state.isPresent() ? state.get() : replayed(data));
-            printOverrides(file);
+            return recovery.run();
         } catch (AccessDeniedException e) {
             throw new BadInputException(
                     "the account " + System.getProperty("user.name") + " has no access to " + e.getMessage()
                             + ": run the command as the owner of the node's files, or as root",
                     e);
+        } catch (NoSuchFileException e) {
+            throw new BadInputException("there is no file or folder " + e.getMessage(), e);
         } catch (StoreException | IOException | UncheckedIOException e) {
             throw new BadInputException(e.getMessage(), e);
         }
-        return ExitCode.CLEAN;
-    }
-
-    private static HostPort own(NodeConfigFile file, String listen, String all, Member self) {
-        return file.addresses(all)
-                .map(it -> it.byNode().get(self.nodeId()))
-                .or(() -> file.address(listen))
-                .orElseThrow(() -> new BadInputException("the configuration file has no " + listen));
-    }
-
-    private static void warn(PrintWriter err, StoreIdentity before, Path data) {
-        err.println("seaworthy recover: NOT DONE. This would create a new cluster from the data that "
-                + "node "
-                + before.member().nodeId() + " has in " + data + ".");
-        err.println("  - Acknowledged writes that this node has not received would be LOST.");
-        err.println("  - The other members could never rejoin: wipe them, and add new ones afterwards.");
-        err.println("  - If a majority of the members can still be started, start them instead. Replace "
-                + "a single lost");
-        err.println("    member with 'seaworthy member replace'.");
-        err.println("  - Of several survivors, use the one whose log ends in the highest term and, among those, "
-                + "with the");
-        err.println("    highest entry. 'seaworthy storage inspect " + data + "' prints both.");
-        err.println("If the others are permanently lost, make sure that none of them can start again, and "
-                + "repeat the command with");
-        err.println("  --confirm \"" + CONFIRMATION + "\"");
-    }
-
-    private static CompositeStateMachine emptyState(UserMachine machine) {
-        return new CompositeStateMachine(
-                records -> {}, machine instanceof UserMachine.InMemory inMemory ? inMemory.machine() : null);
-    }
-
-    private static EntryId replay(Path data, UserMachine machine, CompositeStateMachine state, Path databaseCopy)
-            throws IOException {
-        if (machine instanceof UserMachine.Durable durable) {
-            return DurableReplay.replay(data, state, durable.factory(), databaseCopy);
-        }
-        EntryId last = MemberData.replay(data, state);
-        if (state.databaseIndex() > 0 || (!state.hasApplicationState() && DurableReplay.hasDatabase(data))) {
-            throw new BadInputException(data + " has a durable state machine: name its factory with --state-machine");
-        }
-        return last;
-    }
-
-    private CompositeStateMachine replayed(Path data) throws IOException {
-        CompositeStateMachine state = emptyState(StateMachineClass.instantiate(stateMachine));
-        EntryId unused = MemberData.replay(data, state);
-        FileOwner.of(data).give(data);
-        return state;
-    }
-
-    /**
-     * Makes the new data. The node is still what it was.
-     *
-     * @return what the new data holds
-     */
-    private CompositeStateMachine prepare(Path data, StoreIdentity before, DataReplacement replacement)
-            throws IOException {
-
-        RuntimeMarker.require(data, RuntimeMarker.SERVER);
-        Path keptConfig = keptConfig();
-        // A recovery that was interrupted before its first move has left the directory empty.
-        Path kept = replacement.kept();
-        requireNew(kept, Files.exists(kept) && !(Files.isDirectory(kept) && Directories.isEmpty(kept)));
-        requireNew(keptConfig, Files.exists(keptConfig) && Files.mismatch(config, keptConfig) >= 0);
-        if (!acceptDamage) {
-            requireUndamaged(data);
-        }
-        Path databaseCopy = replacement.made().resolveSibling(replacement.made().getFileName() + ".state");
-        Directories.delete(databaseCopy);
-        try {
-            CompositeStateMachine state = createData(data, before, replacement, databaseCopy);
-            Directories.replace(keptConfig, Files.readAllBytes(config));
-            return state;
-        } finally {
-            Directories.delete(databaseCopy);
-        }
-    }
-
-    private CompositeStateMachine createData(
-            Path data, StoreIdentity before, DataReplacement replacement, Path databaseCopy) throws IOException {
-        UserMachine machine = StateMachineClass.instantiate(stateMachine);
-        CompositeStateMachine state = emptyState(machine);
-        EntryId last = replay(data, machine, state, databaseCopy);
-        if (last.index() == 0 || InitialState.isUnused(state, last)) {
-            throw new BadInputException("cannot create a cluster from " + data + ": it has no entries");
-        }
-        bump.applyTo(state);
-        InitialState.removeMembers(state);
-        if (Files.exists(replacement.made())) {
-            // That of an earlier call may be outdated, but an operator may have chosen the same name, too.
-            spec.commandLine()
-                    .getErr()
-                    .println("seaworthy recover: " + replacement.made() + " was in the way, and is now "
-                            + SetAside.move(replacement.made()));
-        }
-        SecureRandom random = new SecureRandom();
-        Member self = new Member(before.member().nodeId(), ClusterInitializer.randomId(random));
-        Configuration alone = Configuration.ofVoters(List.of(self));
-        StoreIdentity identity = new StoreIdentity(ClusterInitializer.randomId(random), self);
-        new MemberData(identity, alone, last, state)
-                .writeTo(
-                        replacement.made(), DataDirectory.logStoreOf(data), target -> Files.move(databaseCopy, target));
-        return state;
-    }
-
-    /** Opening a damaged log cuts it, and in a cluster of one no leader would bring the rest back. */
-    private static void requireUndamaged(Path data) {
-        Inspection found = Inspector.inspect(data);
-        if (found.verdict() instanceof Verdict.Amnesia amnesia) {
-            throw new BadInputException("cannot create a cluster from " + data + ": " + amnesia.why()
-                    + ". Use another survivor, or a backup");
-        }
-        if (found.verdict() instanceof Verdict.Damaged damaged) {
-            throw lossIn(data, found, damaged.why());
-        }
-        if (found.hardState().recovering()) {
-            throw lossIn(data, found, "an earlier start found it damaged");
-        }
-    }
-
-    private static BadInputException lossIn(Path data, Inspection found, String why) {
-        return new BadInputException("the log in " + data + " can be read up to entry "
-                + found.log().last().index() + ", and may have lost acknowledged entries after it: " + why
-                + ". Nothing was changed. Prefer another survivor or a backup that has more. Otherwise copy the "
-                + "directory, since its log will be cut there, and repeat the command with --accept-damage");
-    }
-
-    private static void requireNew(Path kept, boolean isThere) {
-        if (isThere) {
-            throw new BadInputException(kept + " exists already, from an earlier recovery; move it away first");
-        }
-    }
-
-    /** Puts the new data in the old one's place. Until that is done, the node cannot start. */
-    private void finish(Path data, DataReplacement replacement, HostPort peer, HostPort client) throws IOException {
-        StoreIdentity identity = DataDirectory.identityOf(replacement.made());
-        long node = identity.member().nodeId();
-        // The node may run under another account than this command, and keeps its data.
-        FileOwner owner = FileOwner.of(Files.exists(data) ? data : replacement.kept());
-        owner.give(replacement.made());
-        replacement.takeOut();
-        owner.give(replacement.kept());
-        Map<String, String> changed = Map.of(
-                "cluster-id", Long.toString(identity.clusterId()),
-                "peers", node + "=" + peer,
-                "clients", node + "=" + client);
-        Directories.replace(config, NodeConfigFile.changed(config, changed).getBytes(StandardCharsets.UTF_8));
-        replacement.putIn();
-        owner.give(data);
-    }
-
-    private void printResult(Path data, DataReplacement replacement, CompositeStateMachine state) {
-        StoreIdentity identity = DataDirectory.identityOf(data);
-        PrintWriter out = spec.commandLine().getOut();
-        out.println("Node " + identity.member().nodeId() + " is a cluster of its own now, number "
-                + identity.clusterId() + ", with "
-                + NumberFormats.count(state.store().size(), "key") + " at revision "
-                + state.store().revision() + (state.hasApplicationState() ? " and a state machine." : "."));
-        out.println("The previous data and configuration are kept in " + replacement.kept() + " and " + keptConfig()
-                + "; never start them again.");
-        out.println("  seaworthy node --config " + config);
-    }
-
-    /** Variables override the file, in which the new cluster is described. */
-    private void printOverrides(NodeConfigFile before) {
-        for (String key : List.of("cluster-id", "peers", "clients")) {
-            String variable = NodeConfigKeys.variableOf(key);
-            if (before.origin(key).equals(variable)) {
-                spec.commandLine()
-                        .getErr()
-                        .println("seaworthy recover: " + variable + " still describes the old cluster: remove it, or "
-                                + "the node does not start");
-            }
-        }
-    }
-
-    private Path keptConfig() {
-        return config.resolveSibling(config.getFileName() + BEFORE);
     }
 }

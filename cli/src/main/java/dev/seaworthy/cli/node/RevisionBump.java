@@ -34,6 +34,12 @@ public final class RevisionBump {
         }
     }
 
+    /** What is added to the revision. Throws as {@link #validate} does. */
+    public long amount() {
+        validate();
+        return amount;
+    }
+
     /**
      * Raises the revision of a state, if that was asked for.
      *

@@ -7,16 +7,17 @@ import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.service.ops.DiskUsage;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -27,10 +28,12 @@ import picocli.CommandLine.Spec;
 /** {@code seaworthy storage}: looks into a node's data directory, or moves its log to another store. */
 @Command(
         name = "storage",
-        description = "Examine the data directory of a node that is not running, or migrate or upgrade its log.",
+        description = "Examine the data directory of a stopped node or host, or migrate or upgrade a node's log.",
         footerHeading = "%nExit codes: ",
         footer = "0 clean or torn, 1 damaged or amnesia, 2 bad usage, not a data directory, or in use.")
 public final class StorageCommand implements Runnable {
+    private static final String ONE_GROUP = "On a host: only this group, in detail; 0 is the catalog.";
+
     @Spec
     private CommandSpec spec;
 
@@ -46,8 +49,9 @@ public final class StorageCommand implements Runnable {
                     + "and the snapshots.")
     int inspect(
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
+            @Option(names = "--group", paramLabel = "ID", description = ONE_GROUP) Long groupId,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
-        return printInspection(directory, Inspector::inspect, json);
+        return printInspection(directory, groupId, /* contents= */ false, json);
     }
 
     @Command(
@@ -56,8 +60,9 @@ public final class StorageCommand implements Runnable {
             description = "The same, but also read and verify every byte of every snapshot, and the compacted entries.")
     int verify(
             @Parameters(paramLabel = "DIR", description = "The data directory.") Path directory,
+            @Option(names = "--group", paramLabel = "ID", description = ONE_GROUP) Long groupId,
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
-        return printInspection(directory, Inspector::verify, json);
+        return printInspection(directory, groupId, /* contents= */ true, json);
     }
 
     @Command(
@@ -115,10 +120,13 @@ public final class StorageCommand implements Runnable {
         }
     }
 
-    private int printInspection(Path directory, Function<Path, Inspection> inspector, boolean json) {
+    private int printInspection(Path directory, Long groupId, boolean contents, boolean json) {
         PrintWriter out = spec.commandLine().getOut();
         try {
-            Inspection found = inspector.apply(directory);
+            if (groupId != null || HostDirectory.isOfHost(directory)) {
+                return printHost(directory, HostStorageReport.of(directory, groupId, contents), json);
+            }
+            Inspection found = contents ? Inspector.verify(directory) : Inspector.inspect(directory);
             String logStore = DataDirectory.logStoreOf(directory).word();
             long stateBytes = DiskUsage.bytes(directory.resolve(StateDirectory.NAME));
             if (json) {
@@ -145,5 +153,18 @@ public final class StorageCommand implements Runnable {
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);
         }
+    }
+
+    private int printHost(Path directory, HostStorageReport report, boolean json) {
+        PrintWriter out = spec.commandLine().getOut();
+        if (json) {
+            Json.print(out, report.toJson());
+        } else {
+            report.print(out);
+            SetAside.list(directory).forEach(path -> out.println("  " + SetAside.describe(path)));
+        }
+        return report.verdict().opens() && !(report.verdict() instanceof Verdict.Damaged)
+                ? ExitCode.CLEAN
+                : ExitCode.FOUND;
     }
 }

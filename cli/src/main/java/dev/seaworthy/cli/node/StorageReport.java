@@ -21,7 +21,7 @@ final class StorageReport {
 
     /** For people. */
     static void print(PrintWriter out, Inspection found) {
-        out.println(found.verdict().word().toUpperCase(Locale.ROOT) + why(found.verdict()));
+        out.println(headline(found.verdict()));
         out.println("  cluster " + found.identity().clusterId() + ", "
                 + name(found.identity().member()));
         if (found.hardState() != null) {
@@ -46,7 +46,9 @@ final class StorageReport {
                     + ", log ends at " + batch.last().index() + " of term "
                     + batch.last().term());
         }
-        out.println("  last acknowledged batch " + found.acknowledgedBatch());
+        if (found.acknowledgedBatch() > 0 || !found.batches().isEmpty()) {
+            out.println("  last acknowledged batch " + found.acknowledgedBatch());
+        }
     }
 
     private static void print(PrintWriter out, Inspection.Log log) {
@@ -158,7 +160,7 @@ final class StorageReport {
         return json;
     }
 
-    private static ObjectNode member(Member member) {
+    static ObjectNode member(Member member) {
         return member == null
                 ? null
                 : Json.object().put("nodeId", member.nodeId()).put("diskId", member.diskId());
@@ -181,6 +183,10 @@ final class StorageReport {
 
     private static String name(Member member) {
         return "node " + member.nodeId() + ", disk " + member.diskId();
+    }
+
+    static String headline(Verdict verdict) {
+        return verdict.word().toUpperCase(Locale.ROOT) + why(verdict);
     }
 
     private static String why(Verdict verdict) {

@@ -44,8 +44,7 @@ class DocsTest {
             "docs/operators/deployment.md",
             "docs/operators/membership.md",
             "docs/operators/backup.md",
-            "docs/operators/migrate-from-etcd.md",
-            "docs/operators/disaster-recovery.md");
+            "docs/operators/migrate-from-etcd.md");
 
     @TempDir
     Path home;
@@ -188,6 +187,9 @@ class DocsTest {
     private void check(Block block, PageCommandRunner rehearsal) throws Exception {
         if (!block.heldBy().isEmpty()) {
             isHeld(block);
+        }
+        if (block.heldBy().equals(DisasterDrillTest.class.getSimpleName())) {
+            return;
         }
         if (Pages.isTutorial(block.page()) && List.of("sh", "console", "diff").contains(block.kind())) {
             return; // TutorialsTest runs it.

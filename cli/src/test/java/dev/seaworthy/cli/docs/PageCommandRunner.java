@@ -76,9 +76,7 @@ final class PageCommandRunner implements AutoCloseable {
             "explore --zoo 013 --elections 1 --late-syncs 1 -o found.json",
             1,
             "replay 10 --zoo due-snapshot-forgotten --html report.html",
-            1,
-            "recover --force-new-cluster --config node-1/node.properties",
-            2);
+            1);
 
     /** What the reader has already. */
     private static final Map<String, String> BROUGHT = Map.of("history.edn", """
@@ -141,9 +139,7 @@ final class PageCommandRunner implements AutoCloseable {
             throw line.wrong(
                     "this runs for minutes or forever: name the test that runs it, in PageCommandRunner.ELSEWHERE");
         }
-        if (parsed.commandSpec().name().equals("recover")) {
-            nodes.killAll();
-        }
+
         List<String> real = inFolder(reachable(words, parsed), parsed);
         boolean isPure = real.equals(words) && line.into().isEmpty();
         Shell.Outcome outcome = isPure && shared.outcomes().containsKey(real)
@@ -264,7 +260,8 @@ final class PageCommandRunner implements AutoCloseable {
 
     /** With the endpoints of the cluster there is, where the command talks to one, and time for a slow machine. */
     private List<String> reachable(List<String> words, ParseResult parsed) throws IOException {
-        boolean asksNobody = parsed.commandSpec().name().equals("init") && !parsed.hasMatchedOption("--join");
+        boolean asksNobody = parsed.commandSpec().name().equals("init") && !parsed.hasMatchedOption("--join")
+                || parsed.commandSpec().name().equals("restore");
         if (parsed.commandSpec().findOption("--endpoints") == null || asksNobody) {
             return words;
         }

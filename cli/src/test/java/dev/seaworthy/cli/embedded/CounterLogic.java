@@ -58,7 +58,7 @@ abstract class CounterLogic implements CommandHandler {
     @Override
     public byte[] apply(CommandContext context, byte[] command) {
         String text = new String(command, UTF_8);
-        switch (text) {
+        switch (text.strip()) {
             case "add" -> context.publish("values", bytes(++value));
             case "soon" -> context.schedule("soon", Duration.ofMillis(1));
             case "tomorrow" -> context.schedule("tomorrow", Duration.ofDays(1));

@@ -71,7 +71,7 @@ class GroupOperatorTest {
         assertRefused("member remove 3 --group 7", "node 3 is not a member of group 7");
         assertRefused("member promote 3 --group 7", "becomes a voter by itself");
         assertRefused("member add", "Missing required option: '--peer=HOST:PORT'");
-        assertRefused("snapshot save " + home.resolve("backup") + " --group 7", "cannot be backed up");
+        assertRefused("snapshot save " + home.resolve("backup") + " --group 8", "no working replica of group 8");
         String third = cluster.server(3).clientAddress().toString();
         assertTrue(runAt(third, "transfer 3 --group 7")
                 .expect(ExitCode.BAD_INPUT)

@@ -6,14 +6,15 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** Reads what a {@link ChunkedOutputStream} has written, and no byte beyond it. Does not close the stream. */
-final class ChunkedInputStream extends InputStream {
+public final class ChunkedInputStream extends InputStream {
     private final DataInputStream in;
     /** What is left of the current piece; negative after the last one. */
     private int left;
 
     private int nextSizeMax = ChunkedOutputStream.PIECE_BYTES;
 
-    ChunkedInputStream(InputStream in) {
+    /** Wraps a stream. Not part of the supported API. */
+    public ChunkedInputStream(InputStream in) {
         this.in = new DataInputStream(in);
     }
 

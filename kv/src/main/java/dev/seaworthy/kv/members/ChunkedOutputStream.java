@@ -9,14 +9,15 @@ import java.io.OutputStream;
  * after its size as a 32-bit number, and at the end a 0. {@link ChunkedInputStream} reads them. Does not close the
  * stream.
  */
-final class ChunkedOutputStream extends OutputStream {
+public final class ChunkedOutputStream extends OutputStream {
     static final int PIECE_BYTES = 64 << 10;
 
     private final DataOutputStream out;
     private final byte[] piece = new byte[PIECE_BYTES];
     private int used;
 
-    ChunkedOutputStream(OutputStream out) {
+    /** Wraps a stream. Not part of the supported API. */
+    public ChunkedOutputStream(OutputStream out) {
         this.out = new DataOutputStream(out);
     }
 
@@ -47,7 +48,7 @@ final class ChunkedOutputStream extends OutputStream {
     }
 
     /** Writes the end. Nothing may be written after that. */
-    void finish() throws IOException {
+    public void finish() throws IOException {
         passOn();
         out.writeInt(0);
         out.flush();

@@ -7,6 +7,7 @@ import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.etcd.groups.GroupBackupsGrpc;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.RaftHost;
@@ -16,6 +17,8 @@ import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.server.group.RequestObserver;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.service.application.DurableGroups;
+import dev.seaworthy.service.group.GroupBackupsService;
+import dev.seaworthy.service.group.GroupRestorer;
 import dev.seaworthy.service.group.GroupsService;
 import dev.seaworthy.service.group.HostCalls;
 import dev.seaworthy.service.group.HostEventForwarder;
@@ -42,7 +45,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
@@ -77,6 +79,11 @@ public final class GroupServer implements AutoCloseable {
     private final HostPort clientAddress;
 
     private final ServerResources resources = new ServerResources();
+    private final GroupRestorer restorer;
+
+    // Set while the host starts. The databases stay null for state machines in memory.
+    private SpaceBudget space;
+    private DurableGroups databases;
 
     /** Returns a builder, which configures and starts a server. */
     public static GroupServerBuilder builder() {
@@ -104,7 +111,9 @@ public final class GroupServer implements AutoCloseable {
                 pages.listen(wanted.metricsAddress.get(), tls.map(ClientTls::http), meters.refusedConnections());
             }
             resources.add(listeners::shutdownNow);
-            listen(wanted, tls, newCalls(wanted, identity.clusterId(), metrics));
+            HostCalls calls = newCalls(wanted, identity.clusterId(), metrics);
+            restorer = new GroupRestorer(calls, space, wanted.inMemory, databases);
+            listen(wanted, tls, calls);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             throw e;
@@ -128,12 +137,12 @@ public final class GroupServer implements AutoCloseable {
 
     private RaftHost startHost(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
         HostPort own = wanted.hosts.get(wanted.nodeId);
-        AtomicReference<SpaceBudget> space = new AtomicReference<>();
+
         RaftHostBuilder builder = RaftHost.builder()
                 .directory(wanted.directory)
                 .identity(identity.clusterId(), identity.member())
-                .shareSpaceBudget(space::set)
-                .applications(thread -> applications(wanted, thread, space.get()))
+                .shareSpaceBudget(budget -> space = budget)
+                .applications(thread -> applications(wanted, thread))
                 .options(wanted.options)
                 .listen(wanted.bound(own))
                 .advertised(own.port() == 0 ? null : own)
@@ -148,12 +157,13 @@ public final class GroupServer implements AutoCloseable {
         return builder.start();
     }
 
-    private GroupApplication.Factory applications(GroupServerBuilder wanted, Executor thread, SpaceBudget space) {
+    private GroupApplication.Factory applications(GroupServerBuilder wanted, Executor thread) {
         if (wanted.durable != null) {
-            return new DurableGroups(
+            databases = new DurableGroups(
                     new DurableGroups.Host(wanted.nodeId, wanted.directory, thread, running, meters),
                     space,
                     wanted.durable);
+            return databases;
         }
         LongFunction<? extends StateMachine> factory = wanted.inMemory;
         return (replica, tasks) -> {
@@ -189,8 +199,11 @@ public final class GroupServer implements AutoCloseable {
                         address, tls, wanted.plaintextAnywhere, threads.clients(), meters.refusedConnections(), http)
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .fallbackHandlerRegistry(UnimplementedMethods.ofHost())
-                .intercept(meters.calls(List.of(GroupsGrpc.getServiceDescriptor())))
+                .intercept(meters.calls(
+                        List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor())))
                 .addService(new MalformedRequestHandler().refusedBy(new GroupsService(calls)))
+                .addService(new MalformedRequestHandler()
+                        .refusedBy(new GroupBackupsService(calls, restorer, wanted.directory)))
                 .build();
         listeners.start(server, address);
     }
@@ -265,6 +278,7 @@ public final class GroupServer implements AutoCloseable {
     @Override
     public synchronized void close() {
         pages.onStopping();
+        restorer.close();
         // The port stays open meanwhile, so that clients get exact outcomes.
         host.close();
         listeners.shutdown();

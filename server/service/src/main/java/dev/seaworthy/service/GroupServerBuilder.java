@@ -98,7 +98,7 @@ public final class GroupServerBuilder {
      *
      * <p>The factory and all state machines are called on the host's one thread, so no call may take more than a few
      * milliseconds. Only a snapshot that a leader has sent is restored on another thread, while no other method of that
-     * state machine is called.
+     * state machine is called. A backup is loaded in the same way, into an object that is dropped afterwards.
      *
      * @param factory returns a new, empty object for the group with the given id, whenever the host opens a replica. If
      *     it throws, only that replica halts

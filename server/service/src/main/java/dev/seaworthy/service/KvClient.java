@@ -3,6 +3,7 @@ package dev.seaworthy.service;
 import com.google.protobuf.Message;
 import dev.seaworthy.client.ClientLoop;
 import dev.seaworthy.client.Credentials;
+import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.client.Rpc;
@@ -16,6 +17,7 @@ import dev.seaworthy.retry.RetryPolicy;
 import dev.seaworthy.service.net.GrpcEndpoints;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -24,6 +26,7 @@ import io.grpc.stub.ClientCalls;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +152,37 @@ public final class KvClient implements AutoCloseable {
         if (!end.isOk()) {
             StatusRuntimeException failure = end.asRuntimeException();
             throw KvClientException.of(Map.of(endpoints.get(stream.member()), failure), failure, false, true);
+        }
+    }
+
+    /** Like {@link #read}, but asks this member only, once. */
+    public <Q extends Message, R extends Message> void readAt(
+            HostPort endpoint, MethodDescriptor<Q, R> method, Q request, Consumer<R> pieces) {
+        ClientCall<Q, R> call = channels.get(endpoint).newCall(method, CallOptions.DEFAULT);
+        try {
+            ClientCalls.blockingServerStreamingCall(call, request).forEachRemaining(pieces);
+        } catch (StatusRuntimeException failure) {
+            throw KvClientException.of(Map.of(endpoint, failure), failure, false, true);
+        } finally {
+            call.cancel("the reader has ended", null);
+        }
+    }
+
+    /**
+     * Sends a mutation that consists of many messages to this member, once, and without a time limit.
+     *
+     * @throws KvClientException if it was refused, or the outcome is unknown
+     */
+    public <Q extends Message, R extends Message> R uploadAt(
+            HostPort endpoint, MethodDescriptor<Q, R> method, Iterator<Q> pieces) {
+        RequestStream<Q, R> stream = new RequestStream<>();
+        ClientCalls.asyncClientStreamingCall(channels.get(endpoint).newCall(method, CallOptions.DEFAULT), stream);
+        try {
+            return stream.send(pieces);
+        } catch (StatusRuntimeException failure) {
+            boolean notExecuted =
+                    failure.getTrailers() != null && failure.getTrailers().containsKey(ExecutionTracker.NOT_EXECUTED);
+            throw KvClientException.of(Map.of(endpoint, failure), failure, notExecuted, false);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.backup.AddressFile;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,6 +3,8 @@ package dev.seaworthy.service;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.SnapshotRequest;
+import dev.seaworthy.etcd.SnapshotResponse;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.storage.Directories;
 import java.io.FileOutputStream;
@@ -10,6 +12,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Streams the snapshot of a running cluster, ours or etcd, into a file, in constant memory. */
 public final class SnapshotDownload {
@@ -23,12 +27,31 @@ public final class SnapshotDownload {
      * @throws KvClientException if no member answers, or the stream breaks off
      */
     public static boolean save(KvClient client, Path file) throws IOException {
+        return save(client, file, Optional.empty(), piece -> {});
+    }
+
+    /**
+     * The same, optionally without a quorum.
+     *
+     * @param survivor the only member to ask, which sends its own state if it reaches no quorum
+     * @param progress gets each piece when it has been written
+     */
+    public static boolean save(
+            KvClient client, Path file, Optional<HostPort> survivor, Consumer<SnapshotResponse> progress)
+            throws IOException {
         try (FileOutputStream out = new FileOutputStream(file.toFile())) {
             Directories.keepPrivate(file);
-            client.read(
-                    MaintenanceGrpc.getSnapshotMethod(),
-                    SnapshotRequest.newBuilder().setNativeFormat(true).build(),
-                    piece -> append(piece.getBlob(), out));
+            SnapshotRequest request = SnapshotRequest.newBuilder()
+                    .setNativeFormat(true)
+                    .setAllowStale(survivor.isPresent())
+                    .build();
+            Consumer<SnapshotResponse> pieces = piece -> {
+                append(piece.getBlob(), out);
+                progress.accept(piece);
+            };
+            survivor.ifPresentOrElse(
+                    member -> client.readAt(member, MaintenanceGrpc.getSnapshotMethod(), request, pieces),
+                    () -> client.read(MaintenanceGrpc.getSnapshotMethod(), request, pieces));
             out.getChannel().force(true);
             return Backup.checksumMatches(file);
         } catch (UncheckedIOException e) {
@@ -36,7 +59,8 @@ public final class SnapshotDownload {
         }
     }
 
-    private static void append(ByteString blob, OutputStream out) {
+    /** Writes a piece, and wraps a failure in an {@link UncheckedIOException}. Not part of the supported API. */
+    public static void append(ByteString blob, OutputStream out) {
         try {
             blob.writeTo(out);
         } catch (IOException e) {

@@ -36,8 +36,18 @@ public sealed interface MaintenanceRequest<R> extends Request<R> {
     /** Takes a snapshot that includes everything acknowledged before. The value is its last index. */
     record TakeSnapshot() implements MaintenanceRequest<Long> {}
 
-    /** Captures a state that includes everything acknowledged before. Counts as a backup until the call is closed. */
-    record Capture() implements MaintenanceRequest<Captured> {}
+    /**
+     * Captures the state for a backup, with all writes that were acknowledged before. It is kept until the call is
+     * closed.
+     *
+     * @param allowStale whether to capture this member's state if no quorum confirms it
+     */
+    record Capture(boolean allowStale) implements MaintenanceRequest<Captured> {
+        /** One that needs a quorum. */
+        public Capture() {
+            this(false);
+        }
+    }
 
     /**
      * A state for a backup, which may be written by any thread.
@@ -48,6 +58,7 @@ public sealed interface MaintenanceRequest<R> extends Request<R> {
      * @param hasApplication whether a state machine runs beside the store
      * @param isNewCluster whether the cluster was created with automatic compaction as its default
      * @param checkpoint the files of a durable state machine at the same entry, until the call is closed
+     * @param stale whether no quorum has confirmed that it has all acknowledged writes
      */
     record Captured(
             EntryId last,
@@ -55,10 +66,22 @@ public sealed interface MaintenanceRequest<R> extends Request<R> {
             StoreView store,
             boolean hasApplication,
             boolean isNewCluster,
-            Optional<Checkpoint> checkpoint) {
+            Optional<Checkpoint> checkpoint,
+            boolean stale) {
+        /** A state that a quorum has confirmed. */
+        public Captured(
+                EntryId last,
+                SnapshotView view,
+                StoreView store,
+                boolean hasApplication,
+                boolean isNewCluster,
+                Optional<Checkpoint> checkpoint) {
+            this(last, view, store, hasApplication, isNewCluster, checkpoint, false);
+        }
+
         /** This state together with the files of its durable state machine. */
         public Captured with(Checkpoint files) {
-            return new Captured(last, view, store, hasApplication, isNewCluster, Optional.of(files));
+            return new Captured(last, view, store, hasApplication, isNewCluster, Optional.of(files), stale);
         }
     }
 

@@ -132,7 +132,7 @@ public final class CatalogCalls {
         });
     }
 
-    private static boolean areHosts(List<Long> nodeIds, Configuration hosts, Consumer<GroupReply<Void>> done) {
+    static boolean areHosts(List<Long> nodeIds, Configuration hosts, Consumer<GroupReply<Void>> done) {
         List<Long> known = hosts.members().stream().map(Member::nodeId).sorted().toList();
         Optional<Long> unknown =
                 nodeIds.stream().filter(it -> !known.contains(it)).findFirst();
@@ -141,7 +141,7 @@ public final class CatalogCalls {
         return unknown.isEmpty();
     }
 
-    private static boolean isValid(long groupId, List<Long> nodeIds, Consumer<GroupReply<Void>> done) {
+    static boolean isValid(long groupId, List<Long> nodeIds, Consumer<GroupReply<Void>> done) {
         try {
             CatalogCommand.requireValid(groupId, nodeIds);
             return true;

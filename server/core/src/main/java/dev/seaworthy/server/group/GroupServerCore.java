@@ -12,6 +12,7 @@ public final class GroupServerCore {
     private final ReplicaCalls replicas;
     private final CatalogCalls catalog;
     private final HostMembership hosts;
+    private final BackupCalls backups;
 
     /** @param addressBook gets the node id and the peer address of each host that joins, possibly several times */
     public GroupServerCore(
@@ -24,6 +25,7 @@ public final class GroupServerCore {
         applications = new ApplicationCalls(host, clusterId, running, reads, observer);
         replicas = new ReplicaCalls(host, reads);
         catalog = new CatalogCalls(host, reads);
+        backups = new BackupCalls(host, clusterId, running, reads);
         hosts = new HostMembership(host, reads, addressBook, observer);
     }
 
@@ -45,5 +47,10 @@ public final class GroupServerCore {
     /** Adding and removing hosts. */
     public HostMembership hosts() {
         return hosts;
+    }
+
+    /** Backups and restores. */
+    public BackupCalls backups() {
+        return backups;
     }
 }

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 public final class RunningApplications {
     private final TreeMap<Long, HostedApplication> byGroup = new TreeMap<>();
     private final AnswerBudget answers;
+    private Consumer<HostedApplication> closeListener = closed -> {};
 
     /** @param answerBytesMax the memory for the answers in the sessions of all groups */
     public RunningApplications(long answerBytesMax) {
@@ -28,6 +29,7 @@ public final class RunningApplications {
         byGroup.put(groupId, application);
         return new ApplicationGroup(application, answers.track(application, tasks), () -> {
             byGroup.remove(groupId, application);
+            closeListener.accept(application);
             onClose.run();
         });
     }
@@ -35,5 +37,10 @@ public final class RunningApplications {
     /** Null if the host runs no replica of the group. */
     HostedApplication of(long groupId) {
         return byGroup.get(groupId);
+    }
+
+    /** Sets the one listener for applications whose replicas end. */
+    void onClose(Consumer<HostedApplication> listener) {
+        closeListener = listener;
     }
 }

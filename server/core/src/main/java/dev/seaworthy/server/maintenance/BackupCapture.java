@@ -27,23 +27,23 @@ final class BackupCapture {
         this.server = server;
     }
 
-    void capture(ActiveCall<Captured> call) {
+    void capture(ActiveCall<Captured> call, boolean stale) {
         ServedStore store = server.store();
         if (store.backupCount() + waitingCheckpoints
                 >= server.limits().responses().backupsMax()) {
             call.reject(Cause.TOO_MANY_REQUESTS);
         } else if (store.hasApplicationState() && store.application() instanceof DurableApplication durable) {
-            CheckpointCapture capture = new CheckpointCapture(call, durable);
+            CheckpointCapture capture = new CheckpointCapture(call, durable, stale);
             waitingCheckpoints++;
             call.onClose(capture::release);
             durable.checkpoint(capture);
         } else {
             call.onClose(store.beginBackup());
-            call.end(server.done(captureMemory()));
+            call.end(server.done(captureMemory(stale)));
         }
     }
 
-    private Captured captureMemory() {
+    private Captured captureMemory(boolean stale) {
         ServedStore store = server.store();
         return new Captured(
                 server.replica().lastApplied(),
@@ -51,20 +51,23 @@ final class BackupCapture {
                 store.view(),
                 store.hasApplication() || store.hasApplicationState(),
                 NewClusterMarker.isIn(store.directory()),
-                Optional.empty());
+                Optional.empty(),
+                stale);
     }
 
     /** One backup of a durable state machine. A checkpoint cannot be cancelled, so it may outlast its call. */
     private final class CheckpointCapture implements CheckpointListener {
         private final ActiveCall<Captured> call;
         private final DurableApplication application;
+        private final boolean stale;
         // Both are null until the checkpoint begins.
         private Outcome<Captured> memory;
         private Runnable endBackup;
         /** Null unless the files are complete and not yet deleted. */
         private Manifest manifest;
 
-        CheckpointCapture(ActiveCall<Captured> call, DurableApplication application) {
+        CheckpointCapture(ActiveCall<Captured> call, DurableApplication application, boolean stale) {
+            this.stale = stale;
             this.call = call;
             this.application = application;
         }
@@ -73,7 +76,7 @@ final class BackupCapture {
         public void onBegin() {
             waitingCheckpoints--;
             endBackup = server.store().beginBackup();
-            memory = server.done(captureMemory());
+            memory = server.done(captureMemory(stale));
         }
 
         @Override

@@ -99,7 +99,14 @@ public final class MaintenanceHandler {
 
     /** Captures the state for a backup. */
     public void capture(MaintenanceRequest.Capture request, ActiveCall<MaintenanceRequest.Captured> call) {
-        whenCurrent(call, () -> backups.capture(call));
+        ReplicaRead.detachedBarrier(server, read -> {
+            boolean stale = request.allowStale()
+                    && (read.cause() == Cause.NO_LEADER || read.cause() == Cause.TIMED_OUT)
+                    && server.view().hasPairs();
+            if (!call.isEnded() && (stale || AccessRules.permits(call, read.cause())) && isRoot(call)) {
+                backups.capture(call, stale);
+            }
+        });
     }
 
     private void whenCurrent(ActiveCall<?> call, Runnable ifRoot) {

@@ -8,8 +8,10 @@ import dev.seaworthy.engine.durable.DurablePorts;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.server.group.RunningApplications;
+import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.service.ops.DurableMeters;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.Directories;
@@ -21,6 +23,7 @@ import dev.seaworthy.storage.concurrent.LaneThreads;
 import dev.seaworthy.storage.state.StateDirectory;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * one pool of threads for each {@link StateWorkers.Lane}, and one that opens, closes and deletes them. No group can
  * occupy all threads of a pool.
  *
- * <p>Called on the host's thread, except {@link #close}.
+ * <p>Called on the host's thread, except {@link #close} and the methods for backups.
  */
 public final class DurableGroups implements GroupApplication.Factory {
     private static final Logger LOG = LoggerFactory.getLogger(DurableGroups.class);
@@ -63,6 +66,9 @@ public final class DurableGroups implements GroupApplication.Factory {
     private static final int BACKGROUND_THREADS = 2;
 
     private static final DurableLimits LIMITS = DurableLimits.DEFAULT.withRunningQueriesMax(THREADS / 2);
+
+    /** The folder of a backup that has no replica yet. */
+    private static final String RESTORING = "restoring";
 
     private static final String ON_HALT =
             "The replica halts: correct the code or the disk, and restart the host, or move the group off it";
@@ -90,7 +96,7 @@ public final class DurableGroups implements GroupApplication.Factory {
     private final ArrayDeque<CompletableFuture<Void>> deletions = new ArrayDeque<>();
 
     /** Opening waits for this, because a replica whose log was lost is created again under its old id. */
-    private CompletableFuture<Void> leftoversRemoved = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Void> leftoversRemoved = CompletableFuture.completedFuture(null);
 
     /** @param factories gives the factory of the group with an id; called on the pool for files */
     public DurableGroups(Host host, SpaceBudget ofLog, LongFunction<? extends DurableStateMachine.Factory> factories) {
@@ -98,6 +104,7 @@ public final class DurableGroups implements GroupApplication.Factory {
         this.factories = factories;
         space = StateDirectory.budgetOf(host.data(), ofLog);
         root = host.data().resolve(StateDirectory.NAME);
+        deleteLoadedBackup();
         meters = new DurableMeters(host.meters());
         lanes = new LaneThreads<>(
                 StateWorkers.Lane.class,
@@ -113,7 +120,7 @@ public final class DurableGroups implements GroupApplication.Factory {
     }
 
     private static String folder(ReplicaId replica) {
-        return replica.groupId() + "-" + replica.member().diskId();
+        return StateFolders.nameOf(replica.groupId(), replica.member());
     }
 
     @Override
@@ -198,6 +205,26 @@ public final class DurableGroups implements GroupApplication.Factory {
             CompletableFuture<Void> unused = deletions.remove();
         }
         deletions.add(database.delete());
+    }
+
+    /** Loads a backup beside the databases, one at a time. Blocks, and throws as the loader does. */
+    public ReplicaImage loadBackup(long groupId, BackupLoader loader, InputStream backup) throws IOException {
+        leftoversRemoved.join();
+        Path folder = root.resolve(RESTORING);
+        Directories.delete(folder);
+        Directories.create(root);
+        StateDirectory files = new StateDirectory(folder);
+        files.useBudget(space);
+        return loader.onDisk(
+                backup,
+                files,
+                factories.apply(groupId),
+                replica -> Directories.rename(folder, root.resolve(folder(replica))));
+    }
+
+    /** Deletes what {@link #loadBackup} has written, unless a replica has got it. Blocks. */
+    public void deleteLoadedBackup() {
+        ManagedDatabase.deleteFiles(root.resolve(RESTORING));
     }
 
     /**

@@ -8,8 +8,11 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.kv.members.StateSummary;
+import dev.seaworthy.server.api.MaintenanceRequest.Checkpoint;
 import dev.seaworthy.server.compaction.NewClusterMarker;
+import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.service.bolt.BoltWriter;
+import dev.seaworthy.service.protocol.Passwords;
 import dev.seaworthy.storage.Directories;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -25,7 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.util.Optional;
 
 /**
  * The complete state of a cluster as a stream of bytes that is independent of any member, as sent by
@@ -100,6 +103,27 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
         out.flush();
     }
 
+    /** The same for the parts that {@link #of} was given. */
+    public void writeTo(OutputStream out, SnapshotView state, Optional<Checkpoint> files) throws IOException {
+        writeTo(out, content -> {
+            state.writeTo(content);
+            if (files.isPresent()) {
+                CheckpointArchive.write(files.get(), content);
+            }
+        });
+    }
+
+    /** The head of a backup of this state, and of the files of its durable state machine. */
+    public static Backup of(long clusterId, long nodeId, EntryId last, SnapshotView state, Optional<Checkpoint> files)
+            throws IOException {
+        return new Backup(
+                clusterId,
+                nodeId,
+                last,
+                sizeOf(state),
+                files.map(it -> CheckpointArchive.sizeOf(it.manifest())).orElse(0L));
+    }
+
     /**
      * Reads and verifies a file of this form, a snapshot of etcd, or etcd's database {@code member/snap/db}: all bytes
      * against the checksum, which only the last of these lacks, and the state by restoring it.
@@ -117,6 +141,12 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
      * @throws IOException if the file cannot be read or is not a valid backup; the message says what is wrong
      */
     public static Backup read(Path file, CompositeStateMachine state, boolean skipChecksum) throws IOException {
+        return read(file, state, skipChecksum, new Passwords().secret());
+    }
+
+    /** @param tokenSecret the key for tokens, if the file has etcd's format */
+    static Backup read(Path file, CompositeStateMachine state, boolean skipChecksum, byte[] tokenSecret)
+            throws IOException {
         long content = BackupFile.contentBytes(file);
         if (!skipChecksum && hasChecksum(file)) {
             BackupFile.verifyChecksum(file);
@@ -135,7 +165,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
                     return backup;
                 },
                 () -> {
-                    restored.replaceStore(EtcdSnapshot.read(file, content));
+                    restored.replaceStore(EtcdSnapshot.read(file, content, tokenSecret));
                     BackupOrigin origin = BackupOrigin.read(file, content);
                     if (origin.isNewCluster()) {
                         NewClusterMarker.addTo(restored);
@@ -258,11 +288,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
 
     /** Returns a new digest of the kind that ends a backup. */
     public static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
-        }
+        return GroupBackup.sha256();
     }
 
     private static final class Counting extends OutputStream {

@@ -3,6 +3,7 @@ package dev.seaworthy.service.backup;
 import static dev.seaworthy.service.backup.Backup.BLOCK_BYTES;
 import static dev.seaworthy.service.backup.Backup.CHECKSUM_BYTES;
 
+import dev.seaworthy.server.recovery.GroupBackup;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,6 +37,9 @@ final class BackupFile {
         }
         if (head.getShort(0) == GZIP_MAGIC || head.getInt(0) == ZIP_MAGIC) {
             throw new IOException(file + " is compressed: unpack it first");
+        }
+        if (head.getLong(0) == GroupBackup.MAGIC) {
+            throw new IOException(file + " is the backup of a group, which only a cluster of hosts can use");
         }
         long size = Files.size(file);
         boolean isDatabase = size % BLOCK_BYTES == 0 && !Backup.isOurs(head.getLong(0));

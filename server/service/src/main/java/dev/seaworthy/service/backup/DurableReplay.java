@@ -79,13 +79,11 @@ public final class DurableReplay {
             for (LogEntry entry : log.nextCommands()) {
                 if (!CompositeStateMachine.APPLICATION.matches(entry.payload())) {
                     byte[] unused = state.apply(entry.index(), entry.timeNanos(), entry.payload());
-                } else if (entry.index() > database.lastCommand()) {
-                    // An uncommitted entry of a former leader can be older than an installed checkpoint.
-                    long timeNanos = Math.max(entry.timeNanos(), timeNanos(database));
-                    batch.add(new LogEntry(entry.index(), entry.term(), entry.kind(), timeNanos, entry.payload()));
+                } else {
+                    batch.add(entry);
                 }
             }
-            database.applyAll(batch, CompositeStateMachine.APPLICATION);
+            database.applyMissing(batch, CompositeStateMachine.APPLICATION);
         }
         if (database.lastCommand() == 0) {
             return log.last();

@@ -10,6 +10,7 @@ import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.StateSummary;
 import dev.seaworthy.service.bolt.BoltReader;
 import dev.seaworthy.service.bolt.BoltWriter;
+import dev.seaworthy.service.protocol.Passwords;
 import dev.seaworthy.service.protocol.ToEtcd;
 import io.grpc.StatusRuntimeException;
 import io.netty.util.collection.LongObjectHashMap;
@@ -72,6 +73,11 @@ public final class EtcdSnapshot {
      * @throws IOException if it cannot be read or is damaged
      */
     public static KvStateMachine read(Path file, long bytes) throws IOException {
+        return read(file, bytes, new Passwords().secret());
+    }
+
+    /** @param tokenSecret the key for tokens, which the format has no place for */
+    static KvStateMachine read(Path file, long bytes, byte[] tokenSecret) throws IOException {
         try (BoltReader database = new BoltReader(file, bytes)) {
             StoreBuilder draft = new StoreBuilder(compacted(database));
             database.read(LEASES, (id, value) -> {
@@ -82,7 +88,7 @@ public final class EtcdSnapshot {
             Revision current = new Revision(draft);
             readKeys(database, current::add);
             current.flush();
-            EtcdUsers.read(database, draft);
+            EtcdUsers.read(database, draft, tokenSecret);
             return draft.finish();
         } catch (InvalidProtocolBufferException | IllegalArgumentException | StatusRuntimeException e) {
             throw new IOException("it is damaged: " + e.getMessage(), e);
@@ -244,7 +250,7 @@ public final class EtcdSnapshot {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        if (store.revision() > Math.max(1, Math.max(changes.revision, store.compacted()))) {
+        if (store.revision() > Math.max(1, changes.revision)) {
             // The last revision has left no change, and etcd would use its number again.
             entries.entry(revision(store.revision(), 0, false), new byte[0]);
         }

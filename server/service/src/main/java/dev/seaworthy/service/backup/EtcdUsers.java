@@ -12,7 +12,6 @@ import dev.seaworthy.kv.User;
 import dev.seaworthy.service.bolt.BoltReader;
 import dev.seaworthy.service.bolt.BoltWriter;
 import dev.seaworthy.service.protocol.FromEtcd;
-import dev.seaworthy.service.protocol.Passwords;
 import dev.seaworthy.service.protocol.ToEtcd;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,7 +43,7 @@ final class EtcdUsers {
     private EtcdUsers() {}
 
     /** Reads them, and adds them to the rest. */
-    static void read(BoltReader database, StoreBuilder draft) throws IOException {
+    static void read(BoltReader database, StoreBuilder draft, byte[] tokenSecret) throws IOException {
         List<String> roles = new ArrayList<>(List.of(User.ROOT));
         database.read(ROLES, (name, value) -> {
             var role = dev.seaworthy.etcd.authpb.Role.parseFrom(value);
@@ -74,7 +73,7 @@ final class EtcdUsers {
         database.read(STATE, (name, value) -> {
             boolean enabled = text(name).equals(ENABLED) && value.length == 1 && value[0] == 1;
             if (enabled) {
-                draft.add(new AuthCommand.Enable(new Passwords().secret()));
+                draft.add(new AuthCommand.Enable(tokenSecret));
             }
         });
     }

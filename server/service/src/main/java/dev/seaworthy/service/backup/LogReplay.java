@@ -39,10 +39,7 @@ final class LogReplay {
 
     /** Returns the commands among the next entries, which may be none. */
     List<LogEntry> nextCommands() {
-        long end = last.index();
-        for (long bytes = 0; end < restored.lastIndex() && bytes < BATCH_BYTES; end++) {
-            bytes += restored.log().bytes((int) (end - restored.base().index()));
-        }
+        long end = restored.endOfBatch(last.index() + 1, BATCH_BYTES);
         List<LogEntry> entries = directory.log().read(last.index() + 1, end);
         LogEntry newest = entries.get(entries.size() - 1);
         last = new EntryId(newest.term(), newest.index());

@@ -36,6 +36,10 @@ public record MemberBootstrap(
 
     /** Blocks until the member has its data or is refused. Throws what {@link ClusterJoin#run} does. */
     public Optional<Refusal> run() throws IOException, InterruptedException {
+        if (RestorePlan.isIn(options.data())) {
+            RestorePlan.read(options.data()).form(options, logStore, this::moveLog);
+            return Optional.empty();
+        }
         if (joinOnly) {
             return join(options.data() + " holds no data");
         }

@@ -2,9 +2,7 @@ package dev.seaworthy.service.backup;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.storage.DataDirectory;
@@ -16,7 +14,6 @@ import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * The data with which a member of a new cluster starts. All members of the cluster must be given the same state and the
@@ -63,14 +60,7 @@ public record MemberData(
                 SnapshotMeta snapshot = directory
                         .snapshots()
                         .save(last, state.timeNanos(), last.index(), configuration, state.snapshot());
-                directory
-                        .log()
-                        .write(new StorageBatch(
-                                1,
-                                new HardState(last.term(), null, 0, false),
-                                1,
-                                new LogStart(snapshot, last),
-                                List.of()));
+                directory.log().write(StorageBatch.startingFrom(snapshot));
             }
             if (state.databaseIndex() > 0) {
                 StateDirectory files = new StateDirectory(draft.resolve(StateDirectory.NAME));

@@ -136,7 +136,7 @@ public final class HostCalls {
         return reply;
     }
 
-    private <R> void respond(StreamObserver<R> client, GroupReply<R> reply) {
+    <R> void respond(StreamObserver<R> client, GroupReply<R> reply) {
         metrics.recordReply(reply);
         if (reply instanceof GroupReply.Done<R> done) {
             client.onNext(done.value());
@@ -150,6 +150,20 @@ public final class HostCalls {
     void reject(StreamObserver<?> client, String message) {
         metrics.recordReply(new GroupReply.Failed<>(GroupReply.Failure.REFUSED, message));
         client.onError(Status.INVALID_ARGUMENT.withDescription(message).asRuntimeException(trailers(true, 0)));
+    }
+
+    /** Runs a call whose reply is not a single response. The future completes on a thread that must not block. */
+    <T> CompletableFuture<GroupReply<T>> submit(Call<T> call) {
+        return host.submit(
+                call.groupId(),
+                0,
+                outcome -> GroupReply.failure(call.groupId(), outcome),
+                (it, done) -> call.start().accept(core, done));
+    }
+
+    /** Runs a task on the host's thread, unless the host has stopped. */
+    void execute(Runnable task) {
+        boolean unused = host.onHostThread(it -> task.run());
     }
 
     private StatusRuntimeException toException(GroupReply.Failed<?> failed) {

@@ -72,7 +72,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         calls.submit(
                 request,
                 client,
-                MaintenanceRequest.Capture::new,
+                () -> new MaintenanceRequest.Capture(request.getAllowStale() || sending.isForEtcdClient()),
                 done -> sending.start(done.value(), calls.headers().at(done.revision())));
     }
 

@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.service.backup;
 
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.Directories;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * learn their addresses from its log, and its configuration file may be older than the cluster. The file holds nothing
  * that the log does not, and newer addresses from the log take precedence. Not thread-safe.
  */
-final class AddressFile {
+public final class AddressFile {
     private static final Logger LOG = LoggerFactory.getLogger(AddressFile.class);
     private static final String NAME = "addresses";
 
@@ -27,12 +27,13 @@ final class AddressFile {
     /** The last failure to write, which is not logged again. */
     private String lastLoggedFailure = "";
 
-    AddressFile(Path data) {
+    /** Uses the file of a data directory. Not part of the supported API. */
+    public AddressFile(Path data) {
         file = data.resolve(NAME);
     }
 
     /** Returns the stored addresses; empty if the file is missing or unreadable. */
-    TreeMap<Long, HostPort> read() {
+    public TreeMap<Long, HostPort> read() {
         TreeMap<Long, HostPort> addresses = new TreeMap<>();
         if (!Files.exists(file)) {
             return addresses;
@@ -51,7 +52,7 @@ final class AddressFile {
     }
 
     /** Rewrites the file if the addresses have changed. */
-    void write(Map<Long, HostPort> addresses) {
+    public void write(Map<Long, HostPort> addresses) {
         if (addresses.equals(written)) {
             return;
         }

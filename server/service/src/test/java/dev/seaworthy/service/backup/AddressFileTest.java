@@ -1,4 +1,4 @@
-package dev.seaworthy.service;
+package dev.seaworthy.service.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,7 +1,5 @@
-package dev.seaworthy.cli.client;
+package dev.seaworthy.cli.common;
 
-import dev.seaworthy.cli.common.BadInputException;
-import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.storage.Directories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -13,12 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.ToIntFunction;
 
-/** Creates a file whole or not at all, also if several commands try it at once. Stateless. */
-final class AtomicFileCreator {
+/** Creates a file or a folder whole or not at all, also if several commands try it at once. Stateless. */
+public final class AtomicFileCreator {
     private AtomicFileCreator() {}
 
     /** @param writing writes and verifies the file under another name, and returns the exit code */
-    static int create(Path file, ToIntFunction<Path> writing) {
+    public static int create(Path file, ToIntFunction<Path> writing) {
         requireAbsent(file);
         // A file of its own: closing any descriptor of a file releases the process's locks on it.
         Path lock = file.resolveSibling(file.getFileName() + ".part.lock");
@@ -46,7 +44,7 @@ final class AtomicFileCreator {
     }
 
     /** The name of a file while it is written. It is always the same, so that killed commands leave only one. */
-    static Path partOf(Path file) {
+    public static Path partOf(Path file) {
         return file.resolveSibling(file.getFileName() + ".part");
     }
 

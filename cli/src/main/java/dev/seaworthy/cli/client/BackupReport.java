@@ -1,0 +1,140 @@
+package dev.seaworthy.cli.client;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ByteProgress;
+import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.cli.common.TerminalEscaper;
+import dev.seaworthy.cli.recovery.BackupFiles;
+import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.kv.members.StateSummary;
+import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.storage.StoreException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Reads backups for a command, and reports their content or what is wrong. Methods return exit codes. */
+record BackupReport(CommandSpec spec) {
+    /** A part of a command that uses files. */
+    interface Step {
+        int run() throws IOException;
+    }
+
+    int attempt(Step step) {
+        try {
+            return step.run();
+        } catch (IOException e) {
+            return failed(e);
+        } catch (StoreException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+    }
+
+    int verifyGroups(Path path, Path name, ByteProgress progress, boolean json) {
+        return attempt(() -> {
+            BackupFiles files;
+            try (progress) {
+                files = BackupFiles.verify(path, progress);
+            }
+            files.print(name, spec.commandLine().getOut(), json);
+            return ExitCode.CLEAN;
+        });
+    }
+
+    int verify(Path file, Path name, boolean skipHashCheck, boolean json) {
+        CompositeStateMachine state = new CompositeStateMachine(records -> {});
+        Backup backup = read(file, state, skipHashCheck);
+        return backup == null
+                ? ExitCode.FOUND
+                : print(name, new Backup.Summary(backup, StateSummary.of(state)), json, false);
+    }
+
+    int print(Path name, Backup.Summary summary, boolean json, boolean stale) {
+        Backup backup = summary.backup();
+        StateSummary state = summary.state();
+        long bytes = backup.stateBytes() + backup.checkpointBytes();
+        PrintWriter out = spec.commandLine().getOut();
+        ObjectNode found = Json.object()
+                .put("file", name.toString())
+                .put("clusterId", backup.clusterId())
+                .put("node", backup.nodeId())
+                .put("term", backup.last().term())
+                .put("index", backup.last().index())
+                .put("revision", state.revision())
+                .put("compactedRevision", state.compactedRevision())
+                .put("keys", state.keys())
+                .put("stateMachine", state.hasApplicationState())
+                .put("bytes", bytes);
+        if (stale) {
+            found.put("stale", true);
+            printError("warning: no quorum has confirmed this state of node " + backup.nodeId()
+                    + ", so acknowledged writes after revision " + state.revision() + " may be missing");
+        }
+        if (json) {
+            Json.print(out, found);
+        } else {
+            out.println(name + ": valid; " + NumberFormats.count(state.keys(), "key") + " at revision "
+                    + state.revision() + (state.hasApplicationState() ? " and a state machine, " : ", ")
+                    + bytes + " bytes, "
+                    + (backup.clusterId() == 0
+                            ? "from etcd"
+                            : "up to entry " + backup.last().index() + " of cluster " + backup.clusterId()));
+        }
+        return ExitCode.CLEAN;
+    }
+
+    /** A file that cannot be opened may well be valid. */
+    int failed(IOException failure) {
+        if (failure instanceof NoSuchFileException) {
+            throw new BadInputException("there is no file or folder " + failure.getMessage(), failure);
+        } else if (failure instanceof AccessDeniedException) {
+            throw new BadInputException(
+                    "the account " + System.getProperty("user.name") + " has no access to " + failure.getMessage(),
+                    failure);
+        } else if (failure instanceof FileSystemException) {
+            throw new BadInputException("cannot open " + failure.getMessage(), failure);
+        }
+        return invalidSnapshot(failure.getMessage());
+    }
+
+    int invalidSnapshot(String why) {
+        printError(why);
+        return ExitCode.FOUND;
+    }
+
+    void printError(String message) {
+        spec.commandLine()
+                .getErr()
+                .println("seaworthy snapshot: " + TerminalEscaper.inMessages().text(message));
+    }
+
+    /** Returns null, after reporting the problem, if the file is invalid. */
+    Backup read(Path file, CompositeStateMachine state, boolean skipHashCheck) {
+        try {
+            Backup backup = Backup.read(file, state, skipHashCheck);
+            warnIfUnchecked(file, skipHashCheck);
+            return backup;
+        } catch (NoSuchFileException e) {
+            throw new BadInputException("there is no file " + file, e);
+        } catch (IOException e) {
+            int unused = failed(e);
+            return null;
+        }
+    }
+
+    void warnIfUnchecked(Path file, boolean skipHashCheck) throws IOException {
+        if (!Backup.hasChecksum(file)) {
+            printError("warning: " + file + " is a database of etcd without a checksum, so only its structure was"
+                    + " verified. It may lack the last writes, which etcd keeps in its write-ahead log");
+        } else if (skipHashCheck) {
+            printError("warning: the checksum of " + file + " was not verified, only its structure");
+        }
+    }
+}

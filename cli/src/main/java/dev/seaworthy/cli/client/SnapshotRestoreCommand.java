@@ -1,0 +1,191 @@
+package dev.seaworthy.cli.client;
+
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ByteProgress;
+import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.cli.etcdflags.EtcdArguments;
+import dev.seaworthy.cli.etcdflags.EtcdFlags;
+import dev.seaworthy.cli.etcdflags.InitialCluster;
+import dev.seaworthy.cli.node.AddressMap;
+import dev.seaworthy.cli.node.RevisionBump;
+import dev.seaworthy.cli.recovery.BackupFiles;
+import dev.seaworthy.cli.recovery.GroupRestore;
+import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.backup.CheckpointArchive;
+import dev.seaworthy.service.backup.RestorePlan;
+import dev.seaworthy.service.backup.Standby;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** {@code seaworthy snapshot restore}. */
+@Command(
+        name = "restore",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Create a new cluster with the state in FILE. The original cluster is not affected; clients must "
+                    + "not use both.",
+            "With --data-dir, prepare one member, as etcd's command does: run it on each machine with the same "
+                    + "file. With --dir, --peers and --clients, create the folders of all members, as 'init' does.",
+            "Backups of groups are restored into the running hosts at --endpoints."
+        })
+final class SnapshotRestoreCommand implements Callable<Integer> {
+    @ParentCommand
+    private SnapshotCommand parent;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "FILE",
+            description = "A snapshot of either kind, etcd's member/snap/db, or the backup of a group or of all.")
+    private Path file;
+
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            description = "The folder in which to create the folders of the nodes.")
+    private Path folder;
+
+    @Option(
+            names = "--peers",
+            paramLabel = "1=HOST:PORT,...",
+            converter = AddressMap.Converter.class,
+            description = "With --dir: the members, and the address at which each listens for other members.")
+    private AddressMap peers;
+
+    @Option(
+            names = "--clients",
+            paramLabel = "1=HOST:PORT,...",
+            converter = AddressMap.Converter.class,
+            description = "With --dir: the address at which each member listens for clients.")
+    private AddressMap clients;
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description = "The empty data directory of one member; default: NAME.etcd if --name is given.")
+    private Path data;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "Its name in --initial-cluster; default: default.")
+    private String name;
+
+    @Option(
+            names = "--initial-cluster",
+            paramLabel = "NAME=URL,...",
+            description = "The members of the new cluster; default: those that the node is started with.")
+    private String initialCluster;
+
+    @Option(
+            names = "--initial-cluster-token",
+            paramLabel = "TEXT",
+            description = "With --initial-cluster: distinguishes clusters; default: etcd-cluster.")
+    private String token;
+
+    @Option(
+            names = "--initial-advertise-peer-urls",
+            paramLabel = "URL",
+            description = "With --initial-cluster: the URL that the list must have for this member.")
+    private String peerUrls;
+
+    @Option(names = "--skip-hash-check", description = SnapshotCommand.SKIP_HASH_CHECK)
+    private boolean skipHashCheck;
+
+    @Mixin
+    private RevisionBump bump;
+
+    @Mixin
+    private GroupRestore groups;
+
+    @Mixin
+    private ClientOptions options;
+
+    @Override
+    public Integer call() {
+        bump.validate();
+        BackupReport report = new BackupReport(spec);
+        long layout = Stream.of(folder, peers, clients).filter(Objects::nonNull).count();
+        boolean ofOneMember =
+                Stream.of(data, name, initialCluster, token, peerUrls).anyMatch(Objects::nonNull);
+        if (BackupFiles.isAt(file)) {
+            if (layout > 0 || ofOneMember || skipHashCheck || bump.amount() > 0) {
+                throw new BadInputException(file + " is a backup of groups: start the hosts, and give only --endpoints,"
+                        + " --group, --hosts and --replace");
+            }
+            return report.attempt(() -> restoreGroups(report));
+        }
+        CompositeStateMachine state = new CompositeStateMachine(records -> {});
+        Backup backup = report.read(file, state, skipHashCheck);
+        if (backup == null) {
+            return ExitCode.FOUND;
+        }
+        if (groups.isGiven() || layout != (ofOneMember ? 0 : 3)) {
+            throw new BadInputException(
+                    file + " is a backup of members: give either --data-dir, or --dir, --peers and --clients");
+        }
+        bump.applyTo(state);
+        StateTransfer.warnOfLargeValues(state, "seaworthy snapshot", options.err());
+        return ofOneMember ? report.attempt(this::restoreMember) : restoreCluster(backup, state);
+    }
+
+    private int restoreGroups(BackupReport report) throws IOException {
+        try (ByteProgress progress = new ByteProgress(options.err(), parent.context)) {
+            BackupFiles files = BackupFiles.verify(file, progress);
+            progress.erase();
+            return options.run(client -> report.attempt(() -> {
+                groups.run(files, client, options, progress);
+                return ExitCode.CLEAN;
+            }));
+        }
+    }
+
+    private int restoreCluster(Backup backup, CompositeStateMachine state) {
+        List<String> commands = StateTransfer.createCluster(
+                folder,
+                peers,
+                clients,
+                Standby.end(state, backup.last()),
+                state,
+                target -> CheckpointArchive.extract(file, backup, target));
+        options.print(Json.object().put("directory", folder.toString()), String.join(System.lineSeparator(), commands));
+        return ExitCode.CLEAN;
+    }
+
+    private int restoreMember() throws IOException {
+        Optional<RestorePlan.Members> members =
+                Optional.ofNullable(initialCluster).map(list -> members());
+        Path directory = data != null ? data : Path.of(Objects.requireNonNullElse(name, "default") + ".etcd");
+        RestorePlan.prepare(directory, file, bump.amount(), members);
+        options.print(
+                Json.object().put("directory", directory.toString()),
+                directory + " is ready. Restore the same file for every member, and start all of them.");
+        return ExitCode.CLEAN;
+    }
+
+    private RestorePlan.Members members() {
+        List<String> flags = Stream.of(
+                        "--name", "--initial-cluster", "--initial-cluster-token", "--initial-advertise-peer-urls")
+                .map(flag -> flag + "="
+                        + Objects.requireNonNullElse(spec.findOption(flag).getValue(), ""))
+                .toList();
+        InitialCluster cluster = InitialCluster.of(
+                EtcdFlags.read(EtcdArguments.split(flags, Set.of()), Map.of(), Set.of(), /* hasPeers= */ false));
+        return new RestorePlan.Members(cluster.nodeId(), cluster.peers(), cluster.token());
+    }
+}

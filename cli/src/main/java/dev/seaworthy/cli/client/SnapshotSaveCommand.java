@@ -1,0 +1,197 @@
+package dev.seaworthy.cli.client;
+
+import com.google.protobuf.ByteString;
+import dev.seaworthy.cli.common.AtomicFileCreator;
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ByteProgress;
+import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.cli.node.StoppedMember;
+import dev.seaworthy.cli.recovery.GroupSave;
+import dev.seaworthy.cli.recovery.GroupSelection;
+import dev.seaworthy.etcd.KVGrpc;
+import dev.seaworthy.etcd.MaintenanceGrpc;
+import dev.seaworthy.etcd.RangeRequest;
+import dev.seaworthy.etcd.StatusRequest;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.storage.HostDirectory;
+import io.grpc.Status;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
+
+/** {@code seaworthy snapshot save}. */
+@Command(
+        name = "save",
+        mixinStandardHelpOptions = true,
+        description = "Write the complete state of a running cluster to FILE, including every write "
+                + "acknowledged so far. The file gets its name when its checksum has been verified.")
+final class SnapshotSaveCommand implements Callable<Integer> {
+    private static final RangeRequest ANY_KEY =
+            RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1])).build();
+
+    @ParentCommand
+    private SnapshotCommand parent;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "FILE",
+            description = "The file to create; with --all-groups, a folder. It must not exist yet.")
+    private Path file;
+
+    @Option(
+            names = "--allow-stale",
+            description = "Without a quorum, save what the most recent survivor has. It may lack acknowledged writes.")
+    private boolean allowStale;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Read the data directory of a stopped member or host, up to the end of its log. "
+                    + "Requires --allow-stale.")
+    private Path data;
+
+    @Option(
+            names = "--state-machine",
+            paramLabel = "CLASS",
+            description = "With --data: the state machine of a member, as for 'seaworthy node'; default: none.")
+    private String stateMachine;
+
+    @Mixin
+    private GroupSelection groups;
+
+    @Mixin
+    private ClientOptions options;
+
+    private BackupReport report;
+    private ByteProgress progress;
+
+    @Override
+    public Integer call() {
+        if (data != null && !allowStale) {
+            throw new BadInputException("--data requires --allow-stale: one directory may lack acknowledged writes");
+        }
+        if (stateMachine != null && (data == null || groups.isGiven())) {
+            throw new BadInputException("--state-machine is only for the --data of a member");
+        }
+        report = new BackupReport(spec);
+        progress = new ByteProgress(options.err(), parent.context);
+        return AtomicFileCreator.create(
+                file,
+                part -> data == null
+                        ? options.run(client -> report.attempt(() -> fromCluster(client, part)))
+                        : report.attempt(() -> fromDirectory(part)));
+    }
+
+    private int fromDirectory(Path part) throws IOException {
+        if (groups.isGiven()) {
+            new GroupSave(groups, allowStale, progress).fromDirectory(data, part);
+            return report.verifyGroups(part, file, progress, options.json());
+        }
+        if (HostDirectory.isOfHost(data)) {
+            throw new BadInputException(data + " belongs to a host of many groups: give --group or --all-groups");
+        }
+        StoppedMember.save(data, stateMachine, part, progress);
+        progress.erase();
+        return Backup.checksumMatches(part)
+                ? report.print(file, Backup.summarize(part), options.json(), /* stale= */ true)
+                : report.invalidSnapshot(file + " was damaged while it was written: use another disk");
+    }
+
+    private int fromCluster(KvClient client, Path part) throws IOException {
+        try {
+            if (groups.isGiven()) {
+                new GroupSave(groups, allowStale, progress).fromHosts(client, options, part);
+                return report.verifyGroups(part, file, progress, options.json());
+            }
+            return download(client, allowStale ? 0 : currentRevision(client), part);
+        } catch (KvClientException e) {
+            throw advised(e);
+        } finally {
+            progress.erase();
+        }
+    }
+
+    private KvClientException advised(KvClientException failure) {
+        progress.erase();
+        if (failure.kind() == KvClientException.Kind.UNAVAILABLE && !(allowStale && groups.isGiven())) {
+            report.printError(
+                    allowStale
+                            ? "without a quorum, a member that has restarted sends no backup, and users cannot log in:"
+                                    + " stop it, and use --data"
+                            : "without a quorum, --allow-stale saves what a survivor has");
+        }
+        return failure;
+    }
+
+    private Optional<HostPort> mostRecent(KvClient client) {
+        Map<HostPort, Long> applied = new HashMap<>();
+        for (HostPort endpoint : options.endpoints()) {
+            try {
+                applied.put(
+                        endpoint,
+                        client.askAt(endpoint, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
+                                .getRaftAppliedIndex());
+            } catch (KvClientException e) {
+                applied.put(endpoint, -1L);
+            }
+        }
+        return options.endpoints().stream().max(Comparator.comparing(applied::get));
+    }
+
+    private int download(KvClient client, long acknowledged, Path part) throws IOException {
+        AtomicBoolean stale = new AtomicBoolean();
+        boolean intact =
+                StateTransfer.download(client, part, allowStale ? mostRecent(client) : Optional.empty(), piece -> {
+                    stale.set(piece.getStale());
+                    progress.add("saving", piece.getBlob().size());
+                });
+
+        progress.erase();
+        if (!intact) {
+            return report.invalidSnapshot(StateTransfer.WRONG_CHECKSUM);
+        }
+        Backup.Summary summary = Backup.summarize(part);
+        long revision = summary.state().revision();
+        // An etcd does not say whether it has a quorum.
+        return revision >= acknowledged
+                ? report.print(
+                        file,
+                        summary,
+                        options.json(),
+                        stale.get() || allowStale && summary.backup().clusterId() == 0)
+                : report.invalidSnapshot("the backup has revision " + revision + ", but the cluster had reached "
+                        + acknowledged + ": the member that sent it is behind; name another one first");
+    }
+
+    /** A member of an etcd sends what it has, however far it is behind. This read lets it catch up. */
+    private static long currentRevision(KvClient client) {
+        try {
+            return client.callIdempotent(KVGrpc.getRangeMethod(), ANY_KEY)
+                    .getHeader()
+                    .getRevision();
+        } catch (KvClientException e) {
+            if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
+                // A RaftServer without the store, which catches up by itself.
+                return 0;
+            }
+            throw e;
+        }
+    }
+}

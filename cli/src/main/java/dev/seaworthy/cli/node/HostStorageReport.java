@@ -1,0 +1,103 @@
+package dev.seaworthy.cli.node;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.storage.DamagedStoreException;
+import dev.seaworthy.storage.HostDirectory;
+import dev.seaworthy.storage.Inspection;
+import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.Verdict;
+import dev.seaworthy.storage.group.StoppedHost;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What is in the data directory of a host, for people and for programs.
+ *
+ * @param store the verdict on the files that the replicas share
+ * @param replicas by group
+ */
+record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, Inspection> replicas) {
+    /**
+     * Inspects a directory without changing it.
+     *
+     * @param groupId the only group to look at; null for all
+     * @param contents whether to read every byte
+     */
+    static HostStorageReport of(Path directory, Long groupId, boolean contents) {
+        StoreIdentity identity = HostDirectory.identityOf(directory);
+        try {
+            return HostDirectory.read(directory, files -> {
+                StoppedHost host = StoppedHost.of(files, identity.member());
+                SortedMap<Long, Inspection> replicas = new TreeMap<>();
+                for (long id : groupId == null ? host.groupIds() : List.of(groupId)) {
+                    replicas.put(id, host.inspect(id, identity.clusterId(), contents));
+                }
+                return new HostStorageReport(identity, contents ? readAll(files) : files.verdict(), replicas);
+            });
+        } catch (DamagedStoreException e) {
+            return new HostStorageReport(identity, damaged(e), new TreeMap<>());
+        }
+    }
+
+    private static Verdict readAll(HostDirectory files) {
+        try {
+            files.store().scan(new byte[0], new byte[] {(byte) 0xFF}, (key, value) -> {});
+            return files.verdict();
+        } catch (DamagedStoreException e) {
+            return damaged(e);
+        }
+    }
+
+    private static Verdict damaged(DamagedStoreException e) {
+        return new Verdict.Damaged(
+                1, 0, "the log's folder " + e.reason() + "; the host rebuilds it once it has met that part");
+    }
+
+    /** A host starts with any replica lost but the catalog's. */
+    Verdict verdict() {
+        Inspection catalog = replicas.get(GroupCatalog.GROUP_ID);
+        if (catalog != null && !catalog.verdict().opens()) {
+            return catalog.verdict();
+        }
+        long damaged = replicas.values().stream().filter(Inspection::isDamaged).count();
+        return damaged == 0 || store instanceof Verdict.Damaged
+                ? store
+                : new Verdict.Damaged(1, 0, NumberFormats.count(damaged, "replica") + " of " + replicas.size());
+    }
+
+    /** Prints a line for each replica, or all about the only one. */
+    void print(PrintWriter out) {
+        out.println(StorageReport.headline(verdict()));
+        out.println("  cluster " + identity.clusterId() + ", host "
+                + identity.member().nodeId() + ", disk " + identity.member().diskId());
+        replicas.forEach((groupId, found) -> {
+            if (replicas.size() == 1) {
+                out.print("group " + groupId + ": ");
+                StorageReport.print(out, found);
+                return;
+            }
+            out.println("  group " + groupId
+                    + (found.log() == null
+                            ? ""
+                            : " ends with entry " + found.log().last().index() + " of term "
+                                    + found.log().last().term()
+                                    + (found.hardState().recovering() ? ", recovering" : ""))
+                    + ": " + StorageReport.headline(found.verdict()));
+        });
+    }
+
+    ObjectNode toJson() {
+        ObjectNode json = StorageReport.toJson(verdict()).put("clusterId", identity.clusterId());
+        json.set("member", StorageReport.member(identity.member()));
+        ArrayNode groups = json.putArray("groups");
+        replicas.forEach(
+                (groupId, found) -> groups.add(StorageReport.toJson(found).put("group", groupId)));
+        return json;
+    }
+}

@@ -1,0 +1,150 @@
+package dev.seaworthy.cli.recovery;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.ByteProgress;
+import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.server.recovery.BackupLoader;
+import dev.seaworthy.server.recovery.GroupBackup;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Verified backups of groups: one file, or the folder of a whole cluster.
+ *
+ * <pre>
+ * catalog        says which groups there must be, and where they belong
+ * group-N        a {@link GroupBackup}
+ * group-N.lost   in its place, if no replica was left
+ * </pre>
+ *
+ * @param backups in a folder, the catalog's comes first
+ * @param lost the ids of the groups without a backup
+ */
+public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
+    /** @param hosts the node ids on which the group was placed */
+    public record Item(Path file, GroupBackup head, List<Long> hosts, long bytes) {}
+
+    /** Whether a path seems to be such a file or folder. */
+    public static boolean isAt(Path path) {
+        if (Files.isDirectory(path)) {
+            return Files.exists(fileOf(path, GroupCatalog.GROUP_ID));
+        }
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(path))) {
+            return in.readLong() == GroupBackup.MAGIC;
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    static Path fileOf(Path folder, long groupId) {
+        return folder.resolve(groupId == GroupCatalog.GROUP_ID ? "catalog" : "group-" + groupId);
+    }
+
+    static Path lostMarkerOf(Path folder, long groupId) {
+        return folder.resolve("group-" + groupId + ".lost");
+    }
+
+    static boolean isPartOfFolder(Path file) {
+        return file.getFileName().toString().matches("catalog|group-[0-9]+(\\.lost)?");
+    }
+
+    static String nameOf(long groupId) {
+        return groupId == GroupCatalog.GROUP_ID ? "the catalog" : "group " + groupId;
+    }
+
+    /**
+     * Reads every byte, in constant memory except for the catalog.
+     *
+     * @throws IOException if anything is missing or invalid
+     */
+    public static BackupFiles verify(Path path, ByteProgress progress) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return new BackupFiles(path, List.of(verifyFile(path, progress)), List.of());
+        }
+        Item catalog = verifyFile(fileOf(path, GroupCatalog.GROUP_ID), progress);
+        List<Item> backups = new ArrayList<>(List.of(catalog));
+        List<Long> lost = new ArrayList<>();
+        for (GroupPlacement placement : placementsIn(path)) {
+            Path file = fileOf(path, placement.groupId());
+            if (Files.exists(file)) {
+                Item item = verifyFile(file, progress);
+                if (item.head().groupId() != placement.groupId()
+                        || item.head().clusterId() != catalog.head().clusterId()) {
+                    throw new IOException(file + " belongs elsewhere: it is " + describe(item.head()));
+                }
+                backups.add(new Item(file, item.head(), placement.hosts(), item.bytes()));
+            } else if (Files.exists(lostMarkerOf(path, placement.groupId()))) {
+                lost.add(placement.groupId());
+            } else {
+                throw new IOException(path + " is incomplete: it lacks " + file.getFileName());
+            }
+        }
+        return new BackupFiles(path, backups, lost);
+    }
+
+    static Collection<GroupPlacement> placementsIn(Path folder) throws IOException {
+        try (InputStream in = Files.newInputStream(fileOf(folder, GroupCatalog.GROUP_ID))) {
+            return BackupLoader.catalog(in).placementsAfter(GroupCatalog.GROUP_ID);
+        }
+    }
+
+    static Item verifyFile(Path file, ByteProgress progress) throws IOException {
+        InputStream in = progress.reading("verifying " + file.getFileName(), Files.newInputStream(file));
+        try (in) {
+            GroupBackup head = GroupBackup.read(in, new GroupBackup.Reader() {});
+            return new Item(file, head, head.hosts(), Files.size(file));
+        } catch (IOException e) {
+            throw new IOException(file + " is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    private static String describe(GroupBackup head) {
+        return nameOf(head.groupId()) + " of cluster " + head.clusterId() + ", up to entry "
+                + head.last().index() + " of term " + head.last().term() + " on host " + head.nodeId();
+    }
+
+    /** Prints a summary, under the name that the file or folder has or is about to get. */
+    public void print(Path name, PrintWriter out, boolean json) {
+        long bytes = backups.stream().mapToLong(Item::bytes).sum();
+        GroupBackup first = backups.get(0).head();
+        if (json) {
+            ObjectNode all = Json.object()
+                    .put("file", name.toString())
+                    .put("clusterId", first.clusterId())
+                    .put("bytes", bytes);
+            ArrayNode groups = all.putArray("groups");
+            backups.stream()
+                    .map(Item::head)
+                    .forEach(it -> groups.addObject()
+                            .put("group", it.groupId())
+                            .put("node", it.nodeId())
+                            .put("term", it.last().term())
+                            .put("index", it.last().index())
+                            .put("stale", it.stale()));
+            lost.forEach(all.putArray("lost")::add);
+            Json.print(out, all);
+            return;
+        }
+        out.println(name + ": valid; " + bytes + " bytes, "
+                + (Files.isDirectory(path)
+                        ? "the catalog and " + NumberFormats.count(backups.size() - 1L, "group") + " of cluster "
+                                + first.clusterId()
+                        : describe(first)));
+        backups.stream()
+                .map(Item::head)
+                .filter(GroupBackup::stale)
+                .forEach(it -> out.println("  saved without a quorum, and may lack later writes: " + describe(it)));
+        lost.forEach(groupId -> out.println("  group " + groupId + " is missing: no replica was found"));
+    }
+}

@@ -1,0 +1,143 @@
+package dev.seaworthy.cli.recovery;
+
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ByteProgress;
+import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.group.ReplicaPosition;
+import dev.seaworthy.server.recovery.Survivors;
+import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.HostDirectory;
+import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.group.StoppedHost;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * {@code recover} for the catalog: removes the lost hosts in the files of the most recent survivor, which is stopped.
+ * The other survivors keep running, and get the new catalog when it starts.
+ *
+ * @param lost the node ids of the lost hosts
+ */
+public record CatalogRecover(
+        Consent consent, Path data, List<Long> lost, ClientOptions options, ByteProgress progress) {
+    private static final long CATALOG = GroupCatalog.GROUP_ID;
+
+    /** Returns the exit code. */
+    public int run(KvClient client) throws IOException {
+        StoreIdentity identity = HostDirectory.identityOf(data);
+        ReplicaPosition own = HostDirectory.read(
+                data, files -> StoppedHost.of(files, identity.member()).position(CATALOG));
+        Configuration hosts = survivors(own, identity.clusterId(), client).hostsAfterRecoveryFrom(own);
+        List<Long> nodeIds =
+                hosts.members().stream().map(Member::nodeId).sorted().toList();
+        if (!consent.isGiven()) {
+            options.err()
+                    .println("seaworthy recover: NOT DONE. This would make the hosts " + nodeIds
+                            + " the whole cluster, with the catalog up to entry "
+                            + own.last().index() + ".");
+            options.err()
+                    .println("Changes of groups that only the others know would be LOST, and they could never rejoin.");
+            return Consent.ask(options.err());
+        }
+        try (HostDirectory files = HostDirectory.open(data, identity)) {
+            replace(
+                    new StoppedHostSource(data, identity.clusterId(), StoppedHost.of(files, identity.member())),
+                    own,
+                    hosts);
+        } finally {
+            Directories.giveToOwner(data);
+        }
+        GroupResults results = new GroupResults(options);
+        results.add(CATALOG, "recovered", nodeIds, ". Start this host, and then recover the groups with --all-groups");
+        results.finish();
+        return ExitCode.CLEAN;
+    }
+
+    private Survivors survivors(ReplicaPosition own, long clusterId, KvClient client) {
+        List<Member> others = own.configuration().members().stream()
+                .filter(it -> !it.equals(own.member()))
+                .toList();
+        List<Long> otherIds = others.stream().map(Member::nodeId).toList();
+        if (own.configuration().voters().isEmpty()) {
+            throw refusal("this host has never received the catalog: use another one");
+        }
+        if (!otherIds.containsAll(lost)) {
+            throw refusal("--lost names " + lost + ", but the other hosts are " + otherIds
+                    + ". If the catalog is recovered already, start this host");
+        }
+        List<ReplicaPosition> positions = new ArrayList<>(List.of(own));
+        positions.addAll(
+                ask(others.stream().filter(it -> !lost.contains(it.nodeId())).toList(), clusterId, client));
+        Survivors survivors = new Survivors(positions);
+        ReplicaPosition newest = survivors.replicas().get(0);
+        if (survivors.canElect()) {
+            throw refusal("the hosts that are left have a quorum: start this one, and remove the lost ones"
+                    + " with 'seaworthy member remove --group 0'");
+        }
+        if (ReplicaPosition.BY_RECENCY.compare(newest, own) > 0) {
+            throw refusal("host " + newest.member().nodeId()
+                    + " has a more recent catalog: start this host again, and recover that one");
+        }
+        if (own.recovering() && !consent.acceptsDamage()) {
+            throw refusal("this host's catalog may have lost entries through damage. To go on, give --accept-damage");
+        }
+        return survivors;
+    }
+
+    private List<ReplicaPosition> ask(List<Member> expected, long clusterId, KvClient client) {
+        if (expected.isEmpty()) {
+            return List.of();
+        }
+        RunningHosts running;
+        try {
+            running = new RunningHosts(client, options);
+        } catch (KvClientException e) {
+            throw new BadInputException(silence(expected) + " (" + e.getMessage() + ")", e);
+        }
+        List<Member> silent = expected.stream()
+                .filter(it -> !running.contains(it) || running.clusterId() != clusterId)
+                .toList();
+        if (!silent.isEmpty()) {
+            throw new BadInputException(silence(silent));
+        }
+        List<Long> alive = running.stillRunning(lost);
+        if (!alive.isEmpty()) {
+            throw refusal("the hosts " + alive + " still run: stop them, or take them out of --lost");
+        }
+        return running.ofCatalog().replicas().stream()
+                .filter(it -> expected.contains(it.member()))
+                .toList();
+    }
+
+    private static String silence(List<Member> hosts) {
+        return "the hosts " + hosts.stream().map(Member::nodeId).toList()
+                + " have not answered: list each in --endpoints or in --lost";
+    }
+
+    private void replace(StoppedHostSource source, ReplicaPosition checked, Configuration hosts) throws IOException {
+        if (!source.host().position(CATALOG).equals(checked)) {
+            throw refusal("this host has run in the meantime: stop it, and retry");
+        }
+        GroupCatalog catalog = source.catalog();
+        if (catalog.version() < source.host().catalogVersion() && !consent.acceptsDamage()) {
+            throw refusal("this host has acted on changes that its catalog lacks, so their replicas may be deleted."
+                    + " Save them with 'snapshot save --data', and give --accept-damage");
+        }
+        source.save(CATALOG, data.resolve("catalog-before-recovery"), progress);
+        progress.erase();
+
+        source.host().replaceCatalog(catalog, hosts);
+    }
+
+    private static BadInputException refusal(String why) {
+        return new BadInputException("nothing was changed, because " + why);
+    }
+}

@@ -1,0 +1,175 @@
+package dev.seaworthy.cli.recovery;
+
+import dev.seaworthy.cli.common.AtomicFileCreator;
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ByteProgress;
+import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.group.ReplicaPosition;
+import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
+import dev.seaworthy.server.group.BackupCalls;
+import dev.seaworthy.server.recovery.GroupBackup;
+import dev.seaworthy.server.recovery.Survivors;
+import dev.seaworthy.service.KvClient;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.SetAside;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * {@code recover} for groups on running hosts: saves the most recent survivor of each to a file, and restores that. The
+ * file has a provisional name meanwhile, by which a repeated command finds it.
+ *
+ * @param folder where those files are kept
+ * @param hostIds the hosts for the new replicas; empty for those of each group that are left
+ */
+public record GroupRecover(
+        Consent consent, Path folder, List<Long> hostIds, ClientOptions options, ByteProgress progress) {
+    /** @param source empty if an interrupted command has saved the survivor already */
+    private record Step(BackupCalls.Target target, Optional<ReplicaPosition> source) {}
+
+    /** Returns the exit code. */
+    public int run(GroupSelection groups, KvClient client) throws IOException {
+        RunningHosts hosts = new RunningHosts(client, options);
+        hosts.requireAll();
+        if (!hosts.ofCatalog().canElect()) {
+            throw new BadInputException(
+                    "the catalog has no quorum: first stop the most recent host, and recover the catalog"
+                            + " with --group 0 --data DIR");
+        }
+        GroupCatalog catalog = hosts.catalog(/* allowStale= */ false);
+        List<Step> plan = new ArrayList<>();
+        List<Long> lost = new ArrayList<>();
+        for (GroupPlacement placement : selected(groups, catalog)) {
+            Survivors survivors = hosts.of(placement);
+            if (!survivors.canElect()) {
+                plan(placement, survivors, hosts).ifPresentOrElse(plan::add, () -> lost.add(placement.groupId()));
+            }
+        }
+        if (groups.one().isPresent() && plan.isEmpty()) {
+            throw new BadInputException(
+                    "nothing was changed, because group " + groups.one().get()
+                            + (lost.isEmpty()
+                                    ? " has a quorum: replace its lost replicas with 'seaworthy group move'"
+                                    : " has no replica left: use 'seaworthy snapshot restore --replace'"));
+        }
+        if (!plan.isEmpty() && !consent.isGiven()) {
+            return describe(plan);
+        }
+        GroupResults results = new GroupResults(options);
+        for (Step step : plan) {
+            recover(step, hosts, results);
+        }
+        lost.forEach(id -> results.add(id, "lost", List.of(), "; restore a backup with --replace, or delete it"));
+        if (plan.isEmpty() && lost.isEmpty() && !options.json()) {
+            options.out().println("Every group has a quorum.");
+        }
+        results.finish();
+        return lost.isEmpty() ? ExitCode.CLEAN : ExitCode.FOUND;
+    }
+
+    private static Collection<GroupPlacement> selected(GroupSelection groups, GroupCatalog catalog) {
+        if (groups.one().isEmpty()) {
+            return catalog.placementsAfter(GroupCatalog.GROUP_ID);
+        }
+        return List.of(groups.one()
+                .map(catalog::placement)
+                .orElseThrow(
+                        () -> new BadInputException("group " + groups.one().get() + " does not exist: check the id")));
+    }
+
+    /** Empty if the group has no data left. */
+    private Optional<Step> plan(GroupPlacement placement, Survivors survivors, RunningHosts hosts) {
+        long groupId = placement.groupId();
+        List<GroupPlacement.Assignment> left = placement.replicas().stream()
+                .filter(it -> hosts.contains(it.host()))
+                .toList();
+        for (GroupPlacement.Assignment replica : left) {
+            if (survivors.replicas().stream().noneMatch(it -> it.member().equals(replica.member()))
+                    && !hosts.lacksReplica(replica, groupId)) {
+                requireDispensable(groupId, hosts.status(replica.host().nodeId(), groupId));
+            }
+        }
+        Optional<ReplicaPosition> source = survivors.mostRecent();
+        if (source.isEmpty()
+                && (placement.restoringReplica() == null || Files.notExists(provisionalFile(groupId, hosts)))) {
+            return Optional.empty();
+        }
+        if (source.filter(ReplicaPosition::recovering).isPresent()) {
+            requireAccepted("the most recent replica of group " + groupId
+                    + " may have lost entries through damage to its host's log");
+        }
+        List<Long> nodeIds =
+                hostIds.isEmpty() ? left.stream().map(it -> it.host().nodeId()).toList() : hostIds;
+        return Optional.of(new Step(GroupRestore.target(groupId, nodeIds, placement, hosts), source));
+    }
+
+    /** A replica that does not run may be the most recent one, and the recovery would delete it. */
+    private void requireDispensable(long groupId, ReplicaStatusResponse status) {
+        String replica = "the replica of group " + groupId + " on host " + status.getNode();
+        if (status.getState() != ReplicaStatusResponse.State.HALTED) {
+            throw new BadInputException(
+                    "nothing was changed, because " + replica + " is being opened: wait, and retry");
+        }
+        requireAccepted(replica + " has halted, and would be deleted (" + status.getDetail() + ")");
+    }
+
+    private void requireAccepted(String damage) {
+        if (!consent.acceptsDamage()) {
+            throw new BadInputException("nothing was changed, because " + damage + ". To go on, give --accept-damage");
+        }
+    }
+
+    private int describe(List<Step> plan) {
+        PrintWriter err = options.err();
+        err.println("seaworthy recover: NOT DONE. This would give these groups new replicas:");
+        plan.forEach(step -> err.println("  group " + step.target().groupId() + " on the hosts "
+                + step.target().nodeIds() + ", from "
+                + step.source()
+                        .map(it -> "host " + it.member().nodeId() + ", up to entry "
+                                + it.last().index())
+                        .orElse("the file of an interrupted recovery")));
+        err.println("Acknowledged writes that only other replicas have would be LOST, and those replicas deleted.");
+        return Consent.ask(err);
+    }
+
+    private void recover(Step step, RunningHosts hosts, GroupResults results) throws IOException {
+        long groupId = step.target().groupId();
+        Path file = provisionalFile(groupId, hosts);
+        if (step.source().isPresent()) {
+            Path part = AtomicFileCreator.partOf(file);
+            hosts.source(id -> new Survivors(List.of(step.source().get())), /* allowStale= */ true)
+                    .save(groupId, part, progress);
+            Directories.rename(part, file);
+        }
+        GroupBackup head = BackupFiles.verifyFile(file, progress).head();
+        if (!head.stale()) {
+            Files.delete(file);
+            results.add(groupId, "kept", head.hosts(), ", because it has a quorum again");
+            return;
+        }
+        hosts.restore(file, step.target(), progress);
+        Path kept = folder.resolve("group-" + groupId + "-before-recovery");
+        if (Files.exists(kept)) {
+            SetAside.move(kept);
+        }
+        Directories.rename(file, kept);
+        results.add(
+                groupId,
+                "recovered",
+                step.target().nodeIds(),
+                ", from entry " + head.last().index() + " of host " + head.nodeId() + ", which is kept in " + kept);
+    }
+
+    private Path provisionalFile(long groupId, RunningHosts hosts) {
+        return folder.resolve("group-" + groupId + "-of-" + hosts.clusterId() + ".recovering");
+    }
+}

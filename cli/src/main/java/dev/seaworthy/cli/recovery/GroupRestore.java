@@ -1,0 +1,110 @@
+package dev.seaworthy.cli.recovery;
+
+import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ByteProgress;
+import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.engine.catalog.CatalogCommand;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.server.group.BackupCalls;
+import dev.seaworthy.service.KvClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Option;
+
+/** {@code snapshot restore} for a running cluster of hosts, and its options. */
+public final class GroupRestore {
+    @Option(
+            names = "--group",
+            paramLabel = "ID",
+            description = "For the backup of a group: the id that it gets; default: its own.")
+    private Long groupId;
+
+    @Option(
+            names = "--hosts",
+            paramLabel = "1,2,3",
+            split = ",",
+            description = "For backups of groups: the hosts for their replicas; default: those that they had.")
+    private List<Long> hostIds;
+
+    @Option(
+            names = "--replace",
+            description = "Also restore groups that exist. Their present data is deleted on all hosts.")
+    private boolean replace;
+
+    /** Whether any of the options is given. */
+    public boolean isGiven() {
+        return groupId != null || hostIds != null || replace;
+    }
+
+    /** Checks all backups against the cluster, and then restores them one by one. */
+    public void run(BackupFiles files, KvClient client, ClientOptions options, ByteProgress progress)
+            throws IOException {
+        boolean isFolder = Files.isDirectory(files.path());
+        if (isFolder && groupId != null) {
+            throw new BadInputException(
+                    "to restore one group, name its file, such as " + BackupFiles.fileOf(files.path(), groupId));
+        }
+        if (!isFolder && files.backups().get(0).head().groupId() == GroupCatalog.GROUP_ID) {
+            throw new BadInputException("the catalog is restored together with its groups: name the folder of"
+                    + " 'snapshot save --all-groups'. If hosts have survived, use 'seaworthy recover'");
+        }
+        RunningHosts hosts = new RunningHosts(client, options);
+        hosts.requireAll();
+        GroupCatalog catalog = hosts.catalog(/* allowStale= */ false);
+        GroupResults results = new GroupResults(options);
+        Map<Path, BackupCalls.Target> plan = new LinkedHashMap<>();
+        for (BackupFiles.Item item :
+                files.backups().subList(isFolder ? 1 : 0, files.backups().size())) {
+            long id = Objects.requireNonNullElse(groupId, item.head().groupId());
+            GroupPlacement present = catalog.placement(id);
+            if (present == null || replace || awaitsBackup(present, hosts)) {
+                plan.put(item.file(), target(id, item, catalog, hosts));
+            } else if (isFolder && present.founders().isEmpty()) {
+                results.add(id, "kept", present.hosts(), ", because it has been restored before");
+            } else {
+                throw new BadInputException("nothing was changed, because group " + id
+                        + " exists: give --replace to delete its data," + " or restore its file with another --group");
+            }
+        }
+        for (Map.Entry<Path, BackupCalls.Target> step : plan.entrySet()) {
+            hosts.restore(step.getKey(), step.getValue(), progress);
+            results.add(step.getValue().groupId(), "restored", step.getValue().nodeIds(), "");
+        }
+        files.lost().forEach(id -> results.add(id, "missing", List.of(), " in the backup"));
+        results.finish();
+    }
+
+    /** Whether a restore was interrupted after the catalog had replaced the replicas. */
+    static boolean awaitsBackup(GroupPlacement placement, RunningHosts hosts) {
+        GroupPlacement.Assignment first = placement.restoringReplica();
+        return first != null
+                && hosts.contains(first.host())
+                && hosts.lacksReplica(first, placement.groupId())
+                && hosts.of(placement).mostRecent().isEmpty();
+    }
+
+    private BackupCalls.Target target(long id, BackupFiles.Item item, GroupCatalog catalog, RunningHosts hosts) {
+        if (catalog.isDeleted(id)) {
+            throw new BadInputException("nothing was changed, because group " + id + " was deleted: restore "
+                    + item.file() + " with another --group");
+        }
+        return target(id, Objects.requireNonNullElse(hostIds, item.hosts()), catalog.placement(id), hosts);
+    }
+
+    /** @param present null if the group does not exist */
+    static BackupCalls.Target target(long id, List<Long> nodeIds, GroupPlacement present, RunningHosts hosts) {
+        try {
+            CatalogCommand.requireValid(id, nodeIds);
+        } catch (IllegalArgumentException e) {
+            throw new BadInputException(e.getMessage() + ": see --group and --hosts", e);
+        }
+        hosts.requireAnswers(nodeIds, "start them, or choose others for group " + id + " with --hosts");
+        return new BackupCalls.Target(id, nodeIds, present == null ? 0 : present.version());
+    }
+}

@@ -1,0 +1,210 @@
+package dev.seaworthy.cli.embedded;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.cli.Shell;
+import dev.seaworthy.cli.recovery.Consent;
+import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.group.GroupStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("e2e")
+@Timeout(300)
+class GroupRecoveryTest {
+    @TempDir
+    Path home;
+
+    private GroupCluster cluster;
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private void start(String name, int hosts, boolean durable) throws IOException {
+        cluster = new GroupCluster(home.resolve(name), hosts, (id, server) -> {
+            if (durable) {
+                server.durableStateMachines(group -> LevelDbCounter::new);
+            } else {
+                server.stateMachines(group -> new MemoryCounter());
+            }
+        });
+    }
+
+    private void createWithOneCommand(long groupId, Long... hosts) {
+        cluster.client.createGroup(groupId, List.of(hosts)).join();
+        assertEquals(1, cluster.execute(groupId, "add"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void backupReplacesAGroupOnlyIfItIsAskedForIntactAndOfTheSameKind(boolean durable) throws Exception {
+        start("other", 1, !durable);
+        createWithOneCommand(7, 1L);
+        run("snapshot save ~/foreign --group 7").expect(0);
+        cluster.close();
+        start("own", 2, durable);
+        createWithOneCommand(7, 1L, 2L);
+        run("snapshot save ~/all --all-groups").expect(0);
+        cluster.execute(7, "add");
+        long lostIndex = cluster.execute(7, "index");
+
+        byte[] bytes = Files.readAllBytes(home.resolve("all/group-7"));
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(home.resolve("damaged"), bytes);
+        assertFails(1, "snapshot restore ~/damaged --replace", "its checksum is wrong");
+        assertFails(2, "snapshot restore ~/foreign --replace", "nothing was changed, because the backup cannot");
+        assertFails(2, "snapshot restore ~/all", "group 7 exists");
+        assertFails(2, "snapshot restore ~/all --replace --hosts 1,9", "the hosts [9] have not answered");
+        assertFails(2, "snapshot restore ~/all/catalog", "together with its groups");
+        assertFails(2, "recover --group 7", "group 7 has a quorum");
+        assertEquals(2, cluster.read(7));
+
+        run("snapshot restore ~/all --replace").expect(0);
+        run("snapshot restore ~/all/group-7 --group 8 --hosts 2").expect(0);
+        cluster.awaitPlaced(7);
+        cluster.restart(1);
+        assertEquals(List.of(1L, 1L), List.of(cluster.read(7), cluster.read(8)));
+        assertTrue(cluster.execute(7, "index") > lostIndex + 1_000_000);
+        assertEquals(
+                "kept",
+                run("snapshot restore ~/all --json")
+                        .expect(0)
+                        .json()
+                        .at("/groups/0/result")
+                        .asText());
+        Files.delete(home.resolve("all/group-7"));
+        assertFails(1, "snapshot restore ~/all --replace", "it lacks group-7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restartedSurvivorsKeepTheirLogsAndLostHostsCannotReturn(boolean durable) throws Exception {
+        start("own", 4, durable);
+        createWithOneCommand(7, 1L, 3L);
+        createWithOneCommand(8, 3L, 4L);
+        createWithOneCommand(9, 2L);
+
+        cluster.stop(1);
+        createWithOneCommand(10, 2L);
+        cluster.stop(3);
+        cluster.stop(4);
+        assertFails(2, "recover --group 0 --lost 3,4 --data ~/own/host-1", "host 2 has a more recent catalog");
+        run("snapshot save ~/offline --group 7 --allow-stale --data ~/own/host-1")
+                .expect(0);
+        cluster.stop(2);
+        cluster.restart(1);
+        assertFails(2, "recover --group 7", "the catalog has no quorum");
+        assertFails(2, "recover --group 0 --lost 3 --data ~/own/host-2", "the hosts [4] have not answered");
+        run("recover --group 0 --lost 3,4 --data ~/own/host-2").expect(0);
+        cluster.restart(2);
+
+        assertEquals(
+                "[8]",
+                run("snapshot save ~/all --all-groups --allow-stale --json")
+                        .expect(0)
+                        .json()
+                        .get("lost")
+                        .toString());
+        assertEquals(
+                List.of("recovered", "lost"),
+                run("recover --all-groups --json").expect(1).json().findValuesAsText("result"));
+        run("snapshot restore ~/offline --group 11 --hosts 2").expect(0);
+        cluster.restart(3);
+        assertEquals(HaltCode.REMOVED, cluster.server(3).awaitHalt().code());
+        for (long groupId : List.of(7L, 9L, 10L, 11L)) {
+            assertEquals(2, cluster.execute(groupId, "add"));
+        }
+    }
+
+    @Test
+    void onlyReplicaServesAgainAfterItsHostHasLostWritesOfAnotherGroup() throws Exception {
+        start("own", 1, true);
+        createWithOneCommand(7, 1L);
+        createWithOneCommand(8, 1L);
+        cluster.execute(8, "tomorrow");
+        cluster.execute(8, "add");
+        cluster.stop(1);
+        flipMarkedEntry(".log");
+        assertEquals(
+                "damaged", inspect().expect(1).json().at("/groups/1/verdict").asText());
+        assertFails(2, "recover --group 0 --data ~/own/host-1", "give --accept-damage");
+        run("recover --group 0 --data ~/own/host-1 --accept-damage").expect(0);
+        cluster.restart(1);
+        assertFails(2, "recover --all-groups", "give --accept-damage");
+        run("recover --all-groups --accept-damage").expect(0);
+        // The database of the second is ahead of its log.
+        assertEquals(List.of(1L, 2L), List.of(cluster.read(7), cluster.read(8)));
+    }
+
+    @Test
+    void startRebuildsALogWithADamagedTable() throws Exception {
+        start("own", 1, false);
+        createWithOneCommand(7, 1L);
+        createWithOneCommand(8, 1L);
+        // Long entries keep the marked one out of the blocks of other groups.
+        for (int i = 0; i < 9; i++) {
+            cluster.execute(7, i == 4 ? "tomorrow" : "add" + " ".repeat(70_000));
+        }
+        // A start writes LevelDB's log to a table.
+        cluster.restart(1);
+        cluster.stop(1);
+        inspect().expect(0);
+        flipMarkedEntry(".sst");
+        assertTrue(inspect().expect(1).json().get("why").asText().contains("checksum mismatch"));
+        cluster.restart(1);
+        assertEquals(2, cluster.execute(8, "add"));
+        assertEquals(
+                GroupStatus.State.HALTED, cluster.server(1).status(7).join().state());
+        cluster.client.deleteGroup(7).join();
+        CounterLogic.await(() -> cluster.server(1).status(7).join().state() == GroupStatus.State.DELETED);
+        cluster.stop(1);
+        inspect().expect(0);
+        assertTrue(Files.exists(cluster.directory(1).resolve("log.set-aside")));
+    }
+
+    private void flipMarkedEntry(String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(cluster.directory(1).resolve("log"))) {
+            for (Path file : files.filter(it -> it.toString().endsWith(suffix)).toList()) {
+                Files.writeString(file, Files.readString(file, ISO_8859_1).replace("tomorrow", "Tomorrow"), ISO_8859_1);
+            }
+        }
+    }
+
+    private Shell.Outcome inspect() {
+        return Shell.run("storage", "verify", cluster.directory(1).toString(), "--json");
+    }
+
+    private void assertFails(int code, String command, String text) {
+        String err = run(command).expect(code).err();
+        assertTrue(err.contains(text), err);
+    }
+
+    private Shell.Outcome run(String command) {
+        List<String> words = new ArrayList<>(List.of(command.split(" ")));
+        words.replaceAll(word -> word.replace("~", home.toString()));
+        words.addAll(List.of(
+                "--timeout",
+                "60s",
+                "--endpoints",
+                cluster.endpoints().isEmpty() ? cluster.clientAddress(1) : cluster.endpoints()));
+        if (command.startsWith("recover")) {
+            words.addAll(List.of("--force-new-cluster", "--keep-in", home.toString(), "--confirm", Consent.WORDS));
+        }
+        return Shell.run(words.toArray(String[]::new));
+    }
+}

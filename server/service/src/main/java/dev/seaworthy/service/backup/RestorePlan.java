@@ -1,0 +1,192 @@
+package dev.seaworthy.service.backup;
+
+import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.formation.FormationState;
+import dev.seaworthy.engine.formation.MemberList;
+import dev.seaworthy.kv.StoreBuilder;
+import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.node.formation.ClusterExistsException;
+import dev.seaworthy.node.formation.ClusterFormation;
+import dev.seaworthy.node.formation.FormationOptions;
+import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.FormationDirectory;
+import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.StoreException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * A backup that waits in an empty data directory, in {@link FormationDirectory#RESTORED}. The members form their
+ * cluster when they first start, as an empty one does, so each draws a new disk id. Only equal plans form one.
+ *
+ * @param digest identifies the content of the backup
+ * @param revisionBump what is added to the revision; 0 for nothing
+ * @param members replace the initial members of the node's own settings
+ */
+public record RestorePlan(String digest, long revisionBump, Optional<Members> members) {
+    private static final String BACKUP = "backup";
+    private static final String PLAN = "plan.properties";
+    private static final String PEER = "peer.";
+
+    /** The members of the new cluster, as in {@link MemberList#of}. */
+    public record Members(long self, SortedMap<Long, HostPort> peers, String token) {}
+
+    /**
+     * Copies a verified backup into a data directory. May be repeated, until a node has agreed to form a cluster.
+     *
+     * @throws StoreException if the directory holds data or is in use; it is then unchanged
+     */
+    public static void prepare(Path data, Path backup, long revisionBump, Optional<Members> members)
+            throws IOException {
+        if (!FormationDirectory.isUnformed(data)) {
+            throw notEmpty(data);
+        }
+        try (FormationDirectory directory = FormationDirectory.open(data)) {
+            if (directory.read().flatMap(FormationState::promise).isPresent()) {
+                throw notEmpty(data);
+            }
+            Path folder = data.resolve(FormationDirectory.RESTORED);
+            Directories.create(folder);
+            Directories.keepPrivate(folder);
+            Files.deleteIfExists(folder.resolve(PLAN));
+            Directories.sync(folder);
+            Files.copy(backup, folder.resolve(BACKUP), StandardCopyOption.REPLACE_EXISTING);
+            Directories.sync(folder.resolve(BACKUP));
+            Directories.replace(
+                    folder.resolve(PLAN), new RestorePlan(digestOf(secretOf(backup)), revisionBump, members).encode());
+            Directories.giveToOwner(data);
+        }
+    }
+
+    private static StoreException notEmpty(Path data) {
+        return new StoreException(
+                data + " is not empty, and was not changed: move its content away, or name another directory");
+    }
+
+    private byte[] encode() throws IOException {
+        Properties plan = new Properties();
+        plan.setProperty("digest", digest);
+        plan.setProperty("revision-bump", Long.toString(revisionBump));
+        members.ifPresent(it -> {
+            plan.setProperty("self", Long.toString(it.self()));
+            plan.setProperty("token", it.token());
+            it.peers().forEach((node, address) -> plan.setProperty(PEER + node, address.toString()));
+        });
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        plan.store(bytes, "seaworthy restore, format 1");
+        return bytes.toByteArray();
+    }
+
+    /** Whether a directory without a member's data has a plan, or a part of one. */
+    public static boolean isIn(Path data) {
+        return Files.exists(data.resolve(FormationDirectory.RESTORED));
+    }
+
+    /** @throws StoreException if the plan is incomplete or damaged */
+    static RestorePlan read(Path data) throws IOException {
+        Properties plan = new Properties();
+        try (InputStream in = Files.newInputStream(backupIn(data).resolveSibling(PLAN))) {
+            plan.load(in);
+            String digest = digestOf(secretOf(backupIn(data)));
+            if (!digest.equals(plan.getProperty("digest"))) {
+                throw incomplete(data);
+            }
+            TreeMap<Long, HostPort> peers = new TreeMap<>();
+            plan.stringPropertyNames().stream()
+                    .filter(key -> key.startsWith(PEER))
+                    .forEach(key -> peers.put(
+                            Long.valueOf(key.substring(PEER.length())), HostPort.parse(plan.getProperty(key))));
+            return new RestorePlan(
+                    digest,
+                    Long.parseLong(plan.getProperty("revision-bump")),
+                    Optional.ofNullable(plan.getProperty("self"))
+                            .map(self -> new Members(Long.parseLong(self), peers, plan.getProperty("token", ""))));
+        } catch (NoSuchFileException | IllegalArgumentException e) {
+            throw incomplete(data);
+        }
+    }
+
+    private static StoreException incomplete(Path data) {
+        return new StoreException(
+                "the backup in " + data + " is incomplete or damaged: repeat 'seaworthy snapshot restore'");
+    }
+
+    private static Path backupIn(Path data) {
+        return data.resolve(FormationDirectory.RESTORED).resolve(BACKUP);
+    }
+
+    /** A key that all members derive alike. It differs from the file's plain checksum, which is often published. */
+    private static byte[] secretOf(Path backup) throws IOException {
+        MessageDigest hash = Backup.sha256();
+        hash.update("seaworthy tokens".getBytes(StandardCharsets.US_ASCII));
+        Files.copy(backup, new DigestOutputStream(OutputStream.nullOutputStream(), hash));
+        return hash.digest();
+    }
+
+    private static String digestOf(byte[] secret) {
+        return HexFormat.of().formatHex(Backup.sha256().digest(secret));
+    }
+
+    /** Forms the cluster. Throws as {@link ClusterFormation#run} does. */
+    void form(FormationOptions configured, LogStoreKind logStore, Consumer<Path> afterFormat)
+            throws IOException, InterruptedException {
+        Path file = backupIn(configured.data());
+        CompositeStateMachine state = new CompositeStateMachine(records -> {});
+        Backup backup = Backup.read(file, state, /* skipChecksum= */ true, secretOf(file));
+        if (revisionBump > 0) {
+            state.replaceStore(StoreBuilder.withBumpedRevision(state.store().view(), revisionBump));
+        }
+        EntryId last = InitialState.enableLeases(state, Standby.end(state, backup.last()));
+        InitialState.removeMembers(state);
+        try {
+            ClusterFormation.run(applyTo(configured), (data, identity, initial) -> {
+                new MemberData(identity, initial, last, state)
+                        .writeTo(data, logStore, target -> CheckpointArchive.extract(file, backup, target));
+                members.ifPresent(it -> new AddressFile(data).write(it.peers()));
+                afterFormat.accept(data);
+            });
+        } catch (ClusterExistsException e) {
+            throw new StoreException(
+                    e.getMessage()
+                            + ". To restore the backup in it, stop all members and restore each one."
+                            + " To join that cluster, empty the directory",
+                    e);
+        }
+    }
+
+    private FormationOptions applyTo(FormationOptions configured) {
+        MemberList list = members.map(it -> MemberList.of(it.self(), it.peers(), it.token()))
+                .orElse(configured.members());
+        long listDigest = new Digest()
+                .add(list.digest())
+                .add(revisionBump)
+                .add(digest.getBytes(StandardCharsets.US_ASCII))
+                .high();
+        return new FormationOptions(
+                configured.data(),
+                new MemberList(list.self(), list.nodeIds(), listDigest),
+                configured.listen(),
+                list.equals(configured.members())
+                        ? configured.routes()
+                        : members.orElseThrow().peers(),
+                configured.tls(),
+                configured.plaintextAnywhere());
+    }
+}

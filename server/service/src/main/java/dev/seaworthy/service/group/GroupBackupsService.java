@@ -1,0 +1,125 @@
+package dev.seaworthy.service.group;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.durable.StateFiles;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.etcd.SnapshotResponse;
+import dev.seaworthy.etcd.groups.ChangeGroupResponse;
+import dev.seaworthy.etcd.groups.GroupBackupsGrpc;
+import dev.seaworthy.etcd.groups.GroupRequest;
+import dev.seaworthy.etcd.groups.ReplicaPositionResponse;
+import dev.seaworthy.etcd.groups.RestoreGroupRequest;
+import dev.seaworthy.etcd.groups.SaveGroupRequest;
+import dev.seaworthy.server.group.BackupCalls;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.service.call.BlobStream;
+import dev.seaworthy.service.group.HostCalls.Call;
+import dev.seaworthy.storage.concurrent.DaemonThreads;
+import dev.seaworthy.storage.state.StateDirectory;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Converts the requests of the service {@code GroupBackups} to calls for the core. Thread-safe. */
+public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImplBase {
+    private final HostCalls calls;
+    private final GroupRestorer restorer;
+    private final StateFiles files;
+
+    /** @param data the host's data directory */
+    public GroupBackupsService(HostCalls calls, GroupRestorer restorer, Path data) {
+        this.calls = calls;
+        this.restorer = restorer;
+        files = new StateDirectory(data.resolve(StateDirectory.NAME));
+    }
+
+    @Override
+    public void position(GroupRequest request, StreamObserver<ReplicaPositionResponse> client) {
+        Call<ReplicaPositionResponse> call = new Call<>(
+                GroupCatalog.GROUP_ID,
+                false,
+                (core, done) -> done.accept(new GroupReply.Done<>(positionOf(request.getGroup(), core.backups()))));
+        calls.serve(request, client, call, response -> response);
+    }
+
+    private ReplicaPositionResponse positionOf(long groupId, BackupCalls backups) {
+        ReplicaPositionResponse.Builder response = ReplicaPositionResponse.newBuilder()
+                .setCluster(calls.header().getClusterId())
+                .setNode(calls.nodeId())
+                .setStoredReplica(backups.storedReplicaId(groupId));
+        backups.position(groupId)
+                .ifPresent(it -> response.setReplica(it.member().diskId())
+                        .setLastTerm(it.last().term())
+                        .setLastIndex(it.last().index())
+                        .setRecovering(it.recovering())
+                        .addAllVoters(voters(it.configuration().voters()))
+                        .addAllOutgoing(voters(it.configuration().outgoing())));
+        return response.build();
+    }
+
+    private static List<ReplicaPositionResponse.Voter> voters(List<Member> members) {
+        return members.stream()
+                .map(it -> ReplicaPositionResponse.Voter.newBuilder()
+                        .setNode(it.nodeId())
+                        .setReplica(it.diskId())
+                        .build())
+                .toList();
+    }
+
+    @Override
+    public void save(SaveGroupRequest request, StreamObserver<SnapshotResponse> client) {
+        BlobStream blobs = new BlobStream((ServerCallStreamObserver<SnapshotResponse>) client, () -> false);
+        Call<BackupCalls.Captured> call = new Call<>(
+                request.getGroup(),
+                false,
+                (core, done) -> core.backups().capture(request.getGroup(), request.getAllowStale(), done));
+        CompletableFuture<Void> unused = calls.submit(call).thenAccept(reply -> {
+            if (reply instanceof GroupReply.Done<BackupCalls.Captured> captured) {
+                DaemonThreads.daemon("seaworthy-snapshot", () -> send(captured.value(), blobs))
+                        .start();
+            } else {
+                calls.respond(client, ((GroupReply.Failed<?>) reply).retyped());
+            }
+        });
+    }
+
+    private void send(BackupCalls.Captured captured, BlobStream blobs) {
+        try {
+            captured.head().write(captured.content(), files, index -> readLog(captured, index), blobs);
+            blobs.end();
+        } catch (IOException | RuntimeException e) {
+            blobs.fail(Status.UNAVAILABLE
+                    .withDescription("the backup has broken off: " + e.getMessage())
+                    .asRuntimeException());
+        } finally {
+            calls.execute(captured.release());
+        }
+    }
+
+    private List<LogEntry> readLog(BackupCalls.Captured captured, long firstIndex) {
+        Call<List<LogEntry>> call = new Call<>(
+                captured.head().groupId(),
+                false,
+                (core, done) -> core.backups()
+                        .readLog(captured, firstIndex, entries -> done.accept(new GroupReply.Done<>(entries))));
+        return calls.submit(call).join() instanceof GroupReply.Done<List<LogEntry>> read ? read.value() : List.of();
+    }
+
+    @Override
+    public StreamObserver<RestoreGroupRequest> restore(StreamObserver<ChangeGroupResponse> client) {
+        BackupUpload upload = new BackupUpload((ServerCallStreamObserver<?>) client);
+        restorer.start(
+                upload,
+                reply -> calls.respond(
+                        client,
+                        reply instanceof GroupReply.Failed<Void> failed
+                                ? failed.retyped()
+                                : new GroupReply.Done<>(ChangeGroupResponse.getDefaultInstance())));
+        return upload;
+    }
+}

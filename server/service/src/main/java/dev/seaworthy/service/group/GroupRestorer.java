@@ -1,0 +1,144 @@
+package dev.seaworthy.service.group;
+
+import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.group.ReplicaImage;
+import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.etcd.groups.RestoreGroupRequest;
+import dev.seaworthy.server.group.BackupCalls;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.server.recovery.BackupLoader;
+import dev.seaworthy.service.application.DurableGroups;
+import dev.seaworthy.service.group.HostCalls.Call;
+import dev.seaworthy.storage.concurrent.DaemonThreads;
+import dev.seaworthy.storage.thread.SpaceBudget;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Loads one uploaded backup at a time, on a thread of its own, and hands the result to the core. Thread-safe. */
+public final class GroupRestorer {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupRestorer.class);
+    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final HostCalls calls;
+    private final SpaceBudget space;
+    private final LongFunction<? extends StateMachine> inMemory;
+    private final DurableGroups durable;
+
+    /** Null unless a restore is under way. */
+    private BackupUpload current;
+
+    private Thread thread;
+    private boolean closed;
+
+    /** Exactly one of the last two arguments is null. */
+    public GroupRestorer(
+            HostCalls calls, SpaceBudget space, LongFunction<? extends StateMachine> inMemory, DurableGroups durable) {
+        this.calls = calls;
+        this.space = space;
+        this.inMemory = inMemory;
+        this.durable = durable;
+    }
+
+    synchronized void start(BackupUpload upload, Consumer<GroupReply<Void>> done) {
+        if (closed || current != null) {
+            done.accept(new GroupReply.Failed<>(
+                    GroupReply.Failure.OVERLOADED, "this host is stopping, or restoring another backup: retry later"));
+            return;
+        }
+        current = upload;
+        thread = DaemonThreads.daemon("seaworthy-restore-" + calls.nodeId(), () -> done.accept(run(upload)));
+        thread.start();
+    }
+
+    private GroupReply<Void> run(BackupUpload upload) {
+        try {
+            RestoreGroupRequest request = upload.nextMessage().orElseThrow(() -> new IOException("it is empty"));
+            return restore(
+                    new BackupCalls.Target(request.getGroup(), request.getHostsList(), request.getReplacedVersion()),
+                    upload);
+        } catch (IOException e) {
+            return refused(e.getMessage());
+        } catch (RuntimeException | Error e) {
+            LOG.warn("host {} cannot load a backup", calls.nodeId(), e);
+            return refused("the state machine has failed with " + e);
+        } finally {
+            if (durable != null) {
+                durable.deleteLoadedBackup();
+            }
+            synchronized (this) {
+                current = null;
+            }
+        }
+    }
+
+    private GroupReply<Void> restore(BackupCalls.Target target, BackupUpload upload) throws IOException {
+        long groupId = target.groupId();
+        if (groupId <= GroupCatalog.GROUP_ID) {
+            return refused("a group id is at least 1, not " + groupId);
+        }
+        BackupLoader loader = new BackupLoader(
+                ApplicationLimits.OF_GROUPS, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
+        ReplicaImage image = durable == null
+                ? loader.inMemory(upload, newStateMachine(groupId))
+                : durable.loadBackup(groupId, loader, upload);
+        SpaceBudget.Reservation reserved = space.tryReserve(
+                        durable == null ? upload.bytes() : 0, () -> 0, space.transferFloorBytes())
+                .orElseThrow(() -> new IOException("the disk of host " + calls.nodeId() + " has no space for it"));
+        GroupReply<Void> reply = calls.submit(new Call<Void>(
+                        GroupCatalog.GROUP_ID,
+                        true,
+                        (core, done) -> core.backups().restore(target, image, done)))
+                .join();
+        reserved.release();
+        if (reply instanceof GroupReply.Done) {
+            LOG.warn("host {} has restored group {} from a backup", calls.nodeId(), groupId);
+        }
+        return reply;
+    }
+
+    /** The factory is called on the host's thread, as for a replica. */
+    private StateMachine newStateMachine(long groupId) throws IOException {
+        GroupReply<StateMachine> reply = calls.submit(new Call<StateMachine>(
+                        GroupCatalog.GROUP_ID, false, (core, done) -> done.accept(callFactory(groupId))))
+                .join();
+        if (reply instanceof GroupReply.Failed<StateMachine> failed) {
+            throw new IOException(failed.message());
+        }
+        return ((GroupReply.Done<StateMachine>) reply).value();
+    }
+
+    private GroupReply<StateMachine> callFactory(long groupId) {
+        try {
+            return new GroupReply.Done<>(Objects.requireNonNull(inMemory.apply(groupId)));
+        } catch (Exception | LinkageError | AssertionError e) {
+            return new GroupReply.Failed<>(
+                    GroupReply.Failure.REFUSED, "the factory of state machines has failed with " + e);
+        }
+    }
+
+    private static GroupReply<Void> refused(String why) {
+        return new GroupReply.Failed<>(
+                GroupReply.Failure.REFUSED, "nothing was changed, because the backup cannot be loaded: " + why);
+    }
+
+    /** Ends an upload, and waits for its thread, which writes into the data directory. May be repeated. */
+    public void close() {
+        Thread running;
+        synchronized (this) {
+            closed = true;
+            if (current == null) {
+                return;
+            }
+            current.abort();
+            running = thread;
+        }
+
+        DaemonThreads.join(running, () -> CLOSE_NANOS);
+    }
+}
