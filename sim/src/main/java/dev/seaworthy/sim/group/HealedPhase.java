@@ -39,12 +39,16 @@ final class HealedPhase {
 
     /** Lets the operator look for repairs, now and periodically. */
     void inspect() {
+        if (cluster.drill.hasBegun()) {
+            return;
+        }
         repaired = operator.inspect();
         world.after(world.timeoutNanos() / INSPECTIONS_PER_TIMEOUT, this::inspect);
     }
 
     void onHealed() {
-        Runnable last = () -> new RemovedHostOracle(cluster).check(1, () -> finished = true);
+        Runnable last =
+                () -> new RemovedHostOracle(cluster).check(1, () -> cluster.drill.runIfPlanned(() -> finished = true));
         awaitRest(world.now(), () -> {
             callEveryGroup();
             awaitRest(world.now(), () -> world.after(world.scenario().hosts().restNanos(), last));

@@ -50,6 +50,7 @@ public final class HostCluster implements Cluster, ServedHosts {
     final CatalogOracle catalog;
     final TimingOracle timing;
     final ClientNetwork clients;
+    final DisasterDrill drill;
 
     /** The instance of the client library that callers of all groups share. */
     final SimGroupClient sharedClient;
@@ -71,6 +72,7 @@ public final class HostCluster implements Cluster, ServedHosts {
         scenario = world.scenario();
         spec = HostSettings.of(scenario);
         world.probes().declare(HostProbe.class);
+        drill = new DisasterDrill(this);
         catalog = new CatalogOracle(this);
         timing = new TimingOracle(this);
         Configuration founders = world.initialConfiguration();
@@ -107,6 +109,9 @@ public final class HostCluster implements Cluster, ServedHosts {
     }
 
     private void checkPeriodically(ProbeMonitor probes) {
+        if (drill.hasBegun()) {
+            return;
+        }
         groups.values().stream().filter(group -> !group.isDeleted()).forEach(group -> group.service.check());
         probes.check();
         world.checkAfter(world.timeoutNanos() / 2 + 1, () -> checkPeriodically(probes));

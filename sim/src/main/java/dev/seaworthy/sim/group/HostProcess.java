@@ -101,8 +101,10 @@ final class HostProcess implements HostObserver {
         host = new GroupHost(
                 machine.member(),
                 world.draws().bits(RandomStream.CORE, machine.id, number, 0),
-                cluster.spec.options(),
-                new HostPorts(storage, new HostNetwork(cluster, this), machine.applications, this));
+                cluster.drill.hasBegun() ? cluster.drill.options() : cluster.spec.options(),
+                cluster.drill.hasBegun()
+                        ? cluster.drill.oracle.ports(this, storage)
+                        : new HostPorts(storage, new HostNetwork(cluster, this), machine.applications, this));
         Oracles catalog = cluster.groups.get(GroupCatalog.GROUP_ID).oracles;
         port = new ClientPort(
                 cluster.clients,
@@ -223,6 +225,10 @@ final class HostProcess implements HostObserver {
 
     private void onFailure(String failure) {
         machine.trace("halts: " + failure);
+        if (cluster.drill.hasBegun()) {
+            cluster.drill.onHalted(machine, failure);
+            return;
+        }
         ReplicaMonitor catalog = replicas.get(GroupCatalog.GROUP_ID);
         boolean catalogHalted = catalog != null && catalog.hasHalted();
         if (host.failureCode() == HaltCode.REMOVED) {

@@ -95,7 +95,7 @@ final class LifeCycleOracle {
     @SuppressWarnings("ReferenceEquality") // the disk never modifies an array in place
     void onDiskChanged() {
         byte[] record = disk.keys.durableValue(SharedDisk.HOST_RECORD);
-        if (record != hostRecord) {
+        if (record != hostRecord && !cluster.drill.hasBegun()) {
             hostRecord = record;
             List<StoredReplica> before = present;
             present = disk.registered();

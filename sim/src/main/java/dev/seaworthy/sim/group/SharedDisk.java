@@ -8,14 +8,17 @@ import dev.seaworthy.sim.disk.SimDisk;
 import dev.seaworthy.sim.disk.SimStore;
 import dev.seaworthy.sim.disk.Volume;
 import dev.seaworthy.sim.world.Machine;
+import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.group.GroupStorage;
 import dev.seaworthy.storage.group.SharedLog;
+import dev.seaworthy.storage.group.StoppedHost;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageWorkers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The disk of one host, through all its processes. A replaced disk is another instance. */
 final class SharedDisk {
@@ -74,6 +77,14 @@ final class SharedDisk {
             budget = new SpaceBudget(volume::usableBytes, spec.storage());
             return new GroupStorage(log, snapshots, workers, budget, spec.storage());
         });
+    }
+
+    /** Runs a tool on the files of the stopped host. Throws as {@link #open} does. */
+    <T> T openStopped(HostSettings spec, Function<StoppedHost, T> tool) {
+        return volume.open((store, snapshots) -> tool.apply(new StoppedHost(
+                SharedLog.open(store, keys.slots(), member, store.verdict(), MarkSync.BEFORE_ACKNOWLEDGING)
+                        .withPacks(spec.hosts().packBytesMax()),
+                snapshots)));
     }
 
     /** What a process does last before it exits in an orderly way. */

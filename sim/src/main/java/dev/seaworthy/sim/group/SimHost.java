@@ -104,6 +104,14 @@ final class SimHost implements Node {
         start();
     }
 
+    /** Makes the machine a founder of a new cluster, with an empty disk. It stays down. */
+    void reinstall(Member member, Configuration founders) {
+        if (inService) {
+            decommission();
+        }
+        format(member, founders);
+    }
+
     void decommission() {
         terminate();
         stopJoining();

@@ -57,6 +57,7 @@ final class StepRunner {
                         .make(step.groupId(), group != null && group.hasSessions, host.id, draws);
             case TRIGGERED_CRASH -> crashOnChange(step, host, draws);
             case ROLLING_RESTART -> RollingRestart.begin(world, new HostProcesses(world, cluster), draws);
+            case DISASTER -> cluster.drill.plan(draws);
             case ADD_HOST -> operator.addHost();
             case REMOVE_HOST -> operator.removeHost(host);
 

@@ -105,6 +105,7 @@ public final class GroupScenarioGenerator {
 
     private static final int DEGRADED_PERCENT = 25;
     private static final int RESTART_PERCENT = 15;
+    private static final int DISASTER_PERCENT = 15;
     private static final int RESTART_TIMEOUTS = 10;
 
     /** Longer than the bound on an election. */
@@ -200,6 +201,10 @@ public final class GroupScenarioGenerator {
             degrade(end(), durable);
         } else if (last.percent(RESTART_PERCENT)) {
             restartAll(last.percent(50) ? end() : last.between(0, end()));
+        }
+        // The drill has a state machine of its own, so it tells users nothing about theirs.
+        if (last.percent(DISASTER_PERCENT) && (profile.equals(IN_MIXTURE) || profile.equals(Profile.GROUPS.word()))) {
+            steps.add(new Planned(0, Kind.DISASTER, 1, 1, 0, 0));
         }
         steps.sort(Comparator.comparingLong(Planned::atNanos));
         boolean removes = steps.stream().anyMatch(step -> step.kind() == Kind.REMOVE_HOST);

@@ -54,7 +54,9 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
         /** A call that no host may execute. */
         INVALID_CALL,
         /** The operator restarts one host after the other, each when all are ready. */
-        ROLLING_RESTART;
+        ROLLING_RESTART,
+        /** Whatever its time, the run ends with hosts that are lost, and an operator who restores and recovers. */
+        DISASTER;
 
         /** Its name in reports. */
         public String word() {

@@ -106,7 +106,7 @@ final class AdminWorkload {
                     case 2 -> new MaintenanceRequest.CheckRoot();
                     case 3 -> new MaintenanceRequest.TakeSnapshot();
                     case 4 -> new ApplicationRequest.Query(new byte[] {1}, operation.draws.percent(50));
-                    default -> new MaintenanceRequest.Capture();
+                    default -> new MaintenanceRequest.Capture(operation.number % 2 == 0);
                 });
     }
 

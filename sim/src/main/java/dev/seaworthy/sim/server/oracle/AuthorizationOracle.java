@@ -66,7 +66,9 @@ final class AuthorizationOracle {
             if (logins.hasExpired(call)) {
                 call.report(sink, AUTHORIZATION, "EXPIRED_TOKEN_ACCEPTED", "succeeded for ", who(call));
             }
-            if (needsCurrentPrivilege(call.request()) && !wasPermittedAfterArrival(call)) {
+            if (needsCurrentPrivilege(call.request())
+                    && !(call.done().value() instanceof MaintenanceRequest.Captured backup && backup.stale())
+                    && !wasPermittedAfterArrival(call)) {
                 call.report(sink, AUTHORIZATION, "NO_LONGER_PERMITTED", "succeeded for ", who(call));
             }
             if (log.at(call.authenticatedIndex).store().auth().enabled() && privilege(call) != Privilege.NONE) {

@@ -75,7 +75,12 @@ final class FieldOracle {
 
     private boolean isCurrent(CallRecord<?> call, MaintenanceRequest.Captured backup) {
         State state = log.at(backup.last().index());
-        return state.index() >= log.at(call.committedIndex).index()
+        boolean mayBeStale = ((MaintenanceRequest.Capture) call.request()).allowStale()
+                && (call.excuse(cluster) != null || call.hasTimedOut(cluster));
+        return (mayBeStale || !backup.stale())
+                && state.index()
+                        >= log.at(backup.stale() ? call.localIndex : call.committedIndex)
+                                .index()
                 && backup.store().revision() == state.store().revision()
                 && backup.isNewCluster() == cluster.spec().hasNewClusterMarker()
                 && backup.hasApplication()

@@ -1,0 +1,135 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.group.ReplicaImage;
+import dev.seaworthy.engine.group.ReplicaPosition;
+import dev.seaworthy.server.group.BackupCalls;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.server.recovery.BackupLoader;
+import dev.seaworthy.server.recovery.GroupBackup;
+import dev.seaworthy.server.recovery.Survivors;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.group.StoppedHost;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Does what the commands {@code snapshot} and {@code recover} do, from what the hosts in service report. */
+final class DrillOperator {
+    private static final long CATALOG = GroupCatalog.GROUP_ID;
+
+    private final HostCluster cluster;
+    private final List<SimHost> hosts;
+
+    /** @param hosts a view of those that are not lost. All must be up when a method is called */
+    DrillOperator(HostCluster cluster, List<SimHost> hosts) {
+        this.cluster = cluster;
+        this.hosts = hosts;
+    }
+
+    /** The newest placement that any host knows; empty if none knows the group. */
+    Optional<GroupPlacement> placement(long groupId) {
+        return hosts.stream()
+                .map(it -> it.process.host().status(groupId).placement())
+                .filter(Objects::nonNull)
+                .max(Comparator.comparingLong(GroupPlacement::version));
+    }
+
+    Survivors survivors(long groupId) {
+        Survivors all = new Survivors(hosts.stream()
+                .flatMap(it -> backups(it).position(groupId).stream())
+                .toList());
+        return placement(groupId).map(all::among).orElse(all);
+    }
+
+    private static BackupCalls backups(SimHost host) {
+        return host.process.port.core().backups();
+    }
+
+    /** Calls back only if it succeeds. */
+    void save(long groupId, ReplicaPosition source, boolean allowStale, Consumer<byte[]> then) {
+        SimHost host = cluster.host(source.member().nodeId());
+        BackupCalls calls = backups(host);
+        host.trace("is asked for a backup of group " + groupId);
+        host.process.execute(thread -> calls.capture(groupId, allowStale, reply -> {
+            if (reply instanceof GroupReply.Done<BackupCalls.Captured> done) {
+                download(calls, done.value(), new ArrayList<>(), then);
+            }
+        }));
+    }
+
+    private static void download(
+            BackupCalls calls, BackupCalls.Captured captured, List<LogEntry> log, Consumer<byte[]> then) {
+        long next = captured.content().stateIndex() + log.size() + 1;
+        if (next > captured.head().last().index()) {
+            byte[] backup =
+                    Encodable.toBytes(out -> captured.head().write(captured.content(), null, first -> log, out));
+            captured.release().run();
+            then.accept(backup);
+            return;
+        }
+        calls.readLog(captured, next, entries -> {
+            if (log.addAll(entries)) {
+                download(calls, captured, log, then);
+            } else {
+                captured.release().run();
+            }
+        });
+    }
+
+    void restore(BackupCalls.Target target, ReplicaImage image) {
+        SimHost host = cluster.host(target.nodeIds().get(0));
+        host.trace("is asked to restore group " + target.groupId() + " on " + target.nodeIds());
+        host.process.execute(thread -> backups(host)
+                .restore(
+                        target,
+                        image,
+                        reply -> host.trace("ends the restore"
+                                + (reply instanceof GroupReply.Failed<Void> failed ? ": " + failed.message() : ""))));
+    }
+
+    /** @param writesMax after how many writes the power fails; -1 for never */
+    void recoverCatalog(int writesMax) {
+        Survivors survivors = survivors(CATALOG);
+        SimHost host =
+                cluster.host(survivors.mostRecent().orElseThrow().member().nodeId());
+        host.process.stop();
+        host.trace("has its catalog recovered");
+        if (writesMax >= 0) {
+            host.disk.volume.failAfter(writesMax);
+        }
+        try {
+            host.disk.openStopped(cluster.spec, files -> replaceCatalog(files, survivors));
+        } catch (StoreException interrupted) {
+            if (writesMax < 0) {
+                throw interrupted;
+            }
+        }
+        host.crash();
+        host.start();
+    }
+
+    private static GroupCatalog replaceCatalog(StoppedHost files, Survivors survivors) {
+        ReplicaPosition own = files.position(CATALOG);
+        GroupBackup.Content content =
+                new GroupBackup.Content(files.state(CATALOG), files.stateIndex(CATALOG), Optional.empty());
+        byte[] backup = Encodable.toBytes(out -> GroupBackup.of(0, CATALOG, own, own.last(), /* stale= */ true)
+                .write(content, null, first -> files.readLog(CATALOG, first), out));
+        try {
+            GroupCatalog catalog = BackupLoader.catalog(new ByteArrayInputStream(backup));
+            files.replaceCatalog(catalog, survivors.hostsAfterRecoveryFrom(own));
+            return catalog;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
