@@ -11,6 +11,7 @@ open module dev.seaworthy.node {
     requires io.netty.transport.epoll.linux.aarch_64;
     requires io.netty.transport.epoll.linux.x86_64;
     requires io.netty.transport.unix.common;
+    requires java.naming;
     requires jdk.unsupported;
     requires org.slf4j;
 

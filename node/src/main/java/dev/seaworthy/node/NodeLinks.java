@@ -9,6 +9,7 @@ import dev.seaworthy.node.transport.FrameSink;
 import dev.seaworthy.node.transport.Identity;
 import dev.seaworthy.node.transport.NettyTransport;
 import dev.seaworthy.node.transport.PeerNetwork;
+import dev.seaworthy.node.transport.TransportSecurity;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,8 +72,10 @@ final class NodeLinks implements NodeObserver.Links {
 
     private static PeerNetwork listen(
             RaftNodeBuilder wanted, Identity identity, FrameSink sink, InitialMembership founding) throws IOException {
+        TransportSecurity security =
+                new TransportSecurity(wanted.security.files(), wanted.security.plaintextAnywhere(), wanted.peerPort);
         NettyTransport tcp = new NettyTransport(
-                identity, wanted.listen, wanted.advertised, wanted.security, wanted.transport, sink, founding);
+                identity, wanted.listen, wanted.advertised, security, wanted.transport, sink, founding);
         tcp.require(wanted.required);
         tcp.addresses(wanted.addresses);
         return tcp;

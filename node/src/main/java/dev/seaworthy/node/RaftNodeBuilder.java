@@ -9,6 +9,7 @@ import dev.seaworthy.engine.host.PeerTransport;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.node.transport.TransportOptions;
 import dev.seaworthy.node.transport.TransportSecurity;
@@ -51,6 +52,7 @@ public final class RaftNodeBuilder {
     Map<Long, HostPort> addresses = Map.of();
     TransportSecurity security = TransportSecurity.LOOPBACK;
     TransportOptions transport = TransportOptions.DEFAULT;
+    PeerPortOptions peerPort = PeerPortOptions.DEFAULT;
     StorageLimits storage = StorageLimits.DEFAULT;
     PeerTransport customTransport;
     Optional<LogStoreProvider> logStore = Optional.empty();
@@ -158,6 +160,12 @@ public final class RaftNodeBuilder {
     /** Limits and timeouts of the network layer. */
     public RaftNodeBuilder transport(TransportOptions options) {
         transport = Objects.requireNonNull(options, "options");
+        return this;
+    }
+
+    /** Further settings of the port for members. Not part of the supported API. */
+    public RaftNodeBuilder peerPort(PeerPortOptions options) {
+        peerPort = Objects.requireNonNull(options, "options");
         return this;
     }
 

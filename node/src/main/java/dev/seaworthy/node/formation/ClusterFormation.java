@@ -66,7 +66,8 @@ public final class ClusterFormation {
                         options.members().self(),
                         options.listen(),
                         options.tls().orElse(null),
-                        options.plaintextAnywhere());
+                        options.plaintextAnywhere(),
+                        options.port());
                 FormationDirectory directory = FormationDirectory.open(options.data())) {
             return new ClusterFormation(options, directory, transport).loop(formatter);
         }

@@ -42,7 +42,8 @@ public final class ClusterJoin {
                         FormationTransport.UNKNOWN_NODE,
                         options.listen(),
                         options.tls().orElse(null),
-                        options.plaintextAnywhere());
+                        options.plaintextAnywhere(),
+                        options.port());
                 FormationDirectory directory = FormationDirectory.open(options.data())) {
             long diskId = storedDiskId(directory);
             List<HostPort> peers = options.members().peers().stream()

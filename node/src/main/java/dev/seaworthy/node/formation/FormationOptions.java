@@ -2,6 +2,7 @@ package dev.seaworthy.node.formation;
 
 import dev.seaworthy.engine.formation.MemberList;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.node.transport.TlsFiles;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param routes the address at which it reaches each of the other members, by node id
  * @param tls the certificates for connections between members; plaintext if empty
  * @param plaintextAnywhere whether plaintext may leave the loopback interface
+ * @param port further settings of the port for members
  */
 public record FormationOptions(
         Path data,
@@ -22,7 +24,19 @@ public record FormationOptions(
         HostPort listen,
         Map<Long, HostPort> routes,
         Optional<TlsFiles> tls,
-        boolean plaintextAnywhere) {
+        boolean plaintextAnywhere,
+        PeerPortOptions port) {
+    /** With the default settings of the port. */
+    public FormationOptions(
+            Path data,
+            MemberList members,
+            HostPort listen,
+            Map<Long, HostPort> routes,
+            Optional<TlsFiles> tls,
+            boolean plaintextAnywhere) {
+        this(data, members, listen, routes, tls, plaintextAnywhere, PeerPortOptions.DEFAULT);
+    }
+
     /** @throws IllegalArgumentException if one of the other members has no address */
     public FormationOptions {
         routes = Map.copyOf(routes);

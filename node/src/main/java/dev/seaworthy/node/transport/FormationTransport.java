@@ -6,7 +6,6 @@ import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -16,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -64,26 +64,33 @@ public final class FormationTransport implements AutoCloseable {
      */
     public FormationTransport(long nodeId, HostPort listen, TlsFiles files, boolean plaintextAnywhere)
             throws IOException {
+        this(nodeId, listen, files, plaintextAnywhere, PeerPortOptions.DEFAULT);
+    }
+
+    /** The same with further settings of the port. */
+    public FormationTransport(
+            long nodeId, HostPort listen, TlsFiles files, boolean plaintextAnywhere, PeerPortOptions port)
+            throws IOException {
         this.nodeId = nodeId;
         mayLeaveLoopback = files != null || plaintextAnywhere;
-        TransportSecurity security = new TransportSecurity(files, plaintextAnywhere);
-        InetSocketAddress where = security.listenAddress(listen);
+        TransportSecurity security = new TransportSecurity(files, plaintextAnywhere, port);
+        Map<InetSocketAddress, HostPort> where = security.listenAddresses(listen);
         if (nodeId != UNKNOWN_NODE) {
             security.requireCertificateOf(nodeId);
         }
-        tls = files == null ? null : PeerTls.load(files, Runnable::run);
+        tls = files == null ? null : PeerTls.load(files, port, Runnable::run);
         lookups = LookupThreads.create(nodeId, LOOKUPS_MAX);
         loop = Sockets.eventLoops(1, DaemonThreads.factory("seaworthy-formation-" + nodeId));
-        ChannelFuture bound = new ServerBootstrap()
+        ServerBootstrap server = new ServerBootstrap()
                 .group(loop)
                 .channelFactory(Sockets::server)
                 .option(ChannelOption.SO_REUSEADDR, true)
-                .childHandler(initializer(this::accept))
-                .bind(where)
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
+                .childHandler(initializer(this::accept));
+        try {
+            Sockets.bind(server, where);
+        } catch (IOException e) {
             close();
-            throw Diagnosis.cannotListen(listen, "members", bound.cause());
+            throw e;
         }
         if (tls != null && nodeId != UNKNOWN_NODE) {
             long every = files.reload().toNanos();
@@ -142,6 +149,16 @@ public final class FormationTransport implements AutoCloseable {
     }
 
     private <R> CompletableFuture<R> connect(PeerQuery<R> query, HostPort address, InetAddress resolved) {
+        return connect(query, address, resolved, tls)
+                .thenCompose(reply -> query.isFailure(reply) && tls != null && tls.isOptional()
+                        ? connect(query, address, resolved, null)
+                                .thenApply(second -> query.isFailure(second) ? reply : second)
+                        : CompletableFuture.completedFuture(reply));
+    }
+
+    /** @param encryption null for plaintext */
+    private <R> CompletableFuture<R> connect(
+            PeerQuery<R> query, HostPort address, InetAddress resolved, PeerTls encryption) {
         CompletableFuture<R> reply = new CompletableFuture<>();
         if (!mayLeaveLoopback && !resolved.isLoopbackAddress()) {
             reply.complete(query.failure("plaintext does not leave the loopback interface unless that is asked for"));
@@ -150,10 +167,10 @@ public final class FormationTransport implements AutoCloseable {
                     .group(loop)
                     .channelFactory(Sockets::connecting)
                     .handler(initializer(channel -> {
-                        if (tls != null) {
-                            channel.pipeline().addLast(tls.client(channel.alloc(), address));
+                        if (encryption != null) {
+                            channel.pipeline().addLast(encryption.client(channel.alloc(), address));
                         }
-                        channel.pipeline().addLast(new QueryConnection<>(query, tls, reply));
+                        channel.pipeline().addLast(new QueryConnection<>(query, encryption, reply));
                     }))
                     .connect(new InetSocketAddress(resolved, address.port()))
                     .addListener(done -> {

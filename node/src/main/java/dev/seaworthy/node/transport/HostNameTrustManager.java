@@ -26,12 +26,20 @@ final class HostNameTrustManager extends X509ExtendedTrustManager {
     private static final int DNS_NAME = 2;
 
     private final X509ExtendedTrustManager jdk;
+    private final AllowedNames allowed;
 
-    private HostNameTrustManager(X509ExtendedTrustManager jdk) {
+    private HostNameTrustManager(X509ExtendedTrustManager jdk, AllowedNames allowed) {
         this.jdk = jdk;
+        this.allowed = allowed;
     }
 
     static TrustManager trusting(List<X509Certificate> authorities) throws GeneralSecurityException, IOException {
+        return trusting(authorities, AllowedNames.ANY);
+    }
+
+    /** Trusts only the certificates with allowed names, of servers and of clients. */
+    static TrustManager trusting(List<X509Certificate> authorities, AllowedNames allowed)
+            throws GeneralSecurityException, IOException {
         KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
         for (int i = 0; i < authorities.size(); i++) {
@@ -41,7 +49,7 @@ final class HostNameTrustManager extends X509ExtendedTrustManager {
         factory.init(trusted);
         for (TrustManager manager : factory.getTrustManagers()) {
             if (manager instanceof X509ExtendedTrustManager jdk) {
-                return new HostNameTrustManager(jdk);
+                return new HostNameTrustManager(jdk, allowed);
             }
         }
         throw new GeneralSecurityException("this JVM cannot check certificates");
@@ -51,6 +59,7 @@ final class HostNameTrustManager extends X509ExtendedTrustManager {
     public void checkServerTrusted(X509Certificate[] chain, String algorithm, SSLEngine engine)
             throws CertificateException {
         jdk.checkServerTrusted(chain, algorithm, engine);
+        allowed.check(chain[0]);
         if (engine != null && verifiesHost(engine.getSSLParameters())) {
             requireHostNames(chain[0], engine.getHandshakeSession());
         }
@@ -60,6 +69,7 @@ final class HostNameTrustManager extends X509ExtendedTrustManager {
     public void checkServerTrusted(X509Certificate[] chain, String algorithm, Socket socket)
             throws CertificateException {
         jdk.checkServerTrusted(chain, algorithm, socket);
+        allowed.check(chain[0]);
         if (socket instanceof SSLSocket tls && verifiesHost(tls.getSSLParameters())) {
             requireHostNames(chain[0], tls.getHandshakeSession());
         }
@@ -86,23 +96,27 @@ final class HostNameTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String algorithm) throws CertificateException {
         jdk.checkServerTrusted(chain, algorithm);
+        allowed.check(chain[0]);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String algorithm) throws CertificateException {
         jdk.checkClientTrusted(chain, algorithm);
+        allowed.check(chain[0]);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String algorithm, Socket socket)
             throws CertificateException {
         jdk.checkClientTrusted(chain, algorithm, socket);
+        allowed.check(chain[0]);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String algorithm, SSLEngine engine)
             throws CertificateException {
         jdk.checkClientTrusted(chain, algorithm, engine);
+        allowed.check(chain[0]);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.seaworthy.node.transport;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.InitialMembersDigest;
+import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,9 @@ final class InboundConnections {
             transportContext.counters().crowdedOut.increment();
             connection.disconnect("too many connections");
             return;
+        }
+        if (connection.remote() instanceof InetSocketAddress source) {
+            transportContext.addressBook().connectedFrom(connection.peer().nodeId(), source.getAddress());
         }
         if (connection.address() != null) {
             transportContext.addressBook().advertised(connection.peer().nodeId(), connection.address());

@@ -9,7 +9,6 @@ import dev.seaworthy.engine.link.SendQueue;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -64,7 +63,7 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
     private final Map<Member, PeerLink> links = new ConcurrentHashMap<>();
     private final TransportContext transportContext;
     private final InboundConnections inbounds;
-    private final Channel server;
+    private final List<Channel> servers;
     private final HostPort listening;
     private volatile boolean closed;
     private volatile JoinHandler joins = JoinHandler.NONE;
@@ -117,10 +116,10 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
             FrameSink sink,
             Founding founding)
             throws IOException {
-        InetSocketAddress where = security.listenAddress(listen);
+        Map<InetSocketAddress, HostPort> where = security.listenAddresses(listen);
         long nodeId = self.member().nodeId();
         handshakes = Executors.newSingleThreadExecutor(DaemonThreads.factory("seaworthy-tls-" + nodeId));
-        PeerTls tls = security.isEncrypted() ? PeerTls.load(security.files(), handshakes) : null;
+        PeerTls tls = security.isEncrypted() ? PeerTls.load(security.files(), security.port(), handshakes) : null;
         lookups = LookupThreads.create(nodeId, LOOKUPS_MAX);
         reloads = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("seaworthy-reload-" + nodeId));
         // Not a daemon thread: the process lives as long as one of its nodes.
@@ -142,7 +141,7 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
                 new TransportCounters(),
                 new Complaints(System::nanoTime, LOG::warn));
         inbounds = new InboundConnections(transportContext, this::onAddressAdvertised);
-        ChannelFuture bound = new ServerBootstrap()
+        ServerBootstrap server = new ServerBootstrap()
                 .group(loop)
                 .channelFactory(Sockets::server)
                 .option(ChannelOption.SO_REUSEADDR, true)
@@ -155,15 +154,14 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
                         }
                         made.pipeline().addLast(new InboundConnection(transportContext, inbounds, sink, joins));
                     }
-                })
-                .bind(where)
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
+                });
+        try {
+            servers = Sockets.bind(server, where);
+        } catch (IOException e) {
             end();
-            throw Diagnosis.cannotListen(listen, "members", bound.cause());
+            throw e;
         }
-        server = bound.channel();
-        listening = HostPort.of((InetSocketAddress) server.localAddress());
+        listening = HostPort.of((InetSocketAddress) servers.get(0).localAddress());
         // The name, if there is one: a certificate may have no addresses.
         callBack.compareAndSet(null, new HostPort(listen.host(), listening.port()));
         loop.scheduleAtFixedRate(this::maintainLinks, TEND_NANOS, TEND_NANOS, TimeUnit.NANOSECONDS);
@@ -171,7 +169,11 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
             long every = security.files().reload().toNanos();
             reloads.scheduleWithFixedDelay(() -> tls.reloadIfChanged(nodeId), every, every, TimeUnit.NANOSECONDS);
         }
-        LOG.info("{}: listening at {}, {}", transportContext.name(), listening, tls == null ? "plaintext" : "TLS");
+        LOG.info(
+                "{}: listening at {}, {}",
+                transportContext.name(),
+                listening,
+                tls == null ? "plaintext" : tls.isOptional() ? "TLS or plaintext" : "TLS");
     }
 
     /** Passes the requests to join to this handler, on connections that are accepted from now on. */
@@ -299,7 +301,7 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
             return;
         }
         closed = true;
-        server.close().awaitUninterruptibly();
+        servers.forEach(it -> it.close().awaitUninterruptibly());
         transportContext
                 .loop()
                 .submit(() -> {

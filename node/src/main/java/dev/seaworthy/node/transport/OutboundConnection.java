@@ -4,15 +4,22 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.link.OutboundFrame;
 import dev.seaworthy.node.transport.Handshake.Answer;
 import dev.seaworthy.node.transport.Handshake.Hello;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,12 +35,16 @@ import org.slf4j.LoggerFactory;
 final class OutboundConnection extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(OutboundConnection.class);
 
+    /** Small, so that frames wait in the queue, where they can still be dropped selectively. */
+    private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(128 << 10, 512 << 10);
+
     private final TransportContext transportContext;
     private final Member peer;
     private final PeerLink link;
     private final SharedSendQueue queue;
     private long answerBytes;
     private ChannelHandlerContext context;
+    private boolean encrypted;
     private boolean greeted;
     private boolean welcome;
     private boolean ended;
@@ -46,6 +57,36 @@ final class OutboundConnection extends ByteToMessageDecoder {
         this.transportContext = transportContext;
         this.peer = peer;
         this.link = link;
+    }
+
+    /**
+     * Connects a new channel, with this as its handler.
+     *
+     * @param certified the address for which the peer's certificate must be valid; null for plaintext
+     */
+    ChannelFuture connect(SocketChannel channel, InetSocketAddress to, HostPort certified, int timeoutMillis) {
+        encrypted = certified != null;
+        return new Bootstrap()
+                .group(transportContext.loop())
+                .channelFactory(() -> channel)
+                .disableResolver()
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
+                .handler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel same) {
+                        if (encrypted) {
+                            same.pipeline().addLast(transportContext.security().client(same.alloc(), certified));
+                        }
+                        same.pipeline().addLast(OutboundConnection.this);
+                    }
+                })
+                .connect(to);
+    }
+
+    boolean isEncrypted() {
+        return encrypted;
     }
 
     @Override
@@ -87,7 +128,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) throws Exception {
-        if (transportContext.security() == null) {
+        if (!encrypted) {
             sendHello(ctx);
         }
         super.channelActive(ctx);
@@ -236,7 +277,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
         if (welcome) {
             disconnect(ctx, Diagnosis.wordsOf(cause));
         } else {
-            disconnect(ctx, transportContext.security() == null ? hungUp() : Diagnosis.noTls(cause, hungUp()));
+            disconnect(ctx, encrypted ? Diagnosis.noTls(cause, hungUp()) : hungUp());
         }
     }
 
@@ -244,7 +285,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
         if (welcome) {
             return "the other side closed it";
         }
-        if (transportContext.security() == null) {
+        if (!encrypted) {
             return Diagnosis.NO_ANSWER;
         }
         return greeted ? "it hung up before it answered; its log says why" : Diagnosis.HUNG_UP_ON_TLS;

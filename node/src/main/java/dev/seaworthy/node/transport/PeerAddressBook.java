@@ -1,5 +1,6 @@
 package dev.seaworthy.node.transport;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ final class PeerAddressBook {
     private final Map<Long, HostPort> known = new ConcurrentHashMap<>();
     private final Map<Long, HostPort> otherwise = new ConcurrentHashMap<>();
     private final Map<Long, HostPort> advertised = new ConcurrentHashMap<>();
+    private final Map<Long, InetAddress> sources = new ConcurrentHashMap<>();
 
     /** Replaces all addresses, except what nodes say themselves. */
     void replace(Map<Long, HostPort> now, Map<Long, HostPort> elsewhere) {
@@ -33,9 +35,20 @@ final class PeerAddressBook {
         advertised.put(nodeId, address);
     }
 
+    /** Records the IP address from which a node has connected. */
+    void connectedFrom(long nodeId, InetAddress source) {
+        sources.put(nodeId, source);
+    }
+
+    /** The IP address from which a node is connected, or null. It may be newer than what its host name resolves to. */
+    InetAddress sourceOf(long nodeId) {
+        return sources.get(nodeId);
+    }
+
     /** A node is no longer connected. */
     void onDisconnected(long nodeId) {
         advertised.remove(nodeId);
+        sources.remove(nodeId);
     }
 
     /** The address at which a node should be, or null. */

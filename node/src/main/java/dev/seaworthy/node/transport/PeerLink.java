@@ -3,19 +3,17 @@ package dev.seaworthy.node.transport;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.link.OutboundFrame;
 import dev.seaworthy.engine.link.SendQueue;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -38,9 +36,6 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored")
 final class PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
-
-    /** Small, so that frames wait in the queue, where they can still be dropped selectively. */
-    private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(128 << 10, 512 << 10);
 
     /** How long an attempt may take beyond its handshake, before it counts as lost. */
     private static final long STUCK_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -86,7 +81,11 @@ final class PeerLink {
 
     private HostPort provenPlace;
 
+    /** The IP addresses of the host name that is being tried; empty if there is no such name. */
+    private Set<InetAddress> lookedUp = Set.of();
+
     private InetSocketAddress tried;
+    private boolean retryInPlaintext;
     private Channel channel;
     private OutboundConnection connection;
     /** What the peer has announced on this connection. */
@@ -137,7 +136,9 @@ final class PeerLink {
      */
     void onAddressesChanged() {
         List<HostPort> now = transportContext.addressBook().allOf(peer.nodeId());
-        if (state == State.CONNECTING && !now.equals(sought)) {
+        InetAddress source = transportContext.addressBook().sourceOf(peer.nodeId());
+        boolean hasNewSource = source != null && !lookedUp.isEmpty() && !lookedUp.contains(source);
+        if (state == State.CONNECTING && (hasNewSource || !now.equals(sought))) {
             disconnect();
             state = State.IDLE;
         } else if (state == State.OPEN && !Objects.equals(first(now), first(sought))) {
@@ -240,6 +241,7 @@ final class PeerLink {
     /** Looks for the peer at the next place. */
     private void tryNextAddress() {
         address = places.poll();
+        lookedUp = Set.of();
         attemptSinceNanos = System.nanoTime();
         try {
             InetAddress literal = NetUtil.createInetAddressFromIpAddressString(address.host());
@@ -258,9 +260,9 @@ final class PeerLink {
             Runnable next;
             try {
                 InetAddress[] all = InetAddress.getAllByName(host);
-                next = () -> onResolved(all);
+                next = () -> onLookedUp(host, all);
             } catch (UnknownHostException e) {
-                next = () -> onResolveFailed(host);
+                next = () -> onLookedUp(host);
             } catch (RuntimeException | Error e) {
                 next = () -> notThere("the name " + host + " could not be looked up: " + e);
             }
@@ -273,12 +275,19 @@ final class PeerLink {
         });
     }
 
-    /** While names cannot be looked up, the address of the last connection is as good as any. */
-    private void onResolveFailed(String host) {
-        if (proven != null && proven.getHostString().equals(host)) {
-            onResolved(proven.getAddress());
-        } else {
+    /** DNS may be down or stale, so the last connection and the peer's own connection give further addresses. */
+    private void onLookedUp(String host, InetAddress... found) {
+        Set<InetAddress> all = new LinkedHashSet<>(List.of(found));
+        if (all.isEmpty() && provenPlace != null && provenPlace.host().equals(host)) {
+            all.add(proven.getAddress());
+        }
+        all.add(transportContext.addressBook().sourceOf(peer.nodeId()));
+        all.remove(null);
+        lookedUp = all;
+        if (all.isEmpty()) {
             notThere("no host has the name " + host);
+        } else {
+            onResolved(all.toArray(InetAddress[]::new));
         }
     }
 
@@ -314,9 +323,26 @@ final class PeerLink {
             onFailed(failureReasons());
             return;
         }
+        connect(transportContext.security() != null);
+    }
+
+    private void connect(boolean encrypted) {
         attemptSinceNanos = System.nanoTime();
+        retryInPlaintext = false;
         try {
-            connect();
+            // Made here, because Netty would report a failure to do so on a thread of its own.
+            SocketChannel made = Sockets.connecting();
+            channel = made;
+            new OutboundConnection(transportContext, peer, this, queue)
+                    .connect(made, tried, encrypted ? address : null, connectMillis())
+                    .addListener(done -> {
+                        if (done.isSuccess()) {
+                            retryInPlaintext =
+                                    encrypted && transportContext.security().isOptional();
+                        } else {
+                            onClosed(made, Diagnosis.wordsOf(done.cause()));
+                        }
+                    });
         } catch (RuntimeException | Error e) {
             // For example, no more file descriptors.
             onClosed(channel, Diagnosis.wordsOf(e.getCause() == null ? e : e.getCause()));
@@ -329,34 +355,6 @@ final class PeerLink {
                 : troubles.entrySet().stream()
                         .map(it -> it.getKey() + ": " + it.getValue())
                         .collect(Collectors.joining("; "));
-    }
-
-    private void connect() {
-        // Made here, because Netty would report a failure to do so on a thread of its own.
-        SocketChannel made = Sockets.connecting();
-        channel = made;
-        new Bootstrap()
-                .group(transportContext.loop())
-                .channelFactory(() -> made)
-                .disableResolver()
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis())
-                .handler(new ChannelInitializer<SocketChannel>() {
-                    @Override
-                    protected void initChannel(SocketChannel same) {
-                        if (transportContext.security() != null) {
-                            same.pipeline().addLast(transportContext.security().client(same.alloc(), address));
-                        }
-                        same.pipeline().addLast(new OutboundConnection(transportContext, peer, PeerLink.this, queue));
-                    }
-                })
-                .connect(tried)
-                .addListener(done -> {
-                    if (!done.isSuccess()) {
-                        onClosed(made, Diagnosis.wordsOf(done.cause()));
-                    }
-                });
     }
 
     /** An address that does not answer must not hold up the others for long. */
@@ -383,6 +381,9 @@ final class PeerLink {
         boolean hasMoved = !troubles.isEmpty() && !address.equals(first(sought));
         String moved = hasMoved ? ", and not at " + first(sought) + ": " + failureReasons() : "";
         LOG.info("{}: connected to {} at {}{}", transportContext.name(), TransportContext.name(peer), address, moved);
+        if (transportContext.security() != null && !made.isEncrypted()) {
+            LOG.warn("{}: using plaintext with node {}: {}", transportContext.name(), peer.nodeId(), failureReasons());
+        }
         write();
     }
 
@@ -393,8 +394,12 @@ final class PeerLink {
         }
         if (state == State.CONNECTING) {
             disconnect();
-            troubles.put(String.valueOf(tried), why);
-            connectToNext();
+            troubles.putIfAbsent(String.valueOf(tried), why);
+            if (retryInPlaintext) {
+                connect(false);
+            } else {
+                connectToNext();
+            }
         } else {
             onFailed(why);
         }

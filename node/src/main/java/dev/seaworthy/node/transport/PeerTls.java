@@ -1,18 +1,23 @@
 package dev.seaworthy.node.transport;
 
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,8 +33,10 @@ final class PeerTls {
     private final TlsFiles files;
     private final ReloadedTls<Contexts> contexts;
     private final Executor handshakes;
+    private final boolean optional;
 
-    private PeerTls(TlsFiles files, ReloadedTls<Contexts> contexts, Executor handshakes) {
+    private PeerTls(TlsFiles files, ReloadedTls<Contexts> contexts, Executor handshakes, boolean optional) {
+        this.optional = optional;
         this.files = files;
         this.contexts = contexts;
         this.handshakes = handshakes;
@@ -42,16 +49,31 @@ final class PeerTls {
      *     transport's thread, even for strangers
      * @throws IOException if the files cannot be read, are invalid, or the key does not match the certificate
      */
-    static PeerTls load(TlsFiles files, Executor handshakes) throws IOException {
-        return new PeerTls(files, ReloadedTls.load(files, parts -> contexts(files, parts)), handshakes);
+    static PeerTls load(TlsFiles files, PeerPortOptions port, Executor handshakes) throws IOException {
+        ReloadedTls<Contexts> contexts = ReloadedTls.load(files, parts -> contexts(files, parts, port.allowedNames()));
+        return new PeerTls(files, contexts, handshakes, port.tlsOptional());
+    }
+
+    /** See {@link PeerPortOptions#tlsOptional}. */
+    boolean isOptional() {
+        return optional;
     }
 
     SslHandler client(ByteBufAllocator alloc, HostPort to) {
         return withoutTimeout(contexts.latest().client().newHandler(alloc, to.host(), to.port(), handshakes));
     }
 
-    SslHandler server(ByteBufAllocator alloc) {
-        return withoutTimeout(contexts.latest().server().newHandler(alloc, handshakes));
+    ChannelHandler server(ByteBufAllocator alloc) {
+        SslContext latest = contexts.latest().server();
+        if (!optional) {
+            return withoutTimeout(latest.newHandler(alloc, handshakes));
+        }
+        return new OptionalSslHandler(latest) {
+            @Override
+            protected SslHandler newSslHandler(ChannelHandlerContext connection, SslContext tls) {
+                return withoutTimeout(tls.newHandler(alloc, handshakes));
+            }
+        };
     }
 
     /** A connection has one timeout for all of its handshake, which may be longer than Netty's for TLS. */
@@ -86,18 +108,24 @@ final class PeerTls {
         }
     }
 
-    private static Contexts contexts(TlsFiles files, TlsParts parts) throws IOException {
+    private static Contexts contexts(TlsFiles files, TlsParts parts, AllowedNames names) throws IOException {
+        TrustManager trust;
+        try {
+            trust = HostNameTrustManager.trusting(parts.authorities(), names);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot use the authorities in " + files.authorities() + ": " + e.getMessage(), e);
+        }
         SslContext client = SslContextBuilder.forClient()
                 .sslProvider(SslProvider.JDK)
                 .protocols("TLSv1.3")
                 .keyManager(parts.key(), parts.chain())
-                .trustManager(parts.trust())
+                .trustManager(trust)
                 .endpointIdentificationAlgorithm(files.verifyHost() ? "HTTPS" : null)
                 .build();
         SslContext server = SslContextBuilder.forServer(parts.key(), parts.chain())
                 .sslProvider(SslProvider.JDK)
                 .protocols("TLSv1.3")
-                .trustManager(parts.authorities())
+                .trustManager(trust)
                 .clientAuth(ClientAuth.REQUIRE)
                 .build();
         return new Contexts(client, server);

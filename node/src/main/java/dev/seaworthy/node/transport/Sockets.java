@@ -1,6 +1,9 @@
 package dev.seaworthy.node.transport;
 
 import dev.seaworthy.storage.platform.OperatingSystem;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ServerChannel;
@@ -14,6 +17,11 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import org.slf4j.LoggerFactory;
 
@@ -81,5 +89,19 @@ public final class Sockets {
         ServerChannel made = EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel();
         made.pipeline().addFirst(new AcceptPause());
         return made;
+    }
+
+    /** Listens for members at all these addresses, or at none. The values are their names for an error message. */
+    static List<Channel> bind(ServerBootstrap server, Map<InetSocketAddress, HostPort> addresses) throws IOException {
+        List<Channel> channels = new ArrayList<>();
+        for (Map.Entry<InetSocketAddress, HostPort> address : addresses.entrySet()) {
+            ChannelFuture bound = server.bind(address.getKey()).awaitUninterruptibly();
+            if (!bound.isSuccess()) {
+                channels.forEach(it -> it.close().awaitUninterruptibly());
+                throw Diagnosis.cannotListen(address.getValue(), "members", bound.cause());
+            }
+            channels.add(bound.channel());
+        }
+        return channels;
     }
 }

@@ -22,6 +22,7 @@
  *       does not keep up, connections are not read.
  *   <li>With TLS, only peers with a certificate of the authorities can connect. Without it, anyone who can reach the
  *       port and knows the cluster id can, so the port is on the loopback interface by default.
+ *       {@link dev.seaworthy.node.transport.PeerPortOptions#tlsOptional} protects no more than plaintext.
  * </ul>
  *
  * <p>Start reading at {@link dev.seaworthy.node.transport.NettyTransport}.

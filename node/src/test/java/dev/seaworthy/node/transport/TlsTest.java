@@ -131,9 +131,12 @@ class TlsTest {
     void theTransportsThreadDoesNotComputeHandshakes() throws Exception {
         List<Runnable> tasks = new ArrayList<>();
         EmbeddedChannel client = new EmbeddedChannel();
-        client.pipeline().addLast(PeerTls.load(any, Runnable::run).client(client.alloc(), HostPort.anyLoopback()));
+        client.pipeline()
+                .addLast(PeerTls.load(any, PeerPortOptions.DEFAULT, Runnable::run)
+                        .client(client.alloc(), HostPort.anyLoopback()));
         EmbeddedChannel server = new EmbeddedChannel();
-        server.pipeline().addLast(PeerTls.load(any, tasks::add).server(server.alloc()));
+        server.pipeline()
+                .addLast(PeerTls.load(any, PeerPortOptions.DEFAULT, tasks::add).server(server.alloc()));
         client.pipeline().fireChannelActive();
         server.writeInbound(client.<ByteBuf>readOutbound());
         assertNull(server.readOutbound(), "the answer has to be computed first");
