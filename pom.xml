@@ -72,6 +72,7 @@
         <!-- Needs no other part of Spring. -->
         <bcrypt.version>7.2.0</bcrypt.version>
         <picocli.version>4.7.7</picocli.version>
+        <snakeyaml.version>3.2</snakeyaml.version>
         <diffutils.version>4.16</diffutils.version>
         <jacoco.version>0.8.16</jacoco.version>
         <bytebuddy.version>1.18.17</bytebuddy.version>
@@ -211,6 +212,11 @@
                 <groupId>info.picocli</groupId>
                 <artifactId>picocli</artifactId>
                 <version>${picocli.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.snakeyaml</groupId>
+                <artifactId>snakeyaml-engine</artifactId>
+                <version>${snakeyaml.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.hdrhistogram</groupId>

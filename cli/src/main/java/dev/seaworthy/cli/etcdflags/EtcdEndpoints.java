@@ -1,7 +1,9 @@
 package dev.seaworthy.cli.etcdflags;
 
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.ClientEndpoints;
 import dev.seaworthy.service.net.ClientCertificates;
@@ -15,12 +17,17 @@ import java.util.stream.Stream;
  * The ports and certificates that etcd's flags describe. As in etcd, the scheme of each URL decides whether its port
  * uses TLS.
  *
- * @param listenPeer the address at which to listen for members
+ * @param listenPeer the first address at which to listen for members
  * @param peerTls the certificates for members; plaintext if empty
- * @param metrics the port for probes and metrics
+ * @param metrics the ports for probes and metrics
+ * @param peerPort further settings of the port for members
  */
 public record EtcdEndpoints(
-        HostPort listenPeer, Optional<TlsFiles> peerTls, ClientEndpoints clients, Optional<OpsOptions> metrics) {
+        HostPort listenPeer,
+        Optional<TlsFiles> peerTls,
+        ClientEndpoints clients,
+        Optional<OpsOptions> metrics,
+        PeerPortOptions peerPort) {
     private static final List<EtcdUrl> DEFAULT_CLIENT_URLS = List.of(EtcdUrl.parse("http://localhost:2379"));
 
     /**
@@ -34,22 +41,25 @@ public record EtcdEndpoints(
             boolean memberNames,
             boolean clientsWithoutCertificate,
             Optional<OpsOptions> metrics,
-            boolean plaintextAnywhere) {}
+            boolean plaintextAnywhere,
+            boolean peerTlsTransition) {}
 
     /** @throws BadInputException if the flags are invalid or contradict each other */
     public static EtcdEndpoints of(EtcdFlags flags, InitialCluster cluster, OwnOptions own) {
-        EtcdUrl peer = peerUrl(flags, cluster);
+        List<EtcdUrl> peers = peerUrls(flags, cluster, own);
+        boolean peersUseTls = peers.get(0).encrypted() || own.peerTlsTransition();
         List<EtcdUrl> clients =
-                flags.get("listen-client-urls").map(EtcdEndpoints::clientUrls).orElse(DEFAULT_CLIENT_URLS);
-        Optional<EtcdUrl> metrics = flags.unlessSet(
+                flags.get("listen-client-urls").map(EtcdEndpoints::listenUrls).orElse(DEFAULT_CLIENT_URLS);
+        List<EtcdUrl> metrics = flags.unlessSet(
                         "listen-metrics-urls", "--metrics", own.metrics().orElse(null))
-                .map(it -> it.asSingleUrl(EtcdUrl.LISTEN_EVERYWHERE));
-        Stream.concat(Stream.of(peer), clients.stream())
+                .map(EtcdEndpoints::listenUrls)
+                .orElse(List.of());
+        Stream.concat(peers.stream(), clients.stream())
                 .filter(url -> !url.encrypted() && !url.isLoopback() && !own.plaintextAnywhere())
                 .forEach(url -> flags.warn(url + " is plaintext: any host that can reach it can read and write"
                         + " everything that authentication does not protect; use https URLs and certificates"));
 
-        if (own.memberNames() && !peer.encrypted()) {
+        if (own.memberNames() && !peersUseTls) {
             throw new BadInputException("--tls-member-names needs an https peer URL and certificates");
         }
         boolean clientsUseTls =
@@ -63,26 +73,47 @@ public record EtcdEndpoints(
                 clientCertificates(flags, own),
                 TlsRestrictionFlags.of(flags));
         return new EtcdEndpoints(
-                peer.address(),
-                tls(flags, "peer-", peer.encrypted(), own).map(it -> own.memberNames() ? it.withNodeNames() : it),
+                peers.get(0).address(),
+                tls(flags, "peer-", peersUseTls, own).map(it -> own.memberNames() ? it.withNodeNames() : it),
                 endpoints,
-                metrics.map(url -> new OpsOptions(url.address(), !url.encrypted()))
-                        .or(own::metrics));
+                metrics.stream()
+                        .map(url -> new OpsOptions(url.address(), !url.encrypted()))
+                        .reduce(OpsOptions::and)
+                        .or(own::metrics),
+                new PeerPortOptions(
+                        peers.stream().skip(1).map(EtcdUrl::address).toList(),
+                        allowedNames(flags, peersUseTls),
+                        own.peerTlsTransition()));
     }
 
-    private static EtcdUrl peerUrl(EtcdFlags flags, InitialCluster cluster) {
+    private static List<EtcdUrl> peerUrls(EtcdFlags flags, InitialCluster cluster, OwnOptions own) {
         Optional<Setting> listen = flags.get("listen-peer-urls");
-        EtcdUrl url =
-                listen.map(it -> it.asSingleUrl(EtcdUrl.LISTEN_EVERYWHERE)).orElse(cluster.peerUrl());
-        if (url.encrypted() != cluster.peerUrl().encrypted()) {
-            throw listen.orElseThrow()
-                    .error(url + " has another scheme than the advertised " + cluster.peerUrl()
-                            + "; use the same in both");
+        List<EtcdUrl> urls = listen.map(EtcdEndpoints::listenUrls).orElse(List.of(cluster.peerUrl()));
+        for (EtcdUrl url : urls) {
+            if (url.encrypted() != cluster.peerUrl().encrypted() && !own.peerTlsTransition()) {
+                throw listen.orElseThrow()
+                        .error(url + " has another scheme than the advertised " + cluster.peerUrl()
+                                + "; use the same in both");
+            }
         }
-        return url;
+        return urls;
     }
 
-    private static List<EtcdUrl> clientUrls(Setting listen) {
+    private static AllowedNames allowedNames(EtcdFlags flags, boolean encrypted) {
+        Optional<Setting> commonNames = flags.get("peer-cert-allowed-cn");
+        Optional<Setting> hosts = flags.get("peer-cert-allowed-hostname");
+        Optional<Setting> either = commonNames.or(() -> hosts);
+        if (either.isPresent() && !encrypted) {
+            throw either.get()
+                    .error("certificates cannot be checked, because no peer URL is https; change the"
+                            + " URLs, or remove the flag");
+        }
+        return new AllowedNames(
+                commonNames.map(it -> it.asList(name -> name)).orElse(List.of()),
+                hosts.map(it -> it.asList(name -> name)).orElse(List.of()));
+    }
+
+    private static List<EtcdUrl> listenUrls(Setting listen) {
         List<EtcdUrl> urls = listen.asList(EtcdUrl::parse);
         List<HostPort> fixed = urls.stream()
                 .map(EtcdUrl::address)
@@ -132,8 +163,10 @@ public record EtcdEndpoints(
             return own.tls();
         }
         if (certificate.isEmpty() || key.isEmpty()) {
-            throw new BadInputException(
-                    "an https " + side + " URL needs --" + prefix + "cert-file and --" + prefix + "key-file");
+            String cause = own.peerTlsTransition() && !prefix.isEmpty()
+                    ? "--peer-tls-transition"
+                    : "an https " + side + " URL";
+            throw new BadInputException(cause + " needs --" + prefix + "cert-file and --" + prefix + "key-file");
         }
         if (authorities.isEmpty() && (verify.isPresent() || !prefix.isEmpty())) {
             throw new BadInputException("--" + prefix + "trusted-ca-file is required to verify the certificates of "

@@ -9,13 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The flags of etcd that are set for a node, on its command line or else as {@code ETCD_*} variables, and the warnings
- * about them. An empty value counts as not set. Warnings never have a variable's value, which may be secret.
+ * The flags of etcd that are set for a node, in its YAML file, or else on its command line or as {@code ETCD_*}
+ * variables, and the warnings about them. An empty value counts as not set. Warnings never have a variable's value,
+ * which may be secret.
  */
 public final class EtcdFlags {
     private static final String PREFIX = "ETCD_";
@@ -26,7 +28,11 @@ public final class EtcdFlags {
     private final Map<String, Setting> translated = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    private EtcdFlags() {}
+    private final List<String> ownArguments;
+
+    private EtcdFlags(List<String> ownArguments) {
+        this.ownArguments = ownArguments;
+    }
 
     /**
      * Reads and checks the flags.
@@ -38,10 +44,13 @@ public final class EtcdFlags {
      */
     public static EtcdFlags read(
             EtcdArguments arguments, Map<String, String> environment, Set<String> shared, boolean hasPeers) {
-        EtcdFlags flags = new EtcdFlags();
+        EtcdFlags flags = new EtcdFlags(arguments.rest());
         Map<String, Setting> all = flags.variables(environment, shared, hasPeers);
         all.putAll(arguments.flags());
         all.values().removeIf(setting -> "".equals(setting.text()));
+        if (!hasPeers && all.containsKey(EtcdConfigFile.FLAG)) {
+            all = flags.replaceByFile(all, shared);
+        }
         List<String> errors = new ArrayList<>();
         all.forEach((name, setting) -> {
             Rule rule = FlagTable.ruleOf(name).orElseThrow();
@@ -62,6 +71,33 @@ public final class EtcdFlags {
             throw new BadInputException(String.join(". ", errors));
         }
         return flags;
+    }
+
+    /** As in etcd, the file replaces flags and variables. Unlike there, that never drops a security setting. */
+    private Map<String, Setting> replaceByFile(Map<String, Setting> others, Set<String> shared) {
+        Setting file = others.get(EtcdConfigFile.FLAG);
+        Map<String, Setting> settings = new TreeMap<>();
+        EtcdConfigFile.read(file).forEach((name, setting) -> {
+            if (FlagTable.ruleOf(name).isPresent()) {
+                settings.put(name, setting);
+            } else if (FlagTable.concernsSecurity(name) && !setting.text().equals("false")) {
+                throw setting.error(name + " is not a supported security setting; correct or remove it");
+            } else if (!shared.contains(name)) {
+                ignore(setting.origin(), "there is no such setting");
+            }
+        });
+        settings.put(EtcdConfigFile.FLAG, file);
+        others.forEach((name, other) -> {
+            if (!settings.containsKey(name)
+                    || !settings.get(name).text().equals(Objects.requireNonNullElse(other.text(), "true"))) {
+                String reason = file.origin() + " replaces etcd's flags and variables";
+                if (FlagTable.concernsSecurity(name)) {
+                    throw other.error(reason + "; move this setting into the file");
+                }
+                ignore(other.origin(), reason);
+            }
+        });
+        return settings;
     }
 
     private Map<String, Setting> variables(Map<String, String> environment, Set<String> shared, boolean hasPeers) {
@@ -117,17 +153,21 @@ public final class EtcdFlags {
     }
 
     /**
-     * A flag for which the node has an option of its own; empty if that option is set, which overrides a variable.
+     * A flag for which the node has an option of its own; empty if that option overrides it. The command line overrides
+     * all else, and elsewhere the option wins.
      *
      * @param value the value of that option, or null
-     * @throws BadInputException if the option is set, and the flag is on the command line
+     * @throws BadInputException if both are on the command line
      */
     public Optional<Setting> unlessSet(String flag, String option, Object value) {
         Optional<Setting> setting = get(flag);
         if (value == null || setting.isEmpty()) {
             return setting;
         }
-        if (!setting.get().isVariable()) {
+        if (setting.get().isFlag()) {
+            if (ownArguments.stream().noneMatch(it -> it.equals(option) || it.startsWith(option + "="))) {
+                return setting;
+            }
             throw setting.get().error(option + " is set, too; remove one of them");
         }
         ignore(setting.get().origin(), option + " is set");

@@ -1,6 +1,10 @@
 package dev.seaworthy.cli.etcdflags;
 
 import dev.seaworthy.node.transport.HostPort;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,8 +15,6 @@ import java.util.regex.Pattern;
  * @param encrypted whether the scheme is https
  */
 public record EtcdUrl(HostPort address, boolean encrypted) {
-    /** The remedy for a list with several addresses to listen at. */
-    static final String LISTEN_EVERYWHERE = "use the host 0.0.0.0 to listen at all addresses";
 
     private static final Pattern FORM = Pattern.compile("(https?)://([^/?#@]{0,255}:[0-9]{1,5})/?");
 
@@ -37,6 +39,22 @@ public record EtcdUrl(HostPort address, boolean encrypted) {
     /** Whether the host is written as a loopback address. No name is looked up. */
     boolean isLoopback() {
         return address.host().matches("localhost|::1|127(\\.[0-9]+){3}");
+    }
+
+    /** Whether both are the same URL, perhaps after looking up their hosts. */
+    boolean isSameAs(EtcdUrl other) {
+        return equals(other)
+                || (encrypted == other.encrypted
+                        && address.port() == other.address.port()
+                        && !Collections.disjoint(resolve(), other.resolve()));
+    }
+
+    private List<InetAddress> resolve() {
+        try {
+            return List.of(InetAddress.getAllByName(address.host()));
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
     }
 
     @Override

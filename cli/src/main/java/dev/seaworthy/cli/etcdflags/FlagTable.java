@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The flags of etcd 3.4 to 3.6, and what a node does with each. A flag is ignored only if clients see the same results
@@ -32,6 +33,8 @@ final class FlagTable {
 
     private static final String FALSE = "(?i)0|f|false";
     private static final String TRUE = "(?i)1|t|true";
+    private static final Pattern SECURITY =
+            Pattern.compile("(?i)cert|tls|secur|cipher|crl|allowed|whitelist|(ca|key).?file");
     private static final Map<String, Rule> RULES = new TreeMap<>();
 
     static {
@@ -40,7 +43,8 @@ final class FlagTable {
                 "name initial-cluster initial-cluster-state initial-cluster-token initial-advertise-peer-urls"
                         + " listen-peer-urls listen-client-urls advertise-client-urls listen-metrics-urls cert-file"
                         + " key-file trusted-ca-file client-cert-auth peer-cert-file peer-key-file"
-                        + " peer-trusted-ca-file peer-client-cert-auth cipher-suites tls-min-version");
+                        + " peer-trusted-ca-file peer-client-cert-auth cipher-suites tls-min-version"
+                        + " peer-cert-allowed-cn peer-cert-allowed-hostname config-file");
         add(new Rule(Treatment.GENERAL, "", ""), "data-dir election-timeout log-level");
         addIgnored();
         addRejected();
@@ -65,6 +69,8 @@ final class FlagTable {
                 "initial-corrupt-check corrupt-check-time compact-hash-check-enabled compact-hash-check-time",
                 "a node verifies the checksums of its own data, but members do not compare hashes; 'etcdctl endpoint"
                         + " hashkv --cluster' does");
+        ignore("wal-dir", "the log is always in the data directory; put --data-dir on that disk");
+        add(new Rule(Treatment.IGNORED, "there is no v2 API; its clients must use v3", FALSE), "enable-v2");
         ignore("feature-gates", "Seaworthy has no feature gates");
         ignore(
                 "enable-lease-checkpoint enable-lease-checkpoint-persist",
@@ -97,8 +103,7 @@ final class FlagTable {
     }
 
     private static void addRejected() {
-        reject("config-file", "", "etcd's YAML file is not read; pass its settings as flags or ETCD_* variables");
-        reject("wal-dir", "", "the log is always in the data directory; put --data-dir on that disk");
+
         reject(
                 "discovery discovery-srv discovery-token discovery-endpoints",
                 "",
@@ -107,7 +112,8 @@ final class FlagTable {
                 "force-new-cluster",
                 FALSE,
                 "stop the node and run 'seaworthy recover', as docs/operators/disaster-recovery.md describes");
-        reject("enable-v2 enable-v2v3", FALSE, "there is no v2 API; move its clients to v3 and remove the flag");
+
+        reject("enable-v2v3", FALSE, "there is no v2 API; move its clients to v3 and remove the flag");
         reject("proxy", "off", "a node is not a proxy; run 'etcd grpc-proxy' in front of the cluster");
         reject(
                 "listen-client-http-urls",
@@ -118,17 +124,13 @@ final class FlagTable {
         reject(
                 "auto-tls peer-auto-tls",
                 FALSE,
-                "a node does not create certificates; set --cert-file and --key-file for clients, and"
+                "self-signed certificates cannot be verified; set --cert-file and --key-file for clients, and"
                         + " --peer-cert-file, --peer-key-file and --peer-trusted-ca-file for members");
         reject(
                 "client-crl-file peer-crl-file",
                 "",
                 "revocation lists are not checked; replace the authority to revoke a certificate, and remove the flag");
-        reject(
-                "peer-cert-allowed-cn peer-cert-allowed-hostname",
-                "",
-                "members are not filtered by these names; give them an authority of their own in"
-                        + " --peer-trusted-ca-file, or use --tls-member-names");
+
         reject(
                 "client-cert-allowed-hostname",
                 "",
@@ -170,5 +172,10 @@ final class FlagTable {
     /** All rules, by the flag's name. */
     static Map<String, Rule> rules() {
         return new TreeMap<>(RULES);
+    }
+
+    /** Whether a name, which may be misspelled, looks like that of a setting that protects something. */
+    static boolean concernsSecurity(String name) {
+        return SECURITY.matcher(name).find();
     }
 }

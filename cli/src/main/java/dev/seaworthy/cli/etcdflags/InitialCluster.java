@@ -2,6 +2,7 @@ package dev.seaworthy.cli.etcdflags;
 
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.node.transport.HostPort;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -19,10 +20,10 @@ import java.util.TreeMap;
  * @param existing whether {@code --initial-cluster-state} says that the cluster has been formed already
  */
 public record InitialCluster(List<Entry> members, String name, String token, boolean existing) {
-    private static final String ONE_URL = "a member has one peer URL; choose the one that all members can reach";
+
     private static final EtcdUrl DEFAULT_URL = EtcdUrl.parse("http://localhost:2380");
 
-    /** A member's name and peer URL. */
+    /** A member's name and its first peer URL. */
     public record Entry(String name, EtcdUrl url) {
         private static Entry parse(String text) {
             int sign = text.indexOf('=');
@@ -45,43 +46,73 @@ public record InitialCluster(List<Entry> members, String name, String token, boo
      * @throws BadInputException if they are invalid or contradict each other
      */
     public static InitialCluster of(EtcdFlags flags) {
-        String name =
-                flags.get("name").map(it -> it.as(InitialCluster::requireName)).orElse("default");
+        return of(flags, false);
+    }
+
+    /** @param mixedSchemes whether some members may have http URLs, and others https */
+    public static InitialCluster of(EtcdFlags flags, boolean mixedSchemes) {
+        String name = nameOf(flags);
         Optional<Setting> list = flags.get("initial-cluster");
         Optional<Setting> advertised = flags.get("initial-advertise-peer-urls");
-        Optional<EtcdUrl> url = advertised.map(it -> it.asSingleUrl(ONE_URL));
-        InitialCluster cluster = new InitialCluster(
-                list.map(it -> entries(it, name))
-                        .orElseGet(() -> List.of(new Entry(name, url.orElseGet(() -> listenUrl(flags))))),
-                name,
+        List<EtcdUrl> urls = advertised.map(it -> it.asList(EtcdUrl::parse)).orElse(List.of());
+        InitialCluster cluster = withMembers(
+                flags,
+                list.map(it -> entries(it, flags, mixedSchemes))
+                        .orElseGet(() -> List.of(new Entry(name, urls.isEmpty() ? listenUrl(flags) : urls.get(0)))));
+        if (!urls.isEmpty() && urls.stream().noneMatch(cluster.peerUrl()::isSameAs)) {
+            throw advertised
+                    .get()
+                    .error(urls.get(0) + " differs from " + name + "=" + cluster.peerUrl() + " in "
+                            + list.orElseThrow().origin() + "; write the same URL in both");
+        }
+        return cluster;
+    }
+
+    /** This member without {@code --initial-cluster}; empty if there is no list, or no other flag has its peer URL. */
+    public static Optional<InitialCluster> withoutList(EtcdFlags flags) {
+        return flags.get("initial-advertise-peer-urls")
+                .or(() -> flags.get("listen-peer-urls"))
+                .filter(urls -> flags.get("initial-cluster").isPresent())
+                .map(urls ->
+                        new Entry(nameOf(flags), urls.asList(EtcdUrl::parse).get(0)))
+                .map(self -> withMembers(flags, List.of(self)));
+    }
+
+    /** The name of this member. */
+    public static String nameOf(EtcdFlags flags) {
+        return flags.get("name").map(it -> it.as(InitialCluster::requireName)).orElse("default");
+    }
+
+    private static InitialCluster withMembers(EtcdFlags flags, List<Entry> members) {
+        return new InitialCluster(
+                members,
+                nameOf(flags),
                 flags.get("initial-cluster-token")
                         .map(it -> it.as(text -> text))
                         .orElse("etcd-cluster"),
                 flags.get("initial-cluster-state")
                         .map(it -> it.as(InitialCluster::isExisting))
                         .orElse(false));
-        if (url.isPresent() && !url.get().equals(cluster.peerUrl())) {
-            throw advertised
-                    .get()
-                    .error(url.get() + " differs from " + name + "=" + cluster.peerUrl() + " in "
-                            + list.orElseThrow().origin() + "; write the same URL in both");
-        }
-        return cluster;
     }
 
-    private static List<Entry> entries(Setting list, String self) {
-        List<Entry> entries = list.asList(Entry::parse);
+    private static List<Entry> entries(Setting list, EtcdFlags flags, boolean mixedSchemes) {
+        String self = nameOf(flags);
         Set<String> names = new HashSet<>();
+        List<Entry> entries = new ArrayList<>();
+        for (Entry entry : list.asList(Entry::parse)) {
+            if (names.add(entry.name())) {
+                entries.add(entry);
+            } else {
+                flags.ignore("a further URL of " + entry.name() + " in " + list.origin(), "members use the first");
+            }
+        }
         Set<HostPort> addresses = new HashSet<>();
         for (Entry entry : entries) {
-            if (!names.add(entry.name())) {
-                throw list.error(entry.name() + " is listed twice, but " + ONE_URL);
-            }
             if (!addresses.add(entry.url().address())) {
                 throw list.error("two members have the address " + entry.url().address());
             }
-            if (entry.url().encrypted() != entries.get(0).url().encrypted()) {
-                throw list.error("http and https are mixed; use the same scheme for all members");
+            if (!mixedSchemes && entry.url().encrypted() != entries.get(0).url().encrypted()) {
+                throw list.error("http and https are mixed; use one scheme for all members, or --peer-tls-transition");
             }
             if (entry.url().isWildcard() && entries.size() > 1) {
                 throw list.error(
@@ -97,8 +128,7 @@ public record InitialCluster(List<Entry> members, String name, String token, boo
 
     private static EtcdUrl listenUrl(EtcdFlags flags) {
         Optional<Setting> listen = flags.get("listen-peer-urls");
-        EtcdUrl url =
-                listen.map(it -> it.asSingleUrl(EtcdUrl.LISTEN_EVERYWHERE)).orElse(DEFAULT_URL);
+        EtcdUrl url = listen.map(it -> it.asList(EtcdUrl::parse).get(0)).orElse(DEFAULT_URL);
         if (url.isWildcard()) {
             throw listen.orElseThrow()
                     .error("other members cannot connect to " + url + "; set --initial-advertise-peer-urls, too");

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 /**
  * The value of one of etcd's flags. The conversions throw {@link BadInputException}, naming the origin.
  *
- * @param origin the flag with its dashes, or the variable
+ * @param origin the flag with its dashes, the variable, or the file with its line and key
  * @param text the value; null for a flag without one
  */
 public record Setting(String origin, String text) {
-    /** Whether it comes from the environment. */
-    boolean isVariable() {
-        return !origin.startsWith("-");
+    /** Whether it comes from the command line. */
+    boolean isFlag() {
+        return origin.startsWith("--");
     }
 
     /** An error in this setting. */
@@ -61,15 +61,6 @@ public record Setting(String origin, String text) {
             throw error("the list is empty");
         }
         return items;
-    }
-
-    /** The URL of a list that may have only one. */
-    EtcdUrl asSingleUrl(String remedy) {
-        List<EtcdUrl> urls = asList(EtcdUrl::parse);
-        if (urls.size() > 1) {
-            throw error("only one URL is supported; " + remedy);
-        }
-        return urls.get(0);
     }
 
     Path asReadableFile() {

@@ -25,12 +25,28 @@ final class EtcdMember {
     private final EtcdFlags flags;
     private final InitialCluster cluster;
     private final EtcdEndpoints endpoints;
+    private boolean listIsStale;
 
     /** @throws BadInputException if the flags are invalid or contradict each other */
-    EtcdMember(EtcdFlags flags, EtcdEndpoints.OwnOptions own) {
+    EtcdMember(EtcdFlags flags, EtcdEndpoints.OwnOptions own, boolean hasData) {
         this.flags = flags;
-        cluster = InitialCluster.of(flags);
+        cluster = readCluster(own.peerTlsTransition(), hasData);
         endpoints = EtcdEndpoints.of(flags, cluster, own);
+    }
+
+    /** A member with data does not need the list, which may have become wrong long before this restart. */
+    private InitialCluster readCluster(boolean mixedSchemes, boolean hasData) {
+        try {
+            return InitialCluster.of(flags, mixedSchemes);
+        } catch (BadInputException invalid) {
+            if (!hasData) {
+                throw invalid;
+            }
+            InitialCluster alone = InitialCluster.withoutList(flags).orElseThrow(() -> invalid);
+            flags.warn("ignoring --initial-cluster: the addresses come from the data. " + invalid.getMessage());
+            listIsStale = true;
+            return alone;
+        }
     }
 
     InitialCluster cluster() {
@@ -51,7 +67,8 @@ final class EtcdMember {
                 server.listenPeer(),
                 addresses,
                 server.tls(),
-                server.plaintextAnywhere());
+                server.plaintextAnywhere(),
+                server.peerPort());
         return new FirstStart(options, cluster.peerUrl().address(), cluster.existing());
     }
 
@@ -90,7 +107,8 @@ final class EtcdMember {
                 endpoints.metrics(),
                 clients.certificates() == ClientCertificates.OPTIONAL,
                 cluster.name(),
-                Optional.of(clients));
+                Optional.of(clients),
+                endpoints.peerPort());
     }
 
     /**
@@ -98,6 +116,10 @@ final class EtcdMember {
      * its data, as etcd does on every restart.
      */
     private Map<Long, HostPort> peers(long self) {
+        if (listIsStale) {
+            // Not even its own: the node would announce an address that the flags contradict.
+            return Map.of();
+        }
         if (self == cluster.nodeId()) {
             return cluster.peers();
         }

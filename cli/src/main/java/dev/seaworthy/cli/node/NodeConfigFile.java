@@ -138,6 +138,18 @@ public final class NodeConfigFile {
         return new NodeConfigFile(more);
     }
 
+    /** The same, with the shared options of etcd's YAML file, which override only etcd's variables. */
+    NodeConfigFile withEtcdFile(Map<String, dev.seaworthy.cli.etcdflags.Setting> yaml) {
+        TreeMap<String, Setting> more = new TreeMap<>(settings);
+        for (String key : NodeConfigKeys.sharedWithEtcd()) {
+            if (yaml.containsKey(key)
+                    && (!more.containsKey(key) || EtcdFlags.variablesOf(key).contains(origin(key)))) {
+                more.put(key, new Setting(yaml.get(key).text(), yaml.get(key).origin(), Path.of("")));
+            }
+        }
+        return new NodeConfigFile(more);
+    }
+
     private static void requireNoPem(String origin, String key, String value) {
         try {
             String unused = PemText.requirePath(value);

@@ -1,6 +1,8 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.etcdflags.EtcdConfigFile;
+import dev.seaworthy.cli.etcdflags.Setting;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,6 +25,8 @@ public final class NodeDefaults {
     /** By the file that the command line names, of which picocli may not have read enough when it first asks. */
     private final Map<Path, NodeConfigFile> files = new HashMap<>();
 
+    private final Map<Setting, Map<String, Setting>> etcdFiles = new HashMap<>();
+
     public NodeDefaults(Map<String, String> environment) {
         this.environment = environment;
     }
@@ -30,7 +34,13 @@ public final class NodeDefaults {
     /** @throws BadInputException where the file, the environment or this value means nothing */
     public Optional<String> of(OptionSpec option) {
         NodeCommand node = (NodeCommand) option.command().userObject();
-        return files.computeIfAbsent(node.options.config, this::read).textOf(option);
+        NodeConfigFile own = files.computeIfAbsent(node.options.config, this::read);
+        Optional<Setting> yaml = EtcdConfigFile.chosen(node.options.etcdArguments, environment);
+        boolean readsYaml = yaml.isPresent()
+                && node.options.peers == null
+                && own.text("peers").isEmpty();
+        return (readsYaml ? own.withEtcdFile(etcdFiles.computeIfAbsent(yaml.get(), EtcdConfigFile::read)) : own)
+                .textOf(option);
     }
 
     private NodeConfigFile read(Path named) {

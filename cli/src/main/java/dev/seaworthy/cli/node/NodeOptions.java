@@ -8,7 +8,10 @@ import dev.seaworthy.cli.common.Version;
 import dev.seaworthy.cli.etcdflags.EtcdArguments;
 import dev.seaworthy.cli.etcdflags.EtcdEndpoints;
 import dev.seaworthy.cli.etcdflags.EtcdFlags;
+import dev.seaworthy.cli.etcdflags.InitialCluster;
+import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.ServiceOptions;
 import dev.seaworthy.service.ServiceTuning;
@@ -20,6 +23,7 @@ import dev.seaworthy.storage.StoreIdentity;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -76,7 +80,7 @@ final class NodeOptions {
             converter = AddressMap.Converter.class,
             description = "The address at which each member listens for other members. Used until the node has "
                     + "contacted the cluster; required.")
-    private AddressMap peers;
+    AddressMap peers;
 
     @Option(
             names = "--clients",
@@ -108,6 +112,13 @@ final class NodeOptions {
                     + "seaworthy:node:N, so that a client certificate cannot be used as a member. "
                     + "Must be the same on all nodes.")
     private boolean memberNames;
+
+    @Option(
+            names = "--peer-tls-transition",
+            fallbackValue = NodeDefaults.TRUE,
+            description = "While TLS between members is being turned on: also accept plaintext from any host, and "
+                    + "connect in plaintext if TLS fails. Protects no more than plaintext.")
+    private boolean peerTlsTransition;
 
     @Option(
             names = "--clients-without-certificate",
@@ -187,6 +198,10 @@ final class NodeOptions {
         Level logLevel =
                 etcd.get("log-level").map(it -> it.as(NodeOptions::logLevel)).orElse(Level.INFO);
         ServiceTuning tuning = tuning(etcd);
+        if (peerTlsTransition) {
+            etcd.warn("--peer-tls-transition is set: any host that can reach the peer port can act as a member,"
+                    + " without a certificate; remove it once all members have certificates");
+        }
         Optional<Path> named = etcd.unlessSet("data-dir", "--data", data)
                 .map(it -> it.as(Path::of))
                 .or(() -> Optional.ofNullable(data));
@@ -194,9 +209,10 @@ final class NodeOptions {
             ServiceOptions options = options(required(named.orElse(null), "--data"));
             return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty());
         }
-        EtcdMember member = member(etcd);
-        Path directory = named.orElseGet(() -> Path.of(member.cluster().name() + ".etcd"));
-        if (!FormationDirectory.isUnformed(directory)) {
+        Path directory = named.orElseGet(() -> Path.of(InitialCluster.nameOf(etcd) + ".etcd"));
+        boolean hasData = !FormationDirectory.isUnformed(directory);
+        EtcdMember member = member(etcd, hasData);
+        if (hasData) {
             ServiceOptions options = member.options(directory, checkedNodeId(directory, member.identity(directory)));
             return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty());
         }
@@ -241,7 +257,7 @@ final class NodeOptions {
         }
     }
 
-    private EtcdMember member(EtcdFlags etcd) {
+    private EtcdMember member(EtcdFlags etcd, boolean hasData) {
         if (clients != null || listenPeer != null || listenClient != null) {
             throw new BadInputException("--clients, --listen-peer and --listen-client need --peers; with etcd's flags,"
                     + " use --advertise-client-urls, --listen-peer-urls and --listen-client-urls");
@@ -253,7 +269,9 @@ final class NodeOptions {
                         memberNames,
                         clientsWithoutCertificate,
                         metricsOptions(it -> it),
-                        plaintextAnywhere));
+                        plaintextAnywhere,
+                        peerTlsTransition),
+                hasData);
     }
 
     private ServiceOptions options(Path directory) {
@@ -285,7 +303,10 @@ final class NodeOptions {
                 ServiceOptions.REQUEST_TIMEOUT,
                 Version.number(),
                 metricsOptions(name::listenAddress),
-                clientsWithoutCertificate);
+                clientsWithoutCertificate,
+                "",
+                Optional.empty(),
+                new PeerPortOptions(List.of(), AllowedNames.ANY, peerTlsTransition));
     }
 
     private Optional<OpsOptions> metricsOptions(UnaryOperator<HostPort> listenAddress) {
@@ -344,9 +365,9 @@ final class NodeOptions {
             throw new BadInputException("--clients-without-certificate is about TLS: set --tls-cert, --tls-key and "
                     + "--tls-authorities, too");
         }
-        if (memberNames && files.isEmpty()) {
-            throw new BadInputException(
-                    "--tls-member-names needs certificates: set --tls-cert, --tls-key and " + "--tls-authorities");
+        if ((memberNames || peerTlsTransition) && files.isEmpty()) {
+            throw new BadInputException((memberNames ? "--tls-member-names" : "--peer-tls-transition")
+                    + " needs certificates: set --tls-cert, --tls-key and --tls-authorities");
         }
         return memberNames ? files.map(TlsFiles::withNodeNames) : files;
     }

@@ -205,7 +205,7 @@ class EtcdFlagsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     --force-new-cluster | --force-new-cluster is not supported: stop the node and run 'seaworthy recover
-                    --auto-tls --wal-dir=w | for members. --wal-dir is not supported
+                    --auto-tls --proxy=on | for members. --proxy is not supported
                     --experimental-enable-v2v3=p | there is no v2 API
                     --tls-max-version=TLS1.2 | members need TLS 1.3
                     --tls-min-version=1.3 | expected TLS1.2 or TLS1.3
@@ -217,12 +217,14 @@ class EtcdFlagsTest {
                     --initial-cluster-state=old | expected new or existing
                     --initial-cluster=a=http://h:1 | there is no member "default"; set --name to one of [a]
                     --initial-cluster=http://h:1 | expected NAME=URL
-                    --initial-cluster=a=http://h:1,a=http://i:1 | a is listed twice
+            --peer-cert-allowed-cn=a | because no peer URL is https
+            --peer-tls-transition | --peer-tls-transition needs --peer-cert-file
                     --initial-cluster=a=http://h:1,b=http://h:1 | two members have the address h:1
                     --initial-cluster=a=http://h:1,b=https://i:1 | http and https are mixed
                     --initial-cluster=a=http://0.0.0.0:1,b=http://i:1 | cannot connect to http://0.0.0.0:1
-                    --initial-cluster=default=http://h:1 --initial-advertise-peer-urls=http://i:1 | the same URL in both
-                    --listen-peer-urls=http://h:1,http://i:1 | only one URL is supported; use the host 0.0.0.0
+                    --data-dir=DATA/new --initial-cluster=default=http://h:1 \
+                --initial-advertise-peer-urls=http://h:2 | the same URL in both
+            --listen-peer-urls=http://h:1,https://i:1 | another scheme
                     --listen-peer-urls=http://0.0.0.0:1 | set --initial-advertise-peer-urls
                     --listen-peer-urls=http://h:1 --initial-advertise-peer-urls=https://h:1 | another scheme
                     --listen-client-urls=unix://socket:1 | Unix sockets are not supported
@@ -283,5 +285,50 @@ class EtcdFlagsTest {
         String err =
                 Shell.run("node", "--name=a", "--initial-clustr=x").expect(2).err();
         assertTrue(err.contains("Unknown option: '--initial-clustr=x'"), err);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a=http://127.0.0.1:7", "a=http://127.0.0.1:7,b=http://127.0.0.1:9", "nonsense"})
+    void staleListIsAnErrorOnlyWithoutData(String list) {
+        String flags = "--name=b --initial-advertise-peer-urls=http://127.0.0.1:8 --initial-cluster=" + list;
+        NodeSettings restart = settings(flags);
+        assertEquals(Map.of(), restart.options().peers());
+        assertEquals(8, restart.options().listenPeer().port());
+        assertEquals(List.of("--initial-cluster"), ignored(restart));
+        assertThrows(BadInputException.class, () -> settings(flags + " --data-dir=DATA/new"));
+    }
+
+    @Test
+    void memberMayHaveSeveralUrlsAndAHostNameForItsAddress() {
+        String urls = "http://127.0.0.2:8,http://127.0.0.1:8";
+        NodeSettings settings = settings("--data-dir=DATA/new --name=a --wal-dir=w --enable-v2"
+                + " --initial-cluster=a=http://localhost:8,a=http://127.0.0.2:8 --initial-advertise-peer-urls=" + urls
+                + " --listen-peer-urls=" + urls + " --listen-metrics-urls=" + urls.replace('8', '9'));
+        assertEquals(
+                ServiceOptions.addresses("1=localhost:8"), settings.options().peers());
+        assertEquals(
+                List.of(HostPort.parse("127.0.0.1:8")),
+                settings.firstStart().orElseThrow().options().port().moreAddresses());
+        assertEquals(2, settings.options().ops().orElseThrow().all().size());
+        assertEquals(List.of("--enable-v2", "--wal-dir", "a further URL of a in --initial-cluster"), ignored(settings));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PEERS, "--data-dir=DATA --name=b --initial-cluster=a=https://[::1]:1,b=http://[::1]:2"})
+    void transitionUsesTheCertificatesAndWarns(String member) {
+        NodeSettings settings = settings(
+                Map.of("SEAWORTHY_NODE_PEER_TLS_TRANSITION", "true"),
+                member + " --tls-cert=FILE --tls-key=FILE --tls-authorities=FILE");
+        assertTrue(settings.options().tls().isPresent()
+                && settings.options().peerPort().tlsOptional());
+        assertTrue(settings.warnings().toString().contains("can act as a member"));
+    }
+
+    @Test
+    void flagOfEtcdOverridesAnOwnVariable() {
+        NodeSettings settings = settings(
+                Map.of("SEAWORTHY_NODE_METRICS", "127.0.0.1:1"),
+                "--data-dir=DATA --listen-metrics-urls=http://[::1]:2");
+        assertEquals(2, settings.options().ops().orElseThrow().listen().port());
     }
 }

@@ -322,6 +322,7 @@ public final class KvServer implements AutoCloseable {
                 .observer(meters.replica())
                 .syncObserver(health.observing(meters.log(), threads.clients().next()))
                 .listen(options.listenPeer())
+                .peerPort(options.peerPort())
                 .advertised(options.peers().get(identity.member().nodeId()))
                 .addresses(member.addresses().peerAddresses())
                 .limits(tuning.limits())

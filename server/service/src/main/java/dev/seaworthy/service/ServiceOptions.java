@@ -1,6 +1,7 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.net.TlsRestrictions;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
  * @param name its name in the member list; {@code node-N} if empty
  * @param clientEndpoints if present, clients are served as it says, and not by {@code listenClient}, {@code tls} and
  *     {@code clientsWithoutCertificate}
+ * @param peerPort further settings of the port for members; not part of the supported API
  */
 public record ServiceOptions(
         Path data,
@@ -45,7 +47,8 @@ public record ServiceOptions(
         Optional<OpsOptions> ops,
         boolean clientsWithoutCertificate,
         String name,
-        Optional<ClientEndpoints> clientEndpoints) {
+        Optional<ClientEndpoints> clientEndpoints,
+        PeerPortOptions peerPort) {
     /** The default request timeout: 5 seconds. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
@@ -104,7 +107,40 @@ public record ServiceOptions(
                 Optional.empty());
     }
 
+    /** The port for members has its default settings. */
+    public ServiceOptions(
+            Path data,
+            HostPort listenPeer,
+            HostPort listenClient,
+            Map<Long, HostPort> peers,
+            Map<Long, HostPort> clients,
+            Optional<TlsFiles> tls,
+            boolean plaintextAnywhere,
+            Duration requestTimeout,
+            String version,
+            Optional<OpsOptions> ops,
+            boolean clientsWithoutCertificate,
+            String name,
+            Optional<ClientEndpoints> clientEndpoints) {
+        this(
+                data,
+                listenPeer,
+                listenClient,
+                peers,
+                clients,
+                tls,
+                plaintextAnywhere,
+                requestTimeout,
+                version,
+                ops,
+                clientsWithoutCertificate,
+                name,
+                clientEndpoints,
+                PeerPortOptions.DEFAULT);
+    }
+
     public ServiceOptions {
+        Objects.requireNonNull(peerPort, "peerPort");
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(clientEndpoints, "clientEndpoints");
         peers = Map.copyOf(peers);
@@ -181,7 +217,8 @@ public record ServiceOptions(
                 ops,
                 clientsWithoutCertificate,
                 name,
-                clientEndpoints);
+                clientEndpoints,
+                peerPort);
     }
 
     /** How clients are served, with or without {@link #clientEndpoints}. */

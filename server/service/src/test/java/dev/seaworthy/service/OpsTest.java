@@ -313,6 +313,23 @@ class OpsTest {
         }
     }
 
+    @Test
+    void everyEndpointServesThePages() throws Exception {
+        servers.stop(3);
+        HostPort second = servers.address(3);
+        try (KvServer server =
+                KvServer.start(with(new OpsOptions(HostPort.anyLoopback(), true).and(new OpsOptions(second, true))))) {
+            for (HostPort address : List.of(server.opsAddress().orElseThrow(), second)) {
+                HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/version"))
+                        .build();
+                assertEquals(
+                        200,
+                        http.send(request, HttpResponse.BodyHandlers.discarding())
+                                .statusCode());
+            }
+        }
+    }
+
     private ServiceOptions with(OpsOptions ops) {
         ServiceOptions usual = servers.options(3, Optional.empty(), HostPort.anyLoopback(), false);
         return new ServiceOptions(

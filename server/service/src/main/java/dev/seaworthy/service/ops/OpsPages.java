@@ -13,9 +13,11 @@ import io.netty.handler.ssl.SslContext;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
@@ -38,8 +40,8 @@ public final class OpsPages implements PageProvider, AutoCloseable {
     private final MultiCollector collector;
     private final ExecutorService scrapes;
     private final OpsResponse version;
-    /** Null if not configured. */
-    private final OpsServer server;
+    /** One for each configured endpoint. */
+    private final List<OpsServer> servers = new CopyOnWriteArrayList<>();
 
     /**
      * Starts to listen, if an endpoint is configured.
@@ -54,10 +56,22 @@ public final class OpsPages implements PageProvider, AutoCloseable {
             Meters meters,
             MonitoredMember subject)
             throws IOException {
-        if (endpoint.isEmpty()) {
-            return new OpsPages(null, null, meters, subject);
+        OpsPages pages = new OpsPages(meters, subject);
+        try {
+            for (OpsOptions options : endpoint.map(OpsOptions::all).orElse(List.of())) {
+                SslContext context = tlsOf(options, tls, plaintextAnywhere);
+                pages.servers.add(new OpsServer(options.listen(), context, pages, meters.refusedConnections()));
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            pages.close();
+            throw e;
         }
-        OpsOptions options = endpoint.get();
+        return pages;
+    }
+
+    /** Returns null for plaintext. */
+    private static SslContext tlsOf(OpsOptions options, Optional<SslContext> tls, boolean plaintextAnywhere)
+            throws IOException {
         boolean encrypted = tls.isPresent() && !options.plaintext();
         if (!encrypted
                 && !options.plaintext()
@@ -69,23 +83,16 @@ public final class OpsPages implements PageProvider, AutoCloseable {
                     + " in plaintext, which is only done on the loopback interface: give certificates,"
                     + " or say that plaintext is wanted");
         }
-        return new OpsPages(options.listen(), encrypted ? tls.get() : null, meters, subject);
+        return encrypted ? tls.get() : null;
     }
 
-    /** @param listen null for no server */
-    private OpsPages(HostPort listen, SslContext tls, Meters meters, MonitoredMember subject) throws IOException {
+    private OpsPages(Meters meters, MonitoredMember subject) {
         this.subject = subject;
 
         exposition = new MetricsExporter(meters, subject);
         collector = () -> new MetricSnapshots(exposition.own(probes.status().join()));
         version = OpsResponse.version(subject.etcdVersion(), subject.version());
         scrapes = Executors.newSingleThreadExecutor(DaemonThreads.factory("seaworthy-metrics-" + subject.nodeId()));
-        try {
-            server = listen == null ? null : new OpsServer(listen, tls, this, meters.refusedConnections());
-        } catch (IOException | RuntimeException | Error e) {
-            scrapes.shutdownNow();
-            throw e;
-        }
     }
 
     @Override
@@ -102,9 +109,9 @@ public final class OpsPages implements PageProvider, AutoCloseable {
         return collector;
     }
 
-    /** The address of the server; empty if there is none. */
+    /** The address of the first server; empty if there is none. */
     public Optional<HostPort> listenAddress() {
-        return Optional.ofNullable(server).map(OpsServer::listenAddress);
+        return servers.stream().findFirst().map(OpsServer::listenAddress);
     }
 
     /** Called when the member has started. */
@@ -136,9 +143,7 @@ public final class OpsPages implements PageProvider, AutoCloseable {
 
     @Override
     public void close() {
-        if (server != null) {
-            server.close();
-        }
+        servers.forEach(OpsServer::close);
         scrapes.shutdownNow();
     }
 }
