@@ -26,6 +26,7 @@ final class NodeLinks implements NodeObserver.Links {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLinks.class);
 
     private final Member self;
+    private final boolean isServer;
     private final Set<Long> addressed;
     private final PeerNetwork transport;
     private final InitialMembership founding;
@@ -34,6 +35,7 @@ final class NodeLinks implements NodeObserver.Links {
 
     NodeLinks(RaftNodeBuilder wanted, PeerNetwork transport, InitialMembership founding) {
         self = wanted.member;
+        isServer = wanted.service != null;
         addressed = new TreeSet<>(wanted.addresses.keySet());
         this.transport = transport;
         this.founding = founding;
@@ -89,8 +91,8 @@ final class NodeLinks implements NodeObserver.Links {
     public void onConfiguration(Configuration now) {
         members = now;
         List<Member> others = new ArrayList<>(now.members());
-        // A node that is not a member, or no longer one, has no peers to stay connected to.
-        transport.stayConnected(others.remove(self) ? others : List.of());
+        // A node that is not a member, or no longer one, needs no peers. A server learns of its removal from them.
+        transport.stayConnected(others.remove(self) || isServer ? others : List.of());
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.security.Security;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine.Command;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Spec;
                     + "--name, --data-dir and --initial-cluster; see docs/operators/etcd-flags.md."
         },
         footerHeading = "%nExit codes: ",
-        footer = "0 stopped by a signal, 1 its disk failed or it detected an internal inconsistency, "
+        footer = "0 stopped by a signal or removed, 1 its disk failed or it detected an internal inconsistency, "
                 + "2 bad usage, or it cannot start. SEAWORTHY_HALT_CODE replaces 1, with which JVMs end, too.")
 public final class NodeCommand implements Callable<Integer> {
     public static final String NAME = "node";
@@ -81,6 +82,7 @@ public final class NodeCommand implements Callable<Integer> {
         server.opsAddress().ifPresent(it -> out.println("metrics and probes at " + it));
         out.flush();
         watchInput();
+        CompletableFuture<Void> unused = server.removal().thenRun(() -> exitAsRemoved(server));
         NodeHalt halt = server.awaitHalt();
         PrintWriter err = spec.commandLine().getErr();
         err.println("seaworthy node: stopped, " + halt);
@@ -89,6 +91,15 @@ public final class NodeCommand implements Callable<Integer> {
         // Not through the hook, which ends with success.
         halt(haltCode);
         return haltCode;
+    }
+
+    /** Not a failure, so that a service manager does not restart the node. */
+    private void exitAsRemoved(KvServer server) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("seaworthy node: stopped, node " + server.nodeId() + " has been removed from its cluster. To use"
+                + " this machine again, run 'seaworthy member add' and start on an empty data directory");
+        err.flush();
+        stop(server);
     }
 
     /** By default, a JVM would call a member that is back under a new address at its old one for 30 s. */

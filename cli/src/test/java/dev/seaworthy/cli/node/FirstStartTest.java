@@ -129,7 +129,13 @@ class FirstStartTest {
         awaitLine(start(3, EXISTING), "cannot rejoin under its old id");
         member("remove 4");
         member("add --peer " + ports.get(2));
-        awaitLine(start(3), "node 5 serves clients");
+        Process last = start(3);
+        awaitLine(last, "node 5 serves clients");
+
+        Shell.run("get", "key", "--endpoints", client(3), "--timeout", "60s").expect(0);
+        member("remove 5");
+        awaitLine(last, "stopped, node 5 has been removed");
+        assertEquals(0, last.waitFor());
     }
 
     private void member(String arguments) {

@@ -101,6 +101,11 @@ final class InboundConnection extends ByteToMessageDecoder {
         return founders;
     }
 
+    /** The capabilities that the peer has announced. */
+    int capabilities() {
+        return capabilities;
+    }
+
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
         super.handlerAdded(ctx);

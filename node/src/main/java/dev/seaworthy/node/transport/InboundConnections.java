@@ -107,6 +107,10 @@ final class InboundConnections {
         known.values().forEach(InboundConnection::resume);
     }
 
+    void reportTo(JoinHandler handler) {
+        known.forEach((peer, connection) -> handler.onConnected(peer, connection.capabilities()));
+    }
+
     void closeAll() {
         List.copyOf(strangers).forEach(it -> it.disconnect("this node closes"));
         List.copyOf(known.values()).forEach(it -> it.disconnect("this node closes"));

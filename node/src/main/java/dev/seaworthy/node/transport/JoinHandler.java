@@ -1,9 +1,10 @@
 package dev.seaworthy.node.transport;
 
+import dev.seaworthy.engine.core.Member;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Answers the nodes without data that ask to join on the peer port. Internal to the node. */
+/** Handles the nodes on the peer port that ask to join, or may have been removed. Internal to the node. */
 @FunctionalInterface
 public interface JoinHandler {
     /** Admits no node. */
@@ -17,4 +18,7 @@ public interface JoinHandler {
      * @param reply to be called once, from any thread
      */
     void onJoin(HostPort address, long diskId, List<Long> certifiedNodeIds, Consumer<JoinReply> reply);
+
+    /** Called every second for each node with a connection to this one, on the transport's thread; must not block. */
+    default void onConnected(Member peer, int capabilities) {}
 }

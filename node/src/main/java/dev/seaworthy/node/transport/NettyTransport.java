@@ -165,6 +165,7 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
         // The name, if there is one: a certificate may have no addresses.
         callBack.compareAndSet(null, new HostPort(listen.host(), listening.port()));
         loop.scheduleAtFixedRate(this::maintainLinks, TEND_NANOS, TEND_NANOS, TimeUnit.NANOSECONDS);
+        loop.scheduleWithFixedDelay(() -> inbounds.reportTo(joins), TEND_NANOS, TEND_NANOS, TimeUnit.NANOSECONDS);
         if (tls != null) {
             long every = security.files().reload().toNanos();
             reloads.scheduleWithFixedDelay(() -> tls.reloadIfChanged(nodeId), every, every, TimeUnit.NANOSECONDS);

@@ -3,6 +3,7 @@ package dev.seaworthy.server;
 import dev.seaworthy.engine.application.ApplicationRuntime;
 import dev.seaworthy.engine.application.LeadershipTracker;
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.ReplicaService;
@@ -146,6 +147,11 @@ public final class ServerCore implements ReplicaService {
     /** Reports a message on a stream of watches, which keeps the token of its caller valid. */
     public void recordTokenUse(Credentials.Verified caller) {
         execute(() -> subsystems.recordTokenUse(caller));
+    }
+
+    /** To be called periodically for each node that is connected to this one. A node that is no member is notified. */
+    public void onPeerConnected(Member peer, int capabilities) {
+        execute(() -> subsystems.onPeerConnected(peer, capabilities));
     }
 
     /** Queues the completion of work that a port has done. */

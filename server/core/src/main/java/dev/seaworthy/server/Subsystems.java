@@ -1,5 +1,7 @@
 package dev.seaworthy.server;
 
+import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.Transport;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.CallListener;
@@ -31,6 +33,7 @@ import dev.seaworthy.server.maintenance.QuotaMonitor;
 import dev.seaworthy.server.membership.MemberChangeExecution;
 import dev.seaworthy.server.membership.MemberHandler;
 import dev.seaworthy.server.membership.MemberReconciler;
+import dev.seaworthy.server.membership.RemovalDetector;
 import dev.seaworthy.server.port.CompactionPolicy;
 import dev.seaworthy.server.read.QueryExecutor;
 import dev.seaworthy.server.state.ServerContext;
@@ -43,6 +46,7 @@ final class Subsystems {
     private final ServerContext server;
     private final SeededIds ids;
     private final Proposer proposer;
+    private final RemovalDetector removal;
     private final Forwarding forwarding;
     private final Writer writer;
     private final QueryExecutor queries;
@@ -65,7 +69,8 @@ final class Subsystems {
         this.server = server;
         ids = new SeededIds(server.options().seed());
         proposer = new Proposer(server);
-        forwarding = new Forwarding(server, transport, capabilities, this::executeForwarded);
+        removal = new RemovalDetector(server);
+        forwarding = new Forwarding(server, transport, capabilities, this::executeForwarded, removal::onAbsentAt);
         writer = new Writer(server, this::execute, forwarding);
         queries = new QueryExecutor(server);
         keepAlives = new KeepAliveBatcher(server, writer);
@@ -127,6 +132,12 @@ final class Subsystems {
         tokens.recordUse(caller);
     }
 
+    void onPeerConnected(Member peer, int capabilities) {
+        if (Capabilities.have(capabilities, Capabilities.FORWARDING) && removal.isAbsent(peer.nodeId())) {
+            forwarding.sendAbsenceNotice(peer, server.raft().commitIndex());
+        }
+    }
+
     Forwarding forwarding() {
         return forwarding;
     }
@@ -146,6 +157,7 @@ final class Subsystems {
         }
         quota.afterRun();
         events.afterRun();
+        removal.afterRun();
         forwarding.flush();
     }
 

@@ -95,6 +95,9 @@ final class TestCluster {
     /** The levels that node 2 has reported. */
     final List<QuotaUsage.Level> quotaLevels = new ArrayList<>();
 
+    /** The nodes that have reported their removal. */
+    final List<Long> removed = new ArrayList<>();
+
     WorkBudget budget = WorkBudget.UNLIMITED;
 
     long now;
@@ -141,6 +144,11 @@ final class TestCluster {
             await(submit(leader(), new MaintenanceRequest.MoveLeader(1)));
             run(500 * MILLI);
         }
+    }
+
+    /** Starts the next node, without a configuration. */
+    void startJoiningNode() {
+        nodes.add(new Node(nodes.size() + 1L, Configuration.NONE, null, false, null));
     }
 
     private static Member member(long id) {
@@ -319,6 +327,11 @@ final class TestCluster {
             if (id == 2) {
                 quotaLevels.add(usage.level());
             }
+        }
+
+        @Override
+        public void onRemoved() {
+            removed.add(id);
         }
 
         @Override

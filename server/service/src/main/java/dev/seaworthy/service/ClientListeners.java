@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** The gRPC servers of a member, one for each address on which it listens for clients. Thread-safe. */
 final class ClientListeners {
     private final List<Server> servers = new CopyOnWriteArrayList<>();
+    private final List<HostPort> addresses = new CopyOnWriteArrayList<>();
 
     /** @throws IOException if the server cannot listen */
     void start(Server server, HostPort address) throws IOException {
@@ -20,14 +21,18 @@ final class ClientListeners {
         } catch (IOException e) {
             throw Diagnosis.cannotListen(address, "clients", e);
         }
+        InetSocketAddress bound = (InetSocketAddress) server.getListenSockets().get(0);
+        addresses.add(new HostPort(bound.getAddress().getHostAddress(), bound.getPort()));
     }
 
     /** The addresses in the order in which they were started, with the actual ports. */
     List<HostPort> addresses() {
-        return servers.stream()
-                .map(server -> (InetSocketAddress) server.getListenSockets().get(0))
-                .map(address -> new HostPort(address.getAddress().getHostAddress(), address.getPort()))
-                .toList();
+        return List.copyOf(addresses);
+    }
+
+    /** Adds a running server that has no address. */
+    void add(Server inProcess) {
+        servers.add(inProcess);
     }
 
     /** Accepts no new calls. */

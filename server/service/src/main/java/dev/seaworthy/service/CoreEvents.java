@@ -16,6 +16,7 @@ import dev.seaworthy.service.watch.WatchDispatcher;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -31,6 +32,7 @@ final class CoreEvents implements ServerObserver {
     private final Set<String> loggedCompactionReasons = new HashSet<>();
     private final Optional<LeadershipListener> leadership;
     private final Runnable measureApplication;
+    private final CompletableFuture<Void> removal = new CompletableFuture<>();
     private volatile StoreView view;
     private boolean warnedOfMove;
 
@@ -47,6 +49,17 @@ final class CoreEvents implements ServerObserver {
     /** The store after the last command applied. May be called by any thread. */
     StoreView view() {
         return view;
+    }
+
+    /** Completes on the replica's thread if this node is removed. */
+    CompletableFuture<Void> removal() {
+        return removal;
+    }
+
+    @Override
+    public void onRemoved() {
+        LOG.warn("node {} has been removed from its cluster, and stops serving clients", nodeId);
+        removal.complete(null);
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /** A {@link ServerCore} with the ports of production, and the hand-offs to it and to the watch core. */
 final class CoreRuntime implements AutoCloseable {
@@ -108,6 +109,11 @@ final class CoreRuntime implements AutoCloseable {
 
     CoreCalls calls() {
         return calls;
+    }
+
+    /** See {@link CoreEvents#removal}. */
+    CompletableFuture<Void> removal() {
+        return events.removal();
     }
 
     WatchDispatcher watches() {

@@ -49,6 +49,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -88,6 +89,7 @@ public final class KvServer implements AutoCloseable {
     private final ClientListeners listeners = new ClientListeners();
     private final OpsPages ops;
     private final ServerResources resources = new ServerResources();
+    private final CompletableFuture<Void> removal;
     /** Null unless the member serves its own process. */
     private ManagedChannel inProcessChannel;
 
@@ -194,6 +196,20 @@ public final class KvServer implements AutoCloseable {
         }
 
         clientAddresses().forEach(address -> LOG.info("node {} serves clients at {}", self, address));
+        removal = core.removal()
+                .thenRunAsync(
+                        () -> dismissClients(options.requestTimeout()),
+                        work -> new Thread(work, "seaworthy-removed-" + self).start());
+    }
+
+    /** Running calls get their outcomes, because one of them may have asked for the removal. */
+    private void dismissClients(Duration timeout) {
+        try {
+            new Drain().awaitCalls(timeout.toNanos());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        listeners.shutdownNow();
     }
 
     /** Returns the user's state machine, or null if there is none. */
@@ -277,7 +293,7 @@ public final class KvServer implements AutoCloseable {
                 .addTransportFilter(calls.inProcess())
                 .intercept(calls);
         services.forEach(builder::addService);
-        resources.add(builder.build().start()::shutdownNow);
+        listeners.add(builder.build().start());
         GrpcProviders.registerMissing();
         inProcessChannel = InProcessChannelBuilder.forName(name)
                 .directExecutor()
@@ -408,6 +424,14 @@ public final class KvServer implements AutoCloseable {
      */
     public NodeHalt awaitHalt() throws InterruptedException {
         return health.awaitHalt();
+    }
+
+    /**
+     * Completes when this member has learned of its removal from the cluster, has ended its clients' streams and has
+     * closed its client ports. It must still be {@linkplain #close closed}.
+     */
+    public CompletableFuture<Void> removal() {
+        return removal.copy();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinHandler;
 import dev.seaworthy.node.transport.JoinReply;
@@ -23,6 +24,11 @@ record PeerJoins(CoreCalls calls, long clusterId, boolean encrypted) implements 
         // The call reserves no response budget, so it need not be closed.
         calls.submit(
                 Call.of(join, Credentials.NONE, CONNECTION), (outcome, reserved) -> reply.accept(convert(outcome)));
+    }
+
+    @Override
+    public void onConnected(Member peer, int capabilities) {
+        calls.onPeerConnected(peer, capabilities);
     }
 
     private JoinReply convert(Outcome<MemberList> outcome) {

@@ -46,6 +46,7 @@ public final class RaftServer implements AutoCloseable {
     private final LeadershipNotifier leadership;
     private final InProcessClient client;
     private final boolean encrypted;
+    private final CompletableFuture<Void> removal;
     private final Optional<HostPort> clientAddress;
     private final Object closeLock = new Object();
     private boolean closed;
@@ -65,6 +66,8 @@ public final class RaftServer implements AutoCloseable {
         clientAddress = server.clientAddresses().stream().findFirst();
         client = new InProcessClient(
                 new MemberChannel("node " + server.nodeId(), server.inProcessChannel()), requestTimeout);
+        String reason = "node " + server.nodeId() + " has been removed from its cluster";
+        removal = server.removal().thenRun(() -> client.close(reason));
     }
 
     /** Returns a builder, which configures and starts a server. */
@@ -178,6 +181,14 @@ public final class RaftServer implements AutoCloseable {
         MemberRemoveRequest request =
                 MemberRemoveRequest.newBuilder().setID(nodeId).build();
         return client.call(ClusterGrpc.getMemberRemoveMethod(), request, RetryPolicy.WRITE, removed -> null);
+    }
+
+    /**
+     * Completes when this member has learned of its removal from the cluster. Its requests and subscriptions have then
+     * failed, and its client port is closed. It must still be {@linkplain #close closed}.
+     */
+    public CompletableFuture<Void> removal() {
+        return removal.copy();
     }
 
     /**

@@ -19,10 +19,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Both ends of forwarding in one member: it sends tasks to leaders, and executes those of followers. */
 public final class Forwarding implements ServedStore.Listener {
+    /** The term of a notice to a node that is no member. No leader has it. */
+    private static final long NOTICE_TERM = 0;
+
     private final ServerContext server;
+    private final LongConsumer notices;
     private final FrameSender sender;
     private final TaskExecutor executor;
 
@@ -43,8 +48,11 @@ public final class Forwarding implements ServedStore.Listener {
      *
      * @param capabilities what the frames announce
      * @param executor executes the tasks of followers
+     * @param notices receives the index of each {@linkplain #sendAbsenceNotice notice}
      */
-    public Forwarding(ServerContext server, Transport transport, int capabilities, TaskExecutor executor) {
+    public Forwarding(
+            ServerContext server, Transport transport, int capabilities, TaskExecutor executor, LongConsumer notices) {
+        this.notices = notices;
         this.server = server;
         this.executor = executor;
         sender = new FrameSender(server, transport, capabilities);
@@ -68,6 +76,14 @@ public final class Forwarding implements ServedStore.Listener {
                 .add(task, listener);
     }
 
+    /**
+     * Notifies a node that the configuration at a committed index lacks it. The notice is an empty batch of replies
+     * with the index in place of the boot, which release 0.3.0 ignores.
+     */
+    public void sendAbsenceNotice(Member to, long index) {
+        sender.send(to, NOTICE_TERM, new Batch(index, 0, List.of()));
+    }
+
     /** Handles a frame; false if it is damaged. A frame for an earlier process, disk or term is ignored. */
     public boolean onFrame(ByteBuffer bytes) {
         ServiceFrame frame;
@@ -83,6 +99,8 @@ public final class Forwarding implements ServedStore.Listener {
         }
         if (batch.isForLeader()) {
             onRequests(frame, batch);
+        } else if (frame.term() == NOTICE_TERM) {
+            notices.accept(batch.boot());
         } else if (batch.boot() == server.options().seed() && leaders.containsKey(frame.term())) {
             batch.messages().forEach(leaders.get(frame.term())::onReply);
         }

@@ -17,12 +17,15 @@ record FrameSender(ServerContext server, Transport transport, int capabilities) 
             bytes += messages.get(i).bytes();
             if (i == messages.size() - 1
                     || bytes >= server.limits().forwarding().chunkBytes()) {
-                ByteBuffer body =
-                        ForwardCodec.encode(new ForwardMessage.Batch(boot, floor, messages.subList(first, i + 1)));
-                transport.send(to, new ServiceFrame(server.raft().self(), to, term, body).encode(capabilities));
+                send(to, term, new ForwardMessage.Batch(boot, floor, messages.subList(first, i + 1)));
                 first = i + 1;
                 bytes = 0;
             }
         }
+    }
+
+    void send(Member to, long term, ForwardMessage.Batch batch) {
+        ByteBuffer body = ForwardCodec.encode(batch);
+        transport.send(to, new ServiceFrame(server.raft().self(), to, term, body).encode(capabilities));
     }
 }

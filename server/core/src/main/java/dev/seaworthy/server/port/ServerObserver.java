@@ -37,6 +37,9 @@ public interface ServerObserver extends LeadershipListener {
     /** The leader promotes a learner that has caught up. */
     default void onPromoting(long nodeId) {}
 
+    /** This node has been removed from its cluster, for good, and should stop serving. Called at most once. */
+    default void onRemoved() {}
+
     /** This member has tried to record its configured peer URL; {@code failure} is null if it has succeeded. */
     default void onPeerUrlAnnounced(Cause failure) {}
 

@@ -1,5 +1,6 @@
 package dev.seaworthy.service.call;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.node.Backlog;
 import dev.seaworthy.node.ServiceChannel;
 import dev.seaworthy.server.ServerCore;
@@ -86,6 +87,11 @@ public final class CoreCalls {
     /** See {@link ServerCore#beginShutdown}. */
     public void beginShutdown() {
         channel.post(core::beginShutdown);
+    }
+
+    /** See {@link ServerCore#onPeerConnected}. */
+    public void onPeerConnected(Member peer, int capabilities) {
+        channel.post(() -> core.onPeerConnected(peer, capabilities));
     }
 
     /** Waits until this member has no proposal without an outcome, or the time is over. */

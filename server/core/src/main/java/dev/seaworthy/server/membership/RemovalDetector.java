@@ -1,0 +1,76 @@
+package dev.seaworthy.server.membership;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.server.state.ServerContext;
+
+/**
+ * Finds out that this node has been removed from its cluster, and reports that once.
+ *
+ * <p>A node id is added by one entry, and never used again. So if this node's log has it as a member at some index, and
+ * the committed configuration at that index or a later one lacks it, it will never be a member again. Earlier
+ * configurations, which a joining node replays and a lagging member still has, prove nothing.
+ *
+ * <p>The evidence comes from the node's own log or, if it has missed the commit, from a notice of another member.
+ */
+public final class RemovalDetector {
+    private final ServerContext server;
+    private Configuration seen = Configuration.NONE;
+    private boolean isMember;
+    /** The lowest index at which this node is known to have been a member. */
+    private long memberSince = Long.MAX_VALUE;
+
+    private boolean reported;
+
+    /** Creates a detector that has seen no configuration. */
+    public RemovalDetector(ServerContext server) {
+        this.server = server;
+    }
+
+    /** Called after the replica has run. */
+    public void afterRun() {
+        if (!seen.equals(server.raft().configuration())) {
+            seen = server.raft().configuration();
+            isMember = has(seen, server.nodeId());
+            searchLog();
+        }
+        if (!isMember && isAbsent(server.nodeId())) {
+            onAbsentAt(server.raft().commitIndex());
+        }
+    }
+
+    /** Whether this member knows the configuration at its commit index, and that and the latest one lack a node. */
+    public boolean isAbsent(long nodeId) {
+        RaftCore raft = server.raft();
+        Configuration committed = raft.configurationAt(raft.commitIndex());
+        return !committed.equals(Configuration.NONE) && !has(committed, nodeId) && !has(raft.configuration(), nodeId);
+    }
+
+    /** The configuration at this committed index lacks this node. */
+    public void onAbsentAt(long index) {
+        if (index >= memberSince && !reported) {
+            reported = true;
+            server.observer().onRemoved();
+        }
+    }
+
+    private void searchLog() {
+        RaftCore raft = server.raft();
+        long first = raft.snapshot() == null
+                ? raft.baseEntry().index()
+                : raft.snapshot().last().index();
+        long index = raft.lastEntry().index();
+        while (index >= first) {
+            long since = Math.max(first, raft.configurationIndexAt(index));
+            if (has(raft.configurationAt(index), server.nodeId())) {
+                memberSince = Math.min(memberSince, since);
+            }
+            index = Math.min(index, since) - 1;
+        }
+    }
+
+    /** The disk does not count: a learner that has not run may lose its place to another disk, and get it back. */
+    private static boolean has(Configuration configuration, long nodeId) {
+        return configuration.members().stream().anyMatch(member -> member.nodeId() == nodeId);
+    }
+}
