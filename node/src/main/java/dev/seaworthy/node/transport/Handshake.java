@@ -3,7 +3,10 @@ package dev.seaworthy.node.transport;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.InitialMembersDigest;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -15,6 +18,7 @@ import java.nio.charset.StandardCharsets;
  *    from: node id 8, disk id 8; to: node id 8, disk id 8
  *    where it listens itself: port 2, size of the host's name 1, the name in 253 bytes of ASCII, zeros behind it
  *    if the name leaves them free, the last 9 of these bytes are: whether it leads 1, digest of the founders 8
+ *   likewise the 16 bytes before those: the IP address at which it listens, as IPv6; zeros for all addresses
  *  Answer, by the side that listens: 37 bytes
  *    magic 8, version 2, capabilities 2, verdict 1, cluster id 8, node id 8, disk id 8
  * </pre>
@@ -46,6 +50,10 @@ final class Handshake {
     /** The size of the founders field, which follows the host name if the name leaves enough space. */
     private static final int FOUNDERS_BYTES = 1 + Long.BYTES;
 
+    private static final int IP_BYTES = 16;
+    /** The longest host name that leaves space for the IP address. */
+    private static final int HOST_WITH_IP_BYTES = HOST_BYTES - FOUNDERS_BYTES - IP_BYTES;
+
     static final int HELLO_BYTES = HEAD_BYTES + 2 + 1 + HOST_BYTES;
     static final int ANSWER_BYTES = MAGIC_BYTES + 2 + 2 + 1 + Long.BYTES + MEMBER_BYTES;
 
@@ -61,8 +69,21 @@ final class Handshake {
      * @param leads whether the sender leads its cluster; false if its founders are unknown
      * @param founders the digest of the members that the sender's cluster began with, or
      *     {@link InitialMembersDigest#UNKNOWN}
+     * @param listenIp the IP address at which the sender listens; null for all, or if not given
      */
-    record Hello(int version, Identity from, Member to, HostPort address, boolean leads, long founders) {
+    record Hello(
+            int version,
+            Identity from,
+            Member to,
+            HostPort address,
+            boolean leads,
+            long founders,
+            InetAddress listenIp) {
+        /** A hello without an IP address, as up to release 0.3.0. */
+        Hello(int version, Identity from, Member to, HostPort address, boolean leads, long founders) {
+            this(version, from, to, address, leads, founders, null);
+        }
+
         /** A hello of a node that does not know its founders. */
         Hello(int version, Identity from, Member to, HostPort address) {
             this(version, from, to, address, false, InitialMembersDigest.UNKNOWN);
@@ -78,6 +99,15 @@ final class Handshake {
             if (founders != InitialMembersDigest.UNKNOWN
                     && out.getUnsignedByte(HEAD_BYTES + 2) <= HOST_BYTES - FOUNDERS_BYTES) {
                 out.setBoolean(HELLO_BYTES - FOUNDERS_BYTES, leads).setLong(HELLO_BYTES - Long.BYTES, founders);
+            }
+            if (listenIp != null && out.getUnsignedByte(HEAD_BYTES + 2) <= HOST_WITH_IP_BYTES) {
+                byte[] ip = listenIp.getAddress();
+                int at = HELLO_BYTES - FOUNDERS_BYTES - ip.length;
+                out.setBytes(at, ip);
+                if (ip.length < IP_BYTES) {
+                    // RFC 4291: an IPv4-mapped address.
+                    out.setShort(at - Short.BYTES, 0xffff);
+                }
             }
             return out;
         }
@@ -103,11 +133,13 @@ final class Handshake {
                 return new Hello(version, from, to, null);
             }
             boolean hasFounders = in.getUnsignedByte(in.readerIndex() + 2) <= HOST_BYTES - FOUNDERS_BYTES;
+            boolean hasIp = in.getUnsignedByte(in.readerIndex() + 2) <= HOST_WITH_IP_BYTES;
             HostPort address = readAddress(in);
             int end = in.readerIndex();
             long founders = hasFounders ? in.getLong(end - Long.BYTES) : InitialMembersDigest.UNKNOWN;
             boolean leads = founders != InitialMembersDigest.UNKNOWN && in.getByte(end - FOUNDERS_BYTES) == 1;
-            return new Hello(version, from, to, address, leads, founders);
+            InetAddress listenIp = hasIp ? ipAt(in, end - FOUNDERS_BYTES - IP_BYTES) : null;
+            return new Hello(version, from, to, address, leads, founders, listenIp);
         }
     }
 
@@ -182,6 +214,15 @@ final class Handshake {
             throw new IllegalArgumentException("a host's name with bytes that are no visible ASCII");
         }
         return new HostPort(new String(host, 0, size, StandardCharsets.US_ASCII), port);
+    }
+
+    private static InetAddress ipAt(ByteBuf in, int index) {
+        try {
+            InetAddress ip = InetAddress.getByAddress(ByteBufUtil.getBytes(in, index, IP_BYTES));
+            return ip.isAnyLocalAddress() ? null : ip;
+        } catch (UnknownHostException wrongLength) {
+            throw new AssertionError(wrongLength);
+        }
     }
 
     private static void write(ByteBuf out, Member member) {

@@ -50,6 +50,7 @@ final class InboundConnection extends ByteToMessageDecoder {
     private Member peer;
 
     private HostPort address;
+    private InetAddress ip;
     private long founders;
     private int capabilities;
     private boolean ended;
@@ -94,6 +95,11 @@ final class InboundConnection extends ByteToMessageDecoder {
     /** The address on which the peer says it listens, or null. */
     HostPort address() {
         return address;
+    }
+
+    /** The IP address at which the peer says it listens, or else from which it has connected, or null. */
+    InetAddress ip() {
+        return ip;
     }
 
     /** The digest of the founders of the peer's cluster, or {@link InitialMembersDigest#UNKNOWN}. */
@@ -205,6 +211,9 @@ final class InboundConnection extends ByteToMessageDecoder {
         }
         peer = hello.from().member();
         address = reachable(hello.address());
+        ip = hello.listenIp() == null && remote instanceof InetSocketAddress source
+                ? source.getAddress()
+                : hello.listenIp();
         founders = hello.founders();
         capabilities = hello.from().capabilities();
         timer.cancel(false);

@@ -2,7 +2,6 @@ package dev.seaworthy.node.transport;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.InitialMembersDigest;
-import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +51,8 @@ final class InboundConnections {
             connection.disconnect("too many connections");
             return;
         }
-        if (connection.remote() instanceof InetSocketAddress source) {
-            transportContext.addressBook().connectedFrom(connection.peer().nodeId(), source.getAddress());
+        if (connection.ip() != null) {
+            transportContext.addressBook().connectedFrom(connection.peer().nodeId(), connection.ip());
         }
         if (connection.address() != null) {
             transportContext.addressBook().advertised(connection.peer().nodeId(), connection.address());

@@ -137,6 +137,7 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
                 loop,
                 lookups,
                 callBack,
+                where.keySet().iterator().next().getAddress(),
                 addressBook,
                 new TransportCounters(),
                 new Complaints(System::nanoTime, LOG::warn));

@@ -155,7 +155,8 @@ final class OutboundConnection extends ByteToMessageDecoder {
                                 peer,
                                 transportContext.advertised().get(),
                                 transportContext.founding().leads(),
-                                transportContext.founding().digest())
+                                transportContext.founding().digest(),
+                                transportContext.listenIp())
                         .encode(),
                 ctx.voidPromise());
     }

@@ -35,12 +35,12 @@ final class PeerAddressBook {
         advertised.put(nodeId, address);
     }
 
-    /** Records the IP address from which a node has connected. */
+    /** Records the {@linkplain InboundConnection#ip IP address} of a node that has connected. */
     void connectedFrom(long nodeId, InetAddress source) {
         sources.put(nodeId, source);
     }
 
-    /** The IP address from which a node is connected, or null. It may be newer than what its host name resolves to. */
+    /** The IP address of a connected node, or null. It may be newer than what its host name resolves to. */
     InetAddress sourceOf(long nodeId) {
         return sources.get(nodeId);
     }

@@ -3,6 +3,7 @@ package dev.seaworthy.node.transport;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import io.netty.channel.EventLoop;
+import java.net.InetAddress;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,6 +23,7 @@ import org.slf4j.LoggerFactory;
  * @param loop the thread that serves all connections
  * @param resolverExecutor resolves host names, so that lookups block no connection
  * @param advertised the address at which other members reach this node
+ * @param listenIp the first IP address at which this node listens
  * @param addressBook the addresses of the other nodes
  * @param counters the counters
  * @param complaints logs warnings that may repeat
@@ -36,6 +38,7 @@ record TransportContext(
         EventLoop loop,
         Executor resolverExecutor,
         AtomicReference<HostPort> advertised,
+        InetAddress listenIp,
         PeerAddressBook addressBook,
         TransportCounters counters,
         Complaints complaints) {

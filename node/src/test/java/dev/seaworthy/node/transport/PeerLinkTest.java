@@ -189,6 +189,7 @@ class PeerLinkTest {
                 group.next(),
                 lookups::add,
                 new AtomicReference<>(HostPort.anyLoopback()),
+                null,
                 whereabouts,
                 new TransportCounters(),
                 new Complaints(System::nanoTime, words -> {}));

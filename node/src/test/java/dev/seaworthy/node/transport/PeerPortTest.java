@@ -26,6 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the {@link PeerPortOptions}, and links to a peer whose host name has an outdated address. */
 @Timeout(60)
@@ -148,9 +149,10 @@ class PeerPortTest {
         assertTrue(call(TransportSecurity.LOOPBACK, second).connected());
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs further loopback addresses")
-    void peerWithAStaleNameIsReachedAtTheSourceOfItsConnection() throws Exception {
+    void peerWithAStaleNameIsReachedOnceItHasConnected(boolean announcesItsIp) throws Exception {
         HostPort moved = new HostPort("127.0.0.2", reservePort());
         NettyTransport two = start(TWO, moved, TransportSecurity.LOOPBACK);
         HostPort stale = new HostPort("localhost", moved.port());
@@ -158,6 +160,12 @@ class PeerPortTest {
         one.addresses(Map.of(2L, stale));
         one.stayConnected(List.of(TWO));
         Await.until(() -> one.status().connectFailed() > 0);
+        if (announcesItsIp) {
+            two.addresses(Map.of(1L, one.listening()));
+            two.stayConnected(List.of(ONE));
+            Await.until(() -> two.status().inbound().contains(ONE));
+            return;
+        }
 
         // On the loopback interface, only a socket that is bound by hand has this source.
         try (Socket socket = new Socket("127.0.0.1", one.listening().port(), InetAddress.getByName(moved.host()), 0)) {
