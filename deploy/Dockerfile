@@ -31,8 +31,9 @@ RUN SEAWORTHY_CLASS_CACHE=wait /opt/seaworthy/seaworthy --version
 USER 10001:10001
 WORKDIR /var/lib/seaworthy
 VOLUME /var/lib/seaworthy
-ENV SEAWORTHY_NODE_METRICS=127.0.0.1:9379 \
-    SEAWORTHY_NODE_METRICS_PLAINTEXT=true \
+# Every setting of the user overrides these defaults. In a small container, the launcher makes the heap smaller.
+ENV SEAWORTHY_NODE_DEFAULT_HEALTH_PORT=9379 \
+    SEAWORTHY_NODE_DEFAULT_METRICS_PLAINTEXT=true \
     SEAWORTHY_JAVA_OPTS="-XX:MaxRAMPercentage=70"
 EXPOSE 2379 2380
 STOPSIGNAL SIGTERM

@@ -8,6 +8,8 @@ spec:
   replicas: 3
   # The first start needs all members at the same time.
   podManagementPolicy: Parallel
+  # Longer than DNS caches keep an old address. Two pods that both have a new one could not reach each other.
+  minReadySeconds: 35
   selector:
     matchLabels: {app.kubernetes.io/name: seaworthy}
   template:

@@ -11,6 +11,7 @@ import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ClientEndpoints;
 import dev.seaworthy.service.ServiceOptions;
 import dev.seaworthy.service.net.ClientCertificates;
+import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
@@ -25,13 +26,15 @@ final class EtcdMember {
     private final EtcdFlags flags;
     private final InitialCluster cluster;
     private final EtcdEndpoints endpoints;
+    private final Optional<OpsOptions> metrics;
     private boolean listIsStale;
 
     /** @throws BadInputException if the flags are invalid or contradict each other */
-    EtcdMember(EtcdFlags flags, EtcdEndpoints.OwnOptions own, boolean hasData) {
+    EtcdMember(EtcdFlags flags, EtcdEndpoints.OwnOptions own, boolean hasData, HealthPort healthPort) {
         this.flags = flags;
         cluster = readCluster(own.peerTlsTransition(), hasData);
         endpoints = EtcdEndpoints.of(flags, cluster, own);
+        metrics = healthPort.addTo(endpoints.metrics(), flags::warn);
     }
 
     /** A member with data does not need the list, which may have become wrong long before this restart. */
@@ -104,7 +107,7 @@ final class EtcdMember {
                 true,
                 ServiceOptions.REQUEST_TIMEOUT,
                 Version.number(),
-                endpoints.metrics(),
+                metrics,
                 clients.certificates() == ClientCertificates.OPTIONAL,
                 cluster.name(),
                 Optional.of(clients),

@@ -71,6 +71,7 @@ public final class NodeCommand implements Callable<Integer> {
         NodeSettings settings = options.settings(System.getenv());
         // First, so that no log level hides which flags are ignored.
         settings.warnings().forEach(LoggerFactory.getLogger(NodeCommand.class)::warn);
+        MemoryLimit.ofThisProcess().check().ifPresent(LoggerFactory.getLogger(NodeCommand.class)::warn);
         log.setLevel(settings.logLevel());
         if (settings.firstStart().isPresent()) {
             watchInput();

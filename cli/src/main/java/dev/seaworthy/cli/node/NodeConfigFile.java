@@ -107,6 +107,7 @@ public final class NodeConfigFile {
      */
     public NodeConfigFile withEnvironment(Map<String, String> environment) {
         TreeMap<String, Setting> more = new TreeMap<>(settings);
+        Map<String, Setting> defaults = new TreeMap<>();
         List<String> keys = NodeConfigKeys.inFile();
         new TreeMap<>(environment).forEach((variable, value) -> {
             if (!variable.startsWith(NodeConfigKeys.PREFIX)
@@ -115,7 +116,8 @@ public final class NodeConfigFile {
             }
             String text = unquoted(value);
             String key = keys.stream()
-                    .filter(it -> NodeConfigKeys.variableOf(it).equals(variable))
+                    .filter(it -> NodeConfigKeys.variableOf(it).equals(variable)
+                            || NodeConfigKeys.defaultVariableOf(it).equals(variable))
                     .findFirst()
                     .orElseThrow(() -> unknown(
                             "the environment",
@@ -123,7 +125,8 @@ public final class NodeConfigFile {
                             keys.stream().map(NodeConfigKeys::variableOf).toList()));
             requireNoPem(variable, key, value);
             if (!text.isEmpty()) {
-                more.put(key, new Setting(text, variable, Path.of("").toAbsolutePath()));
+                (variable.equals(NodeConfigKeys.variableOf(key)) ? more : defaults)
+                        .put(key, new Setting(text, variable, Path.of("").toAbsolutePath()));
             }
         });
         for (String key : NodeConfigKeys.sharedWithEtcd()) {
@@ -135,6 +138,7 @@ public final class NodeConfigFile {
                 }
             }
         }
+        defaults.forEach(more::putIfAbsent);
         return new NodeConfigFile(more);
     }
 

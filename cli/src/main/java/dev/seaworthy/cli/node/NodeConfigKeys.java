@@ -59,6 +59,11 @@ final class NodeConfigKeys {
         return PREFIX + key.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
+    /** The variable with a default of a package, such as the image, which every other setting overrides. */
+    static String defaultVariableOf(String key) {
+        return variableOf("default-" + key);
+    }
+
     /** The known name that takes the fewest changes of letters to become this one; what a slip was meant to be. */
     static String nearest(String unknown, List<String> known) {
         String nearest = "";

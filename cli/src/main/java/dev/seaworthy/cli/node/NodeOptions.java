@@ -106,6 +106,13 @@ final class NodeOptions {
     private boolean metricsPlaintext;
 
     @Option(
+            names = "--health-port",
+            paramLabel = "PORT",
+            description = "Also serve probes and metrics in plaintext at this port of 127.0.0.1, unless it is taken, "
+                    + "for a container's health check; default: 0, for none.")
+    private int healthPort;
+
+    @Option(
             names = "--tls-member-names",
             fallbackValue = NodeDefaults.TRUE,
             description = "Accept members only with a certificate that names their node by the URI "
@@ -206,7 +213,7 @@ final class NodeOptions {
                 .map(it -> it.as(Path::of))
                 .or(() -> Optional.ofNullable(data));
         if (peers != null || !etcd.describeMember()) {
-            ServiceOptions options = options(required(named.orElse(null), "--data"));
+            ServiceOptions options = options(required(named.orElse(null), "--data"), etcd);
             return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty());
         }
         Path directory = named.orElseGet(() -> Path.of(InitialCluster.nameOf(etcd) + ".etcd"));
@@ -271,10 +278,11 @@ final class NodeOptions {
                         metricsOptions(it -> it),
                         plaintextAnywhere,
                         peerTlsTransition),
-                hasData);
+                hasData,
+                new HealthPort(healthPort));
     }
 
-    private ServiceOptions options(Path directory) {
+    private ServiceOptions options(Path directory, EtcdFlags etcd) {
         long self = checkedNodeId(directory, identity(directory));
         TreeMap<Long, HostPort> members = required(peers, "--peers").byNode();
         TreeMap<Long, HostPort> clientAddresses = required(clients, "--clients").byNode();
@@ -302,7 +310,7 @@ final class NodeOptions {
                 plaintextAnywhere,
                 ServiceOptions.REQUEST_TIMEOUT,
                 Version.number(),
-                metricsOptions(name::listenAddress),
+                new HealthPort(healthPort).addTo(metricsOptions(name::listenAddress), etcd::warn),
                 clientsWithoutCertificate,
                 "",
                 Optional.empty(),

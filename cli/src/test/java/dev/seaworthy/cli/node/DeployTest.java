@@ -27,8 +27,9 @@ class DeployTest {
 
     @Test
     void everyVariableThatIsSetIsRecognized() throws IOException {
-        List<String> known =
-                NodeConfigKeys.inFile().stream().map(NodeConfigKeys::variableOf).toList();
+        List<String> known = NodeConfigKeys.inFile().stream()
+                .flatMap(key -> Stream.of(NodeConfigKeys.variableOf(key), NodeConfigKeys.defaultVariableOf(key)))
+                .toList();
         TreeSet<String> set = new TreeSet<>();
         for (Path file : List.of(UNIT, DEPLOY.resolve("Dockerfile"))) {
             Matcher variable =
@@ -38,7 +39,9 @@ class DeployTest {
                 assertTrue(known.contains(variable.group()), file + ": " + variable.group());
             }
         }
-        assertTrue(set.contains("SEAWORTHY_NODE_DATA") && set.contains("SEAWORTHY_NODE_METRICS"), set::toString);
+        assertTrue(
+                set.contains("SEAWORTHY_NODE_DATA") && set.contains("SEAWORTHY_NODE_DEFAULT_HEALTH_PORT"),
+                set::toString);
     }
 
     @Test

@@ -15,12 +15,15 @@ import dev.seaworthy.service.ServiceOptions;
 import dev.seaworthy.service.net.ClientCertificates;
 import dev.seaworthy.service.ops.OpsOptions;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -330,5 +333,32 @@ class EtcdFlagsTest {
                 Map.of("SEAWORTHY_NODE_METRICS", "127.0.0.1:1"),
                 "--data-dir=DATA --listen-metrics-urls=http://[::1]:2");
         assertEquals(2, settings.options().ops().orElseThrow().listen().port());
+    }
+
+    @Test
+    void defaultsOfTheImageYieldToTheUserAndKeepTheHealthCheck() throws IOException {
+        HostPort health = LoopbackPorts.free(1).get(0);
+        Map<String, String> image = Map.of(
+                "SEAWORTHY_NODE_DEFAULT_HEALTH_PORT",
+                String.valueOf(health.port()),
+                "SEAWORTHY_NODE_DEFAULT_METRICS_PLAINTEXT",
+                "true");
+        Function<String, OpsOptions> ops =
+                flags -> settings(image, flags).options().ops().orElseThrow();
+        OpsOptions local = new OpsOptions(health, true);
+        HostPort own = HostPort.parse("127.0.0.1:1");
+        HostPort everywhere = new HostPort("0.0.0.0", health.port());
+        Path config = Files.writeString(home.resolve("node.properties"), "metrics-plaintext=false\nmetrics=" + own);
+
+        assertEquals(local, ops.apply(PEERS));
+        assertEquals(
+                new OpsOptions(own, true).and(local), ops.apply("--data-dir=DATA --listen-metrics-urls=http://" + own));
+        assertEquals(new OpsOptions(own, false).and(local), ops.apply(PEERS + " --config=" + config));
+        assertEquals(new OpsOptions(everywhere, true), ops.apply(PEERS + " --metrics=" + everywhere));
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertEquals(
+                    List.of("--health-port"),
+                    ignored(settings(image, PEERS + " --health-port=" + taken.getLocalPort())));
+        }
     }
 }
