@@ -79,6 +79,7 @@ final class NodeLinks implements NodeObserver.Links {
         NettyTransport tcp = new NettyTransport(
                 identity, wanted.listen, wanted.advertised, security, wanted.transport, sink, founding);
         tcp.require(wanted.required);
+        tcp.observe(wanted.peerObserver);
         tcp.addresses(wanted.addresses);
         return tcp;
     }

@@ -9,6 +9,7 @@ import dev.seaworthy.engine.host.PeerTransport;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.node.transport.PeerObserver;
 import dev.seaworthy.node.transport.PeerPortOptions;
 import dev.seaworthy.node.transport.TlsFiles;
 import dev.seaworthy.node.transport.TransportOptions;
@@ -76,6 +77,7 @@ public final class RaftNodeBuilder {
     Executor announcer = Runnable::run;
     NodeListener listener = NodeListener.NONE;
     ReplicaObserver observer = ReplicaObserver.NONE;
+    PeerObserver peerObserver = PeerObserver.NONE;
     SyncObserver syncs = SyncObserver.NONE;
     long clusterId;
     Member member;
@@ -367,6 +369,12 @@ public final class RaftNodeBuilder {
     /** Called for every sync of the log, on the thread that syncs, to measure it. Must not block. */
     public RaftNodeBuilder syncObserver(SyncObserver who) {
         syncs = Objects.requireNonNull(who, "who");
+        return this;
+    }
+
+    /** Observes the connections to other nodes. Not part of the supported API. */
+    public RaftNodeBuilder peerObserver(PeerObserver who) {
+        peerObserver = Objects.requireNonNull(who, "who");
         return this;
     }
 

@@ -92,14 +92,14 @@ class DeployTest {
         assertTrue(Double.parseDouble(exposure.group(1)) <= 1.5, security);
     }
 
-    private static String run(String... command) throws Exception {
+    static String run(String... command) throws Exception {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
         return said;
     }
 
-    private static boolean isInstalled(String tool) {
+    static boolean isInstalled(String tool) {
         String path = System.getenv("PATH");
         return path != null
                 && Stream.of(path.split(File.pathSeparator)).anyMatch(it -> Files.isExecutable(Path.of(it, tool)));

@@ -298,6 +298,7 @@ final class InboundConnection extends ByteToMessageDecoder {
         } else {
             transportContext.counters().framesReceived.increment();
             transportContext.counters().bytesReceived.add(frame.remaining());
+            transportContext.counters().observer.onReceived(peer.nodeId(), frame.remaining());
             if (!sink.accept(frame)) {
                 pause();
             }

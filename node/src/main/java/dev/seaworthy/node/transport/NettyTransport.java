@@ -184,6 +184,11 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
         joins = handler;
     }
 
+    /** Reports the traffic to this observer from now on. */
+    public void observe(PeerObserver observer) {
+        transportContext.counters().observer = observer;
+    }
+
     /** The address on which this node listens. */
     @Override
     public HostPort listening() {

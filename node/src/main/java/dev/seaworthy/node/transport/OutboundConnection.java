@@ -43,6 +43,11 @@ final class OutboundConnection extends ByteToMessageDecoder {
     private final PeerLink link;
     private final SharedSendQueue queue;
     private long answerBytes;
+    private long probeBytes;
+    /** The {@link #probeBytes} after the probe that is being timed; 0 if there is none. */
+    private long timedBytes;
+
+    private long timedSinceNanos;
     private ChannelHandlerContext context;
     private boolean encrypted;
     private boolean greeted;
@@ -114,12 +119,18 @@ final class OutboundConnection extends ByteToMessageDecoder {
         context.write(out, context.voidPromise());
         transportContext.counters().framesSent.increment();
         transportContext.counters().bytesSent.add(frame.bytes());
+        transportContext.counters().observer.onSent(peer.nodeId(), frame.bytes());
         if (queue.needsProbe()) {
             probe();
         }
     }
 
     private void probe() {
+        probeBytes += InboundConnection.SIGN_OF_LIFE_BYTES;
+        if (timedBytes == 0) {
+            timedBytes = probeBytes;
+            timedSinceNanos = System.nanoTime();
+        }
         if (link.uses(this)) {
             queue.onProbeSent();
         }
@@ -170,6 +181,10 @@ final class OutboundConnection extends ByteToMessageDecoder {
                 disconnect(ctx, "it sends what is no sign of life");
             }
             answerBytes += in.readableBytes();
+            if (timedBytes != 0 && answerBytes >= timedBytes) {
+                timedBytes = 0;
+                transportContext.counters().observer.onRoundTrip(peer.nodeId(), lastSignNanos - timedSinceNanos);
+            }
             if (link.uses(this)) {
                 queue.onProbesAnswered(answerBytes / InboundConnection.SIGN_OF_LIFE_BYTES);
             }

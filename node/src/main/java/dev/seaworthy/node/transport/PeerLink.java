@@ -438,6 +438,9 @@ final class PeerLink {
         state = State.BACKING_OFF;
         retryNanos = System.nanoTime() + pause;
         failures++;
+        if (isMember) {
+            transportContext.counters().observer.onSendFailed(peer.nodeId());
+        }
         queue.clear();
         transportContext.loop().schedule(this::retry, pause, TimeUnit.NANOSECONDS);
     }

@@ -18,6 +18,7 @@ final class TransportCounters {
     final LongAdder framesReceived = new LongAdder();
     final LongAdder bytesReceived = new LongAdder();
     final LongAdder framesDropped = new LongAdder();
+    volatile PeerObserver observer = PeerObserver.NONE;
 
     TransportStatus toStatus(List<Member> inbound, List<TransportStatus.Peer> peers) {
         return new TransportStatus(

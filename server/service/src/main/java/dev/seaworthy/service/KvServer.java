@@ -43,6 +43,7 @@ import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
+import io.grpc.ServerStreamTracer;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -269,6 +270,7 @@ public final class KvServer implements AutoCloseable {
                 List.of(calls),
                 MessageLimits.forRequests(api.maxRequestBytes(), api.maxTxnOps()));
         ConnectionLimit limit = GrpcEndpoints.connectionLimit(meters.refusedConnections());
+        ServerStreamTracer.Factory traffic = meters.clientTraffic();
         MalformedRequestHandler unreadable = new MalformedRequestHandler();
         for (ClientEndpoints.Listener listener : endpoints.listeners()) {
             NettyServerBuilder builder = GrpcEndpoints.listen(
@@ -279,6 +281,7 @@ public final class KvServer implements AutoCloseable {
                             limit,
                             http)
                     .addTransportFilter(calls)
+                    .addStreamTracerFactory(traffic)
                     .fallbackHandlerRegistry(new UnimplementedMethods(disabled));
             interceptors.forEach(builder::intercept);
             services.forEach(service -> builder.addService(unreadable.refusedBy(service)));
@@ -336,6 +339,7 @@ public final class KvServer implements AutoCloseable {
                 .identity(identity.clusterId(), identity.member())
                 .directory(options.data())
                 .observer(meters.replica())
+                .peerObserver(meters.peers())
                 .syncObserver(health.observing(meters.log(), threads.clients().next()))
                 .listen(options.listenPeer())
                 .peerPort(options.peerPort())

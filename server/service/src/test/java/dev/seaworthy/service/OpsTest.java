@@ -176,6 +176,8 @@ class OpsTest {
         for (String moving : new String[] {
             "etcd_disk_wal_fsync_duration_seconds_count",
             "etcd_disk_wal_fsync_duration_seconds_sum",
+            "etcd_network_client_grpc_sent_bytes_total",
+            "etcd_network_client_grpc_received_bytes_total",
             "seaworthy_storage_syncs_total",
             "seaworthy_storage_written_bytes_total",
             "seaworthy_transport_sent_bytes_total",
@@ -187,6 +189,7 @@ class OpsTest {
         for (String positive : new String[] {
             "etcd_server_leader_changes_seen_total",
             "etcd_mvcc_db_total_size_in_bytes",
+            "seaworthy_storage_directory_bytes",
             "etcd_server_id{server_id=\"" + leader + "\"}",
             "etcd_server_version{server_version=\"test\"}",
             "process_resident_memory_bytes",

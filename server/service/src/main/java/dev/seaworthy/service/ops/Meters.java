@@ -7,8 +7,11 @@ import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.KvReply.LeaseReply;
 import dev.seaworthy.kv.LeaseCommand;
+import dev.seaworthy.node.transport.PeerObserver;
 import dev.seaworthy.storage.thread.SyncObserver;
+import io.grpc.Metadata;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerStreamTracer;
 import io.grpc.ServiceDescriptor;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -80,10 +83,11 @@ public final class Meters {
     private volatile int watchStreams;
     private volatile int watches;
 
-    private Histogram latencies(String name, String help) {
+    Histogram latencies(String name, String help, String... labels) {
         return Histogram.builder()
                 .name(name)
                 .help(help)
+                .labelNames(labels)
                 .classicExponentialUpperBounds(FIRST_SECONDS, 2, BUCKETS)
                 .classicOnly()
                 .withoutExemplars()
@@ -135,6 +139,35 @@ public final class Meters {
     /** Observes a log. */
     public SyncObserver log() {
         return (nanos, batches, bytes) -> syncs.observe(nanos / NANOS);
+    }
+
+    /** Observes the traffic with other members. May be called only once. */
+    public PeerObserver peers() {
+        return new PeerMeter(this);
+    }
+
+    /** Counts the bytes of clients' gRPC messages. May be called only once. */
+    public ServerStreamTracer.Factory clientTraffic() {
+        Counter sent = counter("etcd_network_client_grpc_sent_bytes_total", "Bytes sent to gRPC clients.");
+        Counter received =
+                counter("etcd_network_client_grpc_received_bytes_total", "Bytes received from gRPC clients.");
+        ServerStreamTracer tracer = new ServerStreamTracer() {
+            @Override
+            public void outboundWireSize(long bytes) {
+                sent.inc(bytes);
+            }
+
+            @Override
+            public void inboundWireSize(long bytes) {
+                received.inc(bytes);
+            }
+        };
+        return new ServerStreamTracer.Factory() {
+            @Override
+            public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+                return tracer;
+            }
+        };
     }
 
     /** Observes a store. */

@@ -54,6 +54,15 @@ final class MetricsExporter {
                         1)
                 .gauge(
                         "etcd_mvcc_db_total_size_in_bytes",
+                        "Size of the store, as its quota counts it.",
+                        store.footprint())
+                .gauge(
+                        "etcd_mvcc_db_total_size_in_use_in_bytes",
+                        "Equals the size of the store, which is never fragmented.",
+                        store.footprint())
+                .gauge("etcd_server_quota_backend_bytes", "The quota of the store.", StoreQuota.BYTES_MAX)
+                .gauge(
+                        "seaworthy_storage_directory_bytes",
                         "Size of all files in the data directory.",
                         DiskUsage.bytes(subject.data()))
                 .gauge(
