@@ -4,6 +4,7 @@ import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ops.OpsOptions;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Optional;
@@ -26,7 +27,7 @@ record HealthPort(int port) {
             return metrics;
         }
         try (ServerSocket trial = new ServerSocket()) {
-            trial.bind(new InetSocketAddress(HOST, port));
+            trial.bind(new InetSocketAddress(InetAddress.getAllByName(HOST)[0], port));
         } catch (IOException e) {
             warnings.accept("ignoring --health-port: cannot listen at " + HOST + ":" + port + ": " + e.getMessage());
             return metrics;

@@ -225,8 +225,8 @@ class EtcdFlagsTest {
                     --initial-cluster=a=http://h:1,b=http://h:1 | two members have the address h:1
                     --initial-cluster=a=http://h:1,b=https://i:1 | http and https are mixed
                     --initial-cluster=a=http://0.0.0.0:1,b=http://i:1 | cannot connect to http://0.0.0.0:1
-                    --data-dir=DATA/new --initial-cluster=default=http://h:1 \
-                --initial-advertise-peer-urls=http://h:2 | the same URL in both
+                    --data-dir=DATA/new --initial-cluster=default=http://h:1\
+             --initial-advertise-peer-urls=http://h:2 | the same URL in both
             --listen-peer-urls=http://h:1,https://i:1 | another scheme
                     --listen-peer-urls=http://0.0.0.0:1 | set --initial-advertise-peer-urls
                     --listen-peer-urls=http://h:1 --initial-advertise-peer-urls=https://h:1 | another scheme
