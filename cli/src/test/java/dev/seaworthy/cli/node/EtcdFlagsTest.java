@@ -220,14 +220,12 @@ class EtcdFlagsTest {
                     --initial-cluster-state=old | expected new or existing
                     --initial-cluster=a=http://h:1 | there is no member "default"; set --name to one of [a]
                     --initial-cluster=http://h:1 | expected NAME=URL
-            --peer-cert-allowed-cn=a | because no peer URL is https
-            --peer-tls-transition | --peer-tls-transition needs --peer-cert-file
+                    --peer-cert-allowed-cn=a | because no peer URL is https
+                    --peer-tls-transition | --peer-tls-transition needs --peer-cert-file
                     --initial-cluster=a=http://h:1,b=http://h:1 | two members have the address h:1
                     --initial-cluster=a=http://h:1,b=https://i:1 | http and https are mixed
                     --initial-cluster=a=http://0.0.0.0:1,b=http://i:1 | cannot connect to http://0.0.0.0:1
-                    --data-dir=DATA/new --initial-cluster=default=http://h:1\
-             --initial-advertise-peer-urls=http://h:2 | the same URL in both
-            --listen-peer-urls=http://h:1,https://i:1 | another scheme
+                    --listen-peer-urls=http://h:1,https://i:1 | another scheme
                     --listen-peer-urls=http://0.0.0.0:1 | set --initial-advertise-peer-urls
                     --listen-peer-urls=http://h:1 --initial-advertise-peer-urls=https://h:1 | another scheme
                     --listen-client-urls=unix://socket:1 | Unix sockets are not supported
@@ -360,5 +358,14 @@ class EtcdFlagsTest {
                     List.of("--health-port"),
                     ignored(settings(image, PEERS + " --health-port=" + taken.getLocalPort())));
         }
+    }
+
+    @Test
+    void newMemberMustAdvertiseItsListedAddress() {
+        String flags = "--data-dir=DATA/new --initial-cluster=default=http://127.0.0.1:1"
+                + " --initial-advertise-peer-urls=http://127.0.0.2:1";
+        String message =
+                assertThrows(BadInputException.class, () -> settings(flags)).getMessage();
+        assertTrue(message.contains("the same URL in both"), message);
     }
 }
