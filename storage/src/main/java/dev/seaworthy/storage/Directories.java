@@ -51,10 +51,10 @@ public final class Directories {
     }
 
     /**
-     * Gives all files in a directory to its owner, if this account may: root runs tools for nodes with other accounts.
+     * Gives the files in a data directory to its node's account, if this one may: root runs tools for other accounts.
      */
-    public static void giveToOwner(Path directory) throws IOException {
-        FileOwner.of(directory).giveIfPermitted(directory);
+    public static void giveToOwner(Path data) throws IOException {
+        FileOwner.ofNode(data).giveContentOf(data);
     }
 
     /** Atomically and durably renames a file or directory. Both paths must be on the same file system. */

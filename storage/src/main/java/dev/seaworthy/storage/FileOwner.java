@@ -1,7 +1,6 @@
 package dev.seaworthy.storage;
 
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -41,6 +40,10 @@ public record FileOwner(UserPrincipal user, GroupPrincipal group) {
      * @throws IOException if the account is another one and this one is not root, which alone may give files away
      */
     public void give(Path root) throws IOException {
+        if (Files.isSymbolicLink(root)) {
+            // The account may have made the link, to a file that it must not get.
+            return;
+        }
         FileOwner now = of(root);
         if (!now.equals(this)) {
             PosixFileAttributeView view = Files.getFileAttributeView(root, PosixFileAttributeView.class);
@@ -60,15 +63,23 @@ public record FileOwner(UserPrincipal user, GroupPrincipal group) {
         }
     }
 
-    /**
-     * The same, but need not succeed for root: a mounted volume belongs to root, and is writable by the node's group.
-     */
-    public void giveIfPermitted(Path root) throws IOException {
-        try {
-            give(root);
-        } catch (FileSystemException e) {
-            if (user == null || !user.getName().equals("root")) {
-                throw e;
+    /** The account of the node of a data directory. A mounted volume belongs to root, and is writable by a group. */
+    public static FileOwner ofNode(Path data) throws IOException {
+        FileOwner ofDirectory = of(data);
+        Path identity = data.resolve(DataDirectory.IDENTITY);
+        return ofDirectory.isRoot() && Files.exists(identity) ? of(identity) : ofDirectory;
+    }
+
+    private boolean isRoot() {
+        return user != null && user.getName().equals("root");
+    }
+
+    /** Like {@link #give}, without the directory itself. Root needs nothing. */
+    public void giveContentOf(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.filter(it -> !isRoot() && !it.endsWith(LOST_AND_FOUND))
+                    .toList()) {
+                give(file);
             }
         }
     }

@@ -59,6 +59,9 @@ public record HostDirectory(
      */
     public static <T> T read(Path path, Function<HostDirectory, T> reader) {
         try (DirectoryLock lock = DirectoryLock.acquireIfExists(path)) {
+            if (HostLogRebuild.isRequested(path) && Files.notExists(LogStoreKind.LEVELDB.in(path))) {
+                throw new StoreException("the rebuild of the log in " + path + " was interrupted: start the host once");
+            }
             return Inspector.withCopy(
                     path,
                     LogStoreKind.LEVELDB,

@@ -37,14 +37,15 @@ record BackupReport(CommandSpec spec) {
         }
     }
 
-    int verifyGroups(Path path, Path name, ByteProgress progress, boolean json) {
+    /** @param ifIncomplete the exit code for a folder that has no backup of some group */
+    int verifyGroups(Path path, Path name, ByteProgress progress, boolean json, int ifIncomplete) {
         return attempt(() -> {
             BackupFiles files;
             try (progress) {
                 files = BackupFiles.verify(path, progress);
             }
             files.print(name, spec.commandLine().getOut(), json);
-            return ExitCode.CLEAN;
+            return files.lost().isEmpty() ? ExitCode.CLEAN : ifIncomplete;
         });
     }
 

@@ -40,7 +40,8 @@ import picocli.CommandLine.Spec;
         subcommands = {SnapshotSaveCommand.class, SnapshotRestoreCommand.class},
         commandListHeading = "%nCommands:%n",
         footerHeading = "%nExit codes: ",
-        footer = "0 success, or valid; 1 the file is not a valid snapshot; 2 bad usage; 3 a group may or may "
+        footer = "0 success, or valid; 1 the file is not a valid snapshot, or some groups lack their data;"
+                + " 2 bad usage; 3 a group may or may "
                 + "not be restored; 4 no member can be reached, or none leads.")
 public final class SnapshotCommand implements Runnable {
 
@@ -122,7 +123,7 @@ public final class SnapshotCommand implements Runnable {
         BackupReport report = new BackupReport(spec);
         return BackupFiles.isAt(file)
                 ? report.verifyGroups(
-                        file, file, new ByteProgress(spec.commandLine().getErr(), context), json)
+                        file, file, new ByteProgress(spec.commandLine().getErr(), context), json, ExitCode.FOUND)
                 : report.verify(file, file, skipHashCheck, json);
     }
 

@@ -148,10 +148,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
         try (ByteProgress progress = new ByteProgress(options.err(), parent.context)) {
             BackupFiles files = BackupFiles.verify(file, progress);
             progress.erase();
-            return options.run(client -> report.attempt(() -> {
-                groups.run(files, client, options, progress);
-                return ExitCode.CLEAN;
-            }));
+            return options.run(client -> report.attempt(() -> groups.run(files, client, options, progress)));
         }
     }
 
@@ -170,6 +167,10 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     private int restoreMember() throws IOException {
         Optional<RestorePlan.Members> members =
                 Optional.ofNullable(initialCluster).map(list -> members());
+        if (members.isEmpty() && (token != null || peerUrls != null)) {
+            new BackupReport(spec)
+                    .printError("warning: without --initial-cluster, the node's own token and peer URL apply");
+        }
         Path directory = data != null ? data : Path.of(Objects.requireNonNullElse(name, "default") + ".etcd");
         RestorePlan.prepare(directory, file, bump.amount(), members);
         options.print(

@@ -5,6 +5,7 @@ import dev.seaworthy.cli.common.AtomicFileCreator;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ClientOptions;
+import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.node.StoppedMember;
 import dev.seaworthy.cli.recovery.GroupSave;
 import dev.seaworthy.cli.recovery.GroupSelection;
@@ -101,8 +102,8 @@ final class SnapshotSaveCommand implements Callable<Integer> {
 
     private int fromDirectory(Path part) throws IOException {
         if (groups.isGiven()) {
-            new GroupSave(groups, allowStale, progress).fromDirectory(data, part);
-            return report.verifyGroups(part, file, progress, options.json());
+            new GroupSave(groups, allowStale, progress).fromDirectory(data, part, report::printError);
+            return report.verifyGroups(part, file, progress, options.json(), ExitCode.CLEAN);
         }
         if (HostDirectory.isOfHost(data)) {
             throw new BadInputException(data + " belongs to a host of many groups: give --group or --all-groups");
@@ -118,7 +119,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
         try {
             if (groups.isGiven()) {
                 new GroupSave(groups, allowStale, progress).fromHosts(client, options, part);
-                return report.verifyGroups(part, file, progress, options.json());
+                return report.verifyGroups(part, file, progress, options.json(), ExitCode.CLEAN);
             }
             return download(client, allowStale ? 0 : currentRevision(client), part);
         } catch (KvClientException e) {

@@ -90,6 +90,10 @@ final class MemberRecover {
                                 ? "--config is required, as an option or in the environment;"
                                         + " or --data, for a node without that file"
                                 : config + " does not set 'data'; name the directory with --data"));
+        Path beside = data.toAbsolutePath().normalize().resolveSibling(NodeConfigFile.NAME);
+        if (config == null && Files.exists(beside)) {
+            throw new BadInputException("--config is required, because " + beside + " has to change, too");
+        }
         DataReplacement replacement = DataReplacement.of(data);
         boolean isUnderWay = replacement.isUnderWay();
         if (!isUnderWay && Files.notExists(data)) {
@@ -241,18 +245,24 @@ final class MemberRecover {
     private void finish(Path data, DataReplacement replacement, Map<String, String> addresses) throws IOException {
         StoreIdentity identity = DataDirectory.identityOf(replacement.made());
 
+        boolean existed = Files.exists(data);
         // The node may run under another account than this command, and keeps its data.
-        FileOwner owner = FileOwner.of(Files.exists(data) ? data : replacement.kept());
-        owner.giveIfPermitted(replacement.made());
+        FileOwner owner =
+                FileOwner.ofNode(!existed ? replacement.kept() : replacement.isUnderWay() ? replacement.made() : data);
+        owner.give(replacement.made());
         replacement.takeOut();
-        owner.giveIfPermitted(replacement.kept());
+        owner.give(replacement.kept());
         if (config != null) {
             Map<String, String> changed = new TreeMap<>(addresses);
             changed.put("cluster-id", Long.toString(identity.clusterId()));
             Directories.replace(config, NodeConfigFile.changed(config, changed).getBytes(StandardCharsets.UTF_8));
         }
         replacement.putIn();
-        owner.giveIfPermitted(data);
+        if (existed) {
+            owner.giveContentOf(data);
+        } else {
+            owner.give(data);
+        }
     }
 
     private void printResult(Path data, DataReplacement replacement, CompositeStateMachine state, boolean json) {
@@ -275,6 +285,7 @@ final class MemberRecover {
         if (config == null) {
             out.println("The previous data is kept in " + replacement.kept()
                     + "; never start it again. Start the node as before.");
+            out.println("If its settings have a cluster-id, remove that first.");
             return;
         }
         out.println("The previous data and configuration are kept in " + replacement.kept() + " and " + keptConfig()

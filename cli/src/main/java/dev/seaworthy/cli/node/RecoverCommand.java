@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
                     + "--data and --lost."
         },
         footerHeading = "%nExit codes: ",
-        footer = "0 recovered; 1 some groups have no replica left; 2 bad usage, not confirmed, or the data cannot be "
+        footer = "0 recovered; 1 some groups were not recovered; 2 bad usage, not confirmed, or the data cannot be "
                 + "used, and it was not changed; 3 the outcome is unknown: repeat the command; "
                 + "4 no host can be reached.")
 public final class RecoverCommand implements Callable<Integer> {

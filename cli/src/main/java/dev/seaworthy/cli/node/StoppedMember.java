@@ -13,6 +13,7 @@ import dev.seaworthy.service.backup.DurableReplay;
 import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.StoreIdentity;
@@ -54,9 +55,12 @@ public final class StoppedMember {
     public static void save(Path data, String stateMachine, Path file, ByteProgress progress) throws IOException {
         StoreIdentity identity = DataDirectory.identityOf(data);
         RuntimeMarker.require(data, RuntimeMarker.SERVER);
-        if (Inspector.inspect(data).verdict() instanceof Verdict.Damaged damaged) {
-            throw new BadInputException("the log in " + data + " is damaged: " + damaged.why()
-                    + ". Use another survivor, or 'seaworthy recover --accept-damage'");
+        Inspection found = Inspector.inspect(data);
+        if (found.verdict() instanceof Verdict.Damaged
+                || found.verdict().opens() && found.hardState().recovering()) {
+            throw new BadInputException(
+                    "the log in " + data + " has lost entries, as 'seaworthy storage inspect' shows."
+                            + " Use another survivor, or 'seaworthy recover --accept-damage'");
         }
         UserMachine machine = StateMachineClass.instantiate(stateMachine);
         CompositeStateMachine state = emptyState(machine);

@@ -136,7 +136,7 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
             Json.print(out, all);
             return;
         }
-        out.println(name + ": valid; " + bytes + " bytes, "
+        out.println(name + (lost.isEmpty() ? ": valid; " : ": incomplete; ") + bytes + " bytes, "
                 + (Files.isDirectory(path)
                         ? "the catalog and " + NumberFormats.count(backups.size() - 1L, "group") + " of cluster "
                                 + first.clusterId()

@@ -93,13 +93,14 @@ public record CatalogRecover(
     }
 
     private List<ReplicaPosition> ask(List<Member> expected, long clusterId, KvClient client) {
-        if (expected.isEmpty()) {
-            return List.of();
-        }
+
         RunningHosts running;
         try {
             running = new RunningHosts(client, options);
         } catch (KvClientException e) {
+            if (expected.isEmpty()) {
+                return List.of();
+            }
             throw new BadInputException(silence(expected) + " (" + e.getMessage() + ")", e);
         }
         List<Member> silent = expected.stream()
@@ -108,7 +109,7 @@ public record CatalogRecover(
         if (!silent.isEmpty()) {
             throw new BadInputException(silence(silent));
         }
-        List<Long> alive = running.stillRunning(lost);
+        List<Long> alive = running.clusterId() == clusterId ? running.stillRunning(lost) : List.of();
         if (!alive.isEmpty()) {
             throw refusal("the hosts " + alive + " still run: stop them, or take them out of --lost");
         }

@@ -4,7 +4,6 @@ import dev.seaworthy.cli.common.AtomicFileCreator;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ClientOptions;
-import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.group.ReplicaPosition;
@@ -52,6 +51,9 @@ public record GroupRecover(
             Survivors survivors = hosts.of(placement);
             if (!survivors.canElect()) {
                 plan(placement, survivors, hosts).ifPresentOrElse(plan::add, () -> lost.add(placement.groupId()));
+            } else if (Files.exists(provisionalFile(placement.groupId(), hosts))) {
+                // An interrupted command has left it, and a later one must not restore it.
+                keep(placement.groupId(), hosts);
             }
         }
         if (groups.one().isPresent() && plan.isEmpty()) {
@@ -66,14 +68,13 @@ public record GroupRecover(
         }
         GroupResults results = new GroupResults(options);
         for (Step step : plan) {
-            recover(step, hosts, results);
+            results.attempt(step.target().groupId(), groups.one().isEmpty(), () -> recover(step, hosts, results));
         }
-        lost.forEach(id -> results.add(id, "lost", List.of(), "; restore a backup with --replace, or delete it"));
+        lost.forEach(id -> results.addFailure(id, "lost", "; restore a backup with --replace, or delete it"));
         if (plan.isEmpty() && lost.isEmpty() && !options.json()) {
             options.out().println("Every group has a quorum.");
         }
-        results.finish();
-        return lost.isEmpty() ? ExitCode.CLEAN : ExitCode.FOUND;
+        return results.finish();
     }
 
     private static Collection<GroupPlacement> selected(GroupSelection groups, GroupCatalog catalog) {
@@ -98,9 +99,11 @@ public record GroupRecover(
                 requireDispensable(groupId, hosts.status(replica.host().nodeId(), groupId));
             }
         }
-        Optional<ReplicaPosition> source = survivors.mostRecent();
-        if (source.isEmpty()
-                && (placement.restoringReplica() == null || Files.notExists(provisionalFile(groupId, hosts)))) {
+        boolean wasInterrupted =
+                placement.founders().isEmpty() && placement.moving() && Files.exists(provisionalFile(groupId, hosts));
+        Optional<ReplicaPosition> source =
+                survivors.mostRecent().filter(it -> !wasInterrupted || it.last().index() > 0);
+        if (source.isEmpty() && !wasInterrupted) {
             return Optional.empty();
         }
         if (source.filter(ReplicaPosition::recovering).isPresent()) {
@@ -148,7 +151,7 @@ public record GroupRecover(
             Path part = AtomicFileCreator.partOf(file);
             hosts.source(id -> new Survivors(List.of(step.source().get())), /* allowStale= */ true)
                     .save(groupId, part, progress);
-            Directories.rename(part, file);
+            renameKeepingOld(part, file);
         }
         GroupBackup head = BackupFiles.verifyFile(file, progress).head();
         if (!head.stale()) {
@@ -157,11 +160,7 @@ public record GroupRecover(
             return;
         }
         hosts.restore(file, step.target(), progress);
-        Path kept = folder.resolve("group-" + groupId + "-before-recovery");
-        if (Files.exists(kept)) {
-            SetAside.move(kept);
-        }
-        Directories.rename(file, kept);
+        Path kept = keep(groupId, hosts);
         results.add(
                 groupId,
                 "recovered",
@@ -171,5 +170,18 @@ public record GroupRecover(
 
     private Path provisionalFile(long groupId, RunningHosts hosts) {
         return folder.resolve("group-" + groupId + "-of-" + hosts.clusterId() + ".recovering");
+    }
+
+    private Path keep(long groupId, RunningHosts hosts) throws IOException {
+        Path kept = folder.resolve("group-" + groupId + "-before-recovery");
+        renameKeepingOld(provisionalFile(groupId, hosts), kept);
+        return kept;
+    }
+
+    private static void renameKeepingOld(Path from, Path to) throws IOException {
+        if (Files.exists(to)) {
+            SetAside.move(to);
+        }
+        Directories.rename(from, to);
     }
 }

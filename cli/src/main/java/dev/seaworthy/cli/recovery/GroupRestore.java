@@ -11,6 +11,7 @@ import dev.seaworthy.service.KvClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +43,8 @@ public final class GroupRestore {
         return groupId != null || hostIds != null || replace;
     }
 
-    /** Checks all backups against the cluster, and then restores them one by one. */
-    public void run(BackupFiles files, KvClient client, ClientOptions options, ByteProgress progress)
+    /** Checks all backups against the cluster, and then restores them one by one. Returns the exit code. */
+    public int run(BackupFiles files, KvClient client, ClientOptions options, ByteProgress progress)
             throws IOException {
         boolean isFolder = Files.isDirectory(files.path());
         if (isFolder && groupId != null) {
@@ -58,30 +59,60 @@ public final class GroupRestore {
         hosts.requireAll();
         GroupCatalog catalog = hosts.catalog(/* allowStale= */ false);
         GroupResults results = new GroupResults(options);
+        RestoreMarker marker = new RestoreMarker(files.path(), hosts.clusterId());
+        Map<Path, BackupCalls.Target> plan =
+                plan(files, catalog, hosts, replace ? marker.read().orElse(Long.MAX_VALUE) : 0, results);
+        if (isFolder && replace) {
+            marker.createUnlessPresent(catalog.version(), options.err());
+        }
+        List<Path> done = new ArrayList<>();
+        for (Map.Entry<Path, BackupCalls.Target> step : plan.entrySet()) {
+            BackupCalls.Target target = step.getValue();
+            results.attempt(target.groupId(), isFolder, () -> {
+                hosts.restore(step.getKey(), target, progress);
+                done.add(step.getKey());
+                results.add(target.groupId(), "restored", target.nodeIds(), "");
+            });
+        }
+        if (done.size() == plan.size()) {
+            marker.delete();
+        }
+        files.lost().forEach(id -> results.addFailure(id, "missing", " in the backup"));
+        return results.finish();
+    }
+
+    /** @param begunVersion the groups of a folder that were restored after this version of the catalog are kept */
+    private Map<Path, BackupCalls.Target> plan(
+            BackupFiles files, GroupCatalog catalog, RunningHosts hosts, long begunVersion, GroupResults results) {
+        boolean isFolder = Files.isDirectory(files.path());
         Map<Path, BackupCalls.Target> plan = new LinkedHashMap<>();
         for (BackupFiles.Item item :
                 files.backups().subList(isFolder ? 1 : 0, files.backups().size())) {
             long id = Objects.requireNonNullElse(groupId, item.head().groupId());
             GroupPlacement present = catalog.placement(id);
-            if (present == null || replace || awaitsBackup(present, hosts)) {
-                plan.put(item.file(), target(id, item, catalog, hosts));
-            } else if (isFolder && present.founders().isEmpty()) {
+            if (isFolder && catalog.isDeleted(id)) {
+                results.addFailure(id, "deleted", " since; to get it back, restore its file with another --group");
+            } else if (isFolder
+                    && present != null
+                    && wasRestoredAfter(begunVersion, present)
+                    && hosts.of(present).canElect()) {
                 results.add(id, "kept", present.hosts(), ", because it has been restored before");
+            } else if (present == null || replace || awaitsBackup(present, hosts)) {
+                plan.put(item.file(), target(id, item, catalog, hosts));
             } else {
-                throw new BadInputException("nothing was changed, because group " + id
-                        + " exists: give --replace to delete its data," + " or restore its file with another --group");
+                throw new BadInputException("nothing was changed, because group " + id + " exists: restore "
+                        + item.file() + " with --replace, which deletes its data, or with another --group");
             }
         }
-        for (Map.Entry<Path, BackupCalls.Target> step : plan.entrySet()) {
-            hosts.restore(step.getKey(), step.getValue(), progress);
-            results.add(step.getValue().groupId(), "restored", step.getValue().nodeIds(), "");
-        }
-        files.lost().forEach(id -> results.add(id, "missing", List.of(), " in the backup"));
-        results.finish();
+        return plan;
+    }
+
+    private static boolean wasRestoredAfter(long version, GroupPlacement placement) {
+        return placement.founders().isEmpty() && placement.replicas().stream().allMatch(it -> it.replicaId() > version);
     }
 
     /** Whether a restore was interrupted after the catalog had replaced the replicas. */
-    static boolean awaitsBackup(GroupPlacement placement, RunningHosts hosts) {
+    private static boolean awaitsBackup(GroupPlacement placement, RunningHosts hosts) {
         GroupPlacement.Assignment first = placement.restoringReplica();
         return first != null
                 && hosts.contains(first.host())

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** {@code snapshot save} for a cluster of hosts. */
@@ -45,14 +46,23 @@ public record GroupSave(GroupSelection groups, boolean allowStale, ByteProgress 
     }
 
     /** Writes it from the data directory of a stopped host, which stays as it is. */
-    public void fromDirectory(Path data, Path target) throws IOException {
+    public void fromDirectory(Path data, Path target, Consumer<String> warnings) throws IOException {
         StoreIdentity identity = HostDirectory.identityOf(data);
         RuntimeMarker.require(data, "GroupServer");
         try {
             HostDirectory.read(data, files -> {
                 try {
+                    StoppedHost host = StoppedHost.of(files, identity.member());
+                    BackupSource source = new StoppedHostSource(data, identity.clusterId(), host);
                     write(
-                            new StoppedHostSource(data, identity.clusterId(), StoppedHost.of(files, identity.member())),
+                            (groupId, out) -> {
+                                boolean saved = source.save(groupId, out);
+                                if (saved && host.position(groupId).recovering()) {
+                                    warnings.accept("warning: this replica of " + BackupFiles.nameOf(groupId)
+                                            + " may have lost entries through damage: prefer another one");
+                                }
+                                return saved;
+                            },
                             target);
                     return target;
                 } catch (IOException e) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -87,6 +88,8 @@ class GroupRecoveryTest {
                         .json()
                         .at("/groups/0/result")
                         .asText());
+        cluster.client.deleteGroup(7).join();
+        assertTrue(run("snapshot restore ~/all --replace").expect(1).out().startsWith("group 7: deleted"));
         Files.delete(home.resolve("all/group-7"));
         assertFails(1, "snapshot restore ~/all --replace", "it lacks group-7");
     }
@@ -101,6 +104,7 @@ class GroupRecoveryTest {
 
         cluster.stop(1);
         createWithOneCommand(10, 2L);
+        assertFails(2, "recover --group 0 --lost 2,3,4 --data ~/own/host-1", "the hosts [2, 3, 4] still run");
         cluster.stop(3);
         cluster.stop(4);
         assertFails(2, "recover --group 0 --lost 3,4 --data ~/own/host-1", "host 2 has a more recent catalog");
@@ -123,6 +127,7 @@ class GroupRecoveryTest {
         assertEquals(
                 List.of("recovered", "lost"),
                 run("recover --all-groups --json").expect(1).json().findValuesAsText("result"));
+        Shell.run("snapshot", "verify", home + "/all").expect(1);
         run("snapshot restore ~/offline --group 11 --hosts 2").expect(0);
         cluster.restart(3);
         assertEquals(HaltCode.REMOVED, cluster.server(3).awaitHalt().code());
@@ -149,6 +154,40 @@ class GroupRecoveryTest {
         run("recover --all-groups --accept-damage").expect(0);
         // The database of the second is ahead of its log.
         assertEquals(List.of(1L, 2L), List.of(cluster.read(7), cluster.read(8)));
+    }
+
+    @Test
+    void repeatedRestoreContinuesAfterTheGroupsThatServeAlready() throws Exception {
+        AtomicBoolean broken = new AtomicBoolean();
+        cluster = new GroupCluster(
+                home,
+                1,
+                (id, server) -> server.stateMachines(group -> group == 7 && broken.get() ? null : new MemoryCounter()));
+        createWithOneCommand(7, 1L);
+        createWithOneCommand(8, 1L);
+        run("snapshot save ~/all --all-groups").expect(0);
+        String restore = "snapshot restore ~/all --replace --json";
+        broken.set(true);
+        assertEquals(
+                List.of("failed", "restored"), run(restore).expect(1).json().findValuesAsText("result"));
+        cluster.execute(8, "add");
+        broken.set(false);
+        assertEquals(List.of("kept", "restored"), run(restore).expect(0).json().findValuesAsText("result"));
+        assertEquals(2, cluster.read(8));
+        run(restore).expect(0);
+        assertEquals(1, cluster.read(8));
+    }
+
+    @Test
+    void recoveryThatFailsAfterTheOldReplicasAreGoneContinuesFromItsFile() throws Exception {
+        start("own", 3, true);
+        createWithOneCommand(7, 1L, 3L);
+        cluster.stop(3);
+        // The database cannot be moved to the folder of the new replica.
+        Files.createDirectories(cluster.directory(1).resolve("state/7-2/obstacle"));
+        assertFails(3, "recover --group 7", "has no data until the command is repeated");
+        run("recover --group 7 --hosts 2,1").expect(0);
+        assertEquals(1, cluster.read(7));
     }
 
     @Test
