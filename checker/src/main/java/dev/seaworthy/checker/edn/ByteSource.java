@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * A reader of UTF-8 text, byte by byte, that tracks line and column. Only a window of the text is in memory.
  *
- * <p>Bytes that are not UTF-8 are rejected when the reader reaches them. Columns count characters. Not thread-safe.
+ * <p>Bytes that are not UTF-8 are rejected when the reader reaches them, unless it tolerates them. Columns count
+ * characters. Not thread-safe.
  */
 final class ByteSource {
     /** The value returned after the last byte. */
@@ -31,6 +33,12 @@ final class ByteSource {
     private boolean ended;
     /** Whether the byte after the window is not valid UTF-8. */
     private boolean damaged;
+    /** The end of the bytes in the window, including those from an invalid one on. */
+    private int filled;
+
+    private boolean tolerant;
+    /** The first invalid byte that was tolerated; null if there was none. */
+    private HistoryFormatException tolerated;
 
     private int line = 1;
     /** The offset of the first byte of this line, minus the columns that precede it. */
@@ -65,17 +73,27 @@ final class ByteSource {
         this.window = new byte[0];
     }
 
-    /**
-     * Moves to the first of these bytes, which must be valid UTF-8. {@code position} is its position in the whole text.
-     */
+    /** Moves to the first of these bytes. {@code position} is its position in the whole text. */
     void setBytes(byte[] bytes, int from, int to, long position) {
         window = bytes;
         at = from;
-        limit = to;
+        Utf8Validator validator = new Utf8Validator();
+        limit = validator.validUpTo(bytes, from, to);
+        damaged = limit < to || !validator.isBetweenCharacters();
         line = lineOf(position);
         lineStart = from - (columnOf(position) - 1L);
         continuations = 0;
         before = 0;
+    }
+
+    /** Passes invalid bytes on. The caller must parse values only through a {@link #part}, which rejects them. */
+    void tolerateInvalidBytes() {
+        tolerant = true;
+    }
+
+    /** The error for the first invalid byte that was passed on. */
+    Optional<HistoryFormatException> toleratedProblem() {
+        return Optional.ofNullable(tolerated);
     }
 
     /** The next byte, 0 to 255, or {@link #END}. */
@@ -168,7 +186,14 @@ final class ByteSource {
 
     private int refill() {
         if (damaged) {
-            throw problem(position(), "expected UTF-8 or UTF-16 text");
+            HistoryFormatException invalid = problem(position(), "expected UTF-8 or UTF-16 text");
+            if (!tolerant) {
+                throw invalid;
+            }
+            tolerated = invalid;
+            damaged = false;
+            limit = filled;
+            return peek();
         }
         if (ended) {
             return END;
@@ -191,9 +216,12 @@ final class ByteSource {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        int end = from + read;
-        ended = end < window.length;
-        limit = watch.validUpTo(window, from, end);
-        damaged = limit < end || ended && !watch.isBetweenCharacters();
+        filled = from + read;
+        ended = filled < window.length;
+        limit = filled;
+        if (tolerated == null) {
+            limit = watch.validUpTo(window, from, filled);
+            damaged = limit < filled || ended && !watch.isBetweenCharacters();
+        }
     }
 }

@@ -42,6 +42,8 @@ final class LogLines {
     }
 
     void readAll() {
+        // A logger writes in its machine's code page. Only the fields of operations have to be UTF-8.
+        source.tolerateInvalidBytes();
         boolean found = false;
         // Build tools and the JVM print before the first message.
         boolean mayContinue = true;
@@ -63,7 +65,7 @@ final class LogLines {
             }
         }
         if (!found) {
-            throw source.problem(first, PROBLEM);
+            throw source.toleratedProblem().orElseGet(() -> source.problem(first, PROBLEM));
         }
     }
 

@@ -63,6 +63,21 @@ class EncodingTest {
     }
 
     @Test
+    void logInACodePageIsReadIfItsOperationsAreNotAffected() throws IOException {
+        String log = "INFO jepsen.core - Prüfung ä\n".repeat(5_000)
+                + "INFO jepsen.util - 0\t:invoke\t:write\t1\n"
+                + "INFO jepsen.util - 0\t:info\t:write\t1\tZeitüberschreitung\nINFO café";
+        assertEquals(read(log.getBytes(UTF_8)), read(log.getBytes(StandardCharsets.ISO_8859_1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"aü\"", "\"ä\"", ":aü", ":ä"})
+    void valueInACodePageIsRefused(String value) {
+        String log = "INFO jepsen.core - Prüfung\nINFO jepsen.util - 0\t:invoke\t:write\t" + value + "\n";
+        assertEquals("bytes:2:39: expected UTF-8 or UTF-16 text", problem(log.getBytes(StandardCharsets.ISO_8859_1)));
+    }
+
+    @Test
     void severalCompressedPartsAreOneText() throws IOException {
         int half = TEXT.indexOf('\n') + 1;
         byte[] first = gzip(TEXT.substring(0, half).getBytes(UTF_8));
