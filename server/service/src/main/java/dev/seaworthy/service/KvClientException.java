@@ -5,6 +5,7 @@ import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,6 +113,9 @@ public final class KvClientException extends RuntimeException {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
+        }
+        if (cause instanceof UnknownHostException) {
+            return "the name does not resolve (check its spelling, and DNS)";
         }
         if (!cause.equals(failure)) {
             return Diagnosis.ofCertificates(cause, "the certificate shown to it")
