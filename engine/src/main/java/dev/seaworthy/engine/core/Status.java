@@ -24,6 +24,7 @@ import java.util.List;
  * @param uncommittedBytes the payload bytes in the log that are not known to be committed
  * @param transferTarget the member that is to take over the leadership; null if no transfer is in progress
  * @param peers what a leader knows about the other members; empty in any other role
+ * @param lastTerm the term of the entry at {@code lastIndex}
  */
 public record Status(
         Member self,
@@ -44,7 +45,52 @@ public record Status(
         int pendingReads,
         long uncommittedBytes,
         Member transferTarget,
-        List<PeerStatus> peers) {
+        List<PeerStatus> peers,
+        long lastTerm) {
+
+    /** Creates a status whose {@code lastTerm} is 0. */
+    public Status(
+            Member self,
+            RoleName role,
+            long term,
+            long leaderId,
+            long firstIndex,
+            long lastIndex,
+            long durableIndex,
+            long commitIndex,
+            long snapshotIndex,
+            long configurationIndex,
+            Configuration configuration,
+            boolean configurationCommitted,
+            long incarnation,
+            boolean recovering,
+            DiskCondition disk,
+            int pendingReads,
+            long uncommittedBytes,
+            Member transferTarget,
+            List<PeerStatus> peers) {
+        this(
+                self,
+                role,
+                term,
+                leaderId,
+                firstIndex,
+                lastIndex,
+                durableIndex,
+                commitIndex,
+                snapshotIndex,
+                configurationIndex,
+                configuration,
+                configurationCommitted,
+                incarnation,
+                recovering,
+                disk,
+                pendingReads,
+                uncommittedBytes,
+                transferTarget,
+                peers,
+                0);
+    }
 
     static Status of(CoreState state) {
         Leader leader = state.role instanceof Leader own ? own : null;
@@ -77,6 +123,7 @@ public record Status(
                                         state.nowNanos,
                                         state.limits().electionTimeoutMinNanos(),
                                         state.capabilities.getOrDefault(peer.member(), Capabilities.NONE)))
-                                .toList());
+                                .toList(),
+                state.log.lastTerm());
     }
 }

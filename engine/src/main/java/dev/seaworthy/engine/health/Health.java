@@ -95,12 +95,14 @@ public final class Health {
 
     /** The checks that etcd has at {@code /readyz/NAME}, other than the linearizable read. */
     private static List<HealthCheckResult> ofEtcd(MemberHealth now) {
-        // Local reads work as long as the replica runs, and it halts when it finds its log damaged.
+        // The replica halts when it finds its log damaged.
         String trouble = replica(now).trouble();
         boolean learner =
                 now.replica().configuration().learners().contains(now.replica().self());
         return List.of(
-                new HealthCheckResult(SERIALIZABLE_READ, trouble),
+                new HealthCheckResult(
+                        SERIALIZABLE_READ,
+                        trouble.isEmpty() && now.provisional() ? "it has not caught up since its start" : trouble),
                 new HealthCheckResult(
                         DATA_CORRUPTION, now.databaseDamaged() ? "a checkpoint of its database is damaged" : trouble),
                 new HealthCheckResult("non_learner", learner ? "it is a learner" : ""));

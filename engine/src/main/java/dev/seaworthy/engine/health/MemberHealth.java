@@ -9,6 +9,7 @@ import dev.seaworthy.engine.core.Status;
  *
  * @param running whether its loop runs
  * @param halt null unless its replica has halted
+ * @param provisional whether it rejects local reads, because it has not caught up since its start
  */
 public record MemberHealth(
         Status replica,
@@ -16,4 +17,5 @@ public record MemberHealth(
         boolean running,
         HaltCode halt,
         boolean storeFull,
-        boolean databaseDamaged) {}
+        boolean databaseDamaged,
+        boolean provisional) {}

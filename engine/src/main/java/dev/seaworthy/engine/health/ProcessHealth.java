@@ -47,12 +47,15 @@ public record ProcessHealth(Phase phase, HealthReport report, long unansweredNan
 
     /** What etcd's {@code /health} gives as its reason before any read; empty if there is none. */
     public String trouble(boolean ignoresSpace) {
+        String local = localTrouble(ignoresSpace);
+        return local.isEmpty() && !report.check("leader").isPassed() ? Health.NO_LEADER : local;
+    }
+
+    /** The same with {@code serializable=true}. That is a liveness probe, so it does not depend on other processes. */
+    public String localTrouble(boolean ignoresSpace) {
         if (report == null || !liveness().isPassed()) {
             return "STOPPED";
         }
-        if (report.outOfSpace() && !ignoresSpace) {
-            return "ALARM NOSPACE";
-        }
-        return report.check("leader").isPassed() ? "" : Health.NO_LEADER;
+        return report.outOfSpace() && !ignoresSpace ? "ALARM NOSPACE" : "";
     }
 }

@@ -107,8 +107,13 @@ final class Router {
         add(MemberRequest.Rebind.class, Kind.WRITE, members::change, Rule.NEEDS_ROOT);
     }
 
-    void addMaintenance(MaintenanceHandler member) {
-        add(MaintenanceRequest.GetStatus.class, Kind.READ, member::getStatus, Rule.WITHOUT_BARRIER, Rule.NEEDS_USER);
+    void addMaintenance(MaintenanceHandler member, StartupBarrier startup) {
+        add(
+                MaintenanceRequest.GetStatus.class,
+                Kind.READ,
+                (request, call) -> member.getStatus(call, !startup.isPassed()),
+                Rule.WITHOUT_BARRIER,
+                Rule.NEEDS_USER);
         add(MaintenanceRequest.Alarm.class, Kind.READ, member::alarm, Rule.WITHOUT_BARRIER, Rule.NEEDS_USER);
         add(MaintenanceRequest.Admit.class, Kind.READ, member::admit, Rule.WITHOUT_BARRIER);
         add(MaintenanceRequest.CheckRoot.class, Kind.READ, member::checkRoot);

@@ -41,6 +41,7 @@ final class StartupBarrier {
     void pass() {
         if (!passed) {
             passed = true;
+            server.observer().onCaughtUp();
             if (server.view().auth().enabled()) {
                 // The last entry may be old, and tokens need the time.
                 keepAlives.learnClusterTime();

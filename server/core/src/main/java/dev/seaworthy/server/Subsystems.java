@@ -93,7 +93,7 @@ final class Subsystems {
         router.addLocks(new LockHandler(server, writer, lockWaiters, joins, ids));
         router.addUsers(new AuthHandler(server, writer), passwords);
         router.addMembers(new MemberHandler(server, writer));
-        router.addMaintenance(new MaintenanceHandler(server));
+        router.addMaintenance(new MaintenanceHandler(server), startup);
         router.addStreams();
         assert router.covers(Request.class);
 

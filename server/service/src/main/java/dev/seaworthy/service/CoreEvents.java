@@ -34,6 +34,7 @@ final class CoreEvents implements ServerObserver {
     private final Runnable measureApplication;
     private final CompletableFuture<Void> removal = new CompletableFuture<>();
     private volatile StoreView view;
+    private volatile boolean provisional = true;
     private boolean warnedOfMove;
 
     CoreEvents(CoreRuntime.Environment member, CompositeStateMachine machine, WatchDispatcher watches) {
@@ -60,6 +61,16 @@ final class CoreEvents implements ServerObserver {
     public void onRemoved() {
         LOG.warn("node {} has been removed from its cluster, and stops serving clients", nodeId);
         removal.complete(null);
+    }
+
+    /** Whether the store may still be older than it was before the start. May be called by any thread. */
+    boolean isProvisional() {
+        return provisional;
+    }
+
+    @Override
+    public void onCaughtUp() {
+        provisional = false;
     }
 
     @Override

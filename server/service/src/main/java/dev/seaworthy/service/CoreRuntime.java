@@ -125,6 +125,11 @@ final class CoreRuntime implements AutoCloseable {
         return events.view();
     }
 
+    /** See {@link CoreEvents#isProvisional}. */
+    boolean isProvisional() {
+        return events.isProvisional();
+    }
+
     @Override
     public void close() {
         relays.close();

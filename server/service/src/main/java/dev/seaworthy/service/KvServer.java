@@ -190,7 +190,9 @@ public final class KvServer implements AutoCloseable {
                     .thenAccept(now -> addresses.setListener(now.replica().configuration(), node::addresses));
             addresses.keepSaved(threads.files());
             ops.onStarted(
-                    node, () -> application instanceof DurableApplication durable && durable.hasFailedVerification());
+                    node,
+                    () -> application instanceof DurableApplication durable && durable.hasFailedVerification(),
+                    core::isProvisional);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             throw e;

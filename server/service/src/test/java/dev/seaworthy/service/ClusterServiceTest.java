@@ -122,7 +122,7 @@ class ClusterServiceTest {
         }
         StatusResponse alone = servers.maintenance(4).status(StatusRequest.getDefaultInstance());
         assertTrue(
-                alone.getRaftIndex() > 0
+                alone.getReplica().getLastIndex() > 0
                         || alone.getErrorsList().contains("it is no member of the cluster, or not yet"),
                 alone::toString);
         servers.stop(4);

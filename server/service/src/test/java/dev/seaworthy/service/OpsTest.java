@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import dev.seaworthy.etcd.PutRequest;
+import dev.seaworthy.etcd.StatusRequest;
+import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.ops.OpsOptions;
 import io.grpc.CallOptions;
@@ -130,6 +132,7 @@ class OpsTest {
         assertEquals(ServingStatus.NOT_SERVING, serving(survivor, ""));
         assertEquals(ServingStatus.NOT_SERVING, serving(survivor, "etcdserverpb.KV"));
         assertEquals(0, metrics(survivor).get("etcd_server_has_leader"));
+        assertEquals(200, get(survivor, "/health?serializable=true").statusCode());
 
         servers.start(survivor == 1 ? 2 : 1);
         awaitReady(survivor);
@@ -137,6 +140,44 @@ class OpsTest {
             Servers.pause();
         }
         assertEquals(1, metrics(survivor).get("etcd_server_has_leader"));
+    }
+
+    @Test
+    void restartedSurvivorIsLiveAndReportsOnlyWhatItsLogProves() throws Exception {
+        long survivor = servers.awaitLeader();
+        assertTrue(servers.kv(survivor)
+                .put(PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k"))
+                        .build())
+                .hasHeader());
+        StatusResponse before = servers.maintenance(survivor).status(StatusRequest.getDefaultInstance());
+        assertEquals(2, before.getHeader().getRevision());
+        for (long i = 0; i < 3; i++) {
+            servers.stop((survivor + i) % 3 + 1);
+        }
+        servers.start(survivor);
+
+        StatusResponse after =
+                servers.maintenance(survivor).withWaitForReady().status(StatusRequest.getDefaultInstance());
+        assertEquals(
+                List.of(0L, 0L, 0L),
+                List.of(after.getHeader().getRevision(), after.getRaftIndex(), after.getRaftAppliedIndex()));
+        assertTrue(after.getReplica().getLastIndex() >= before.getRaftIndex(), after::toString);
+        assertEquals(before.getRaftTerm(), after.getReplica().getLastTerm());
+        assertEquals(200, get(survivor, "/health?serializable=true").statusCode());
+        assertEquals(200, get(survivor, "/livez/serializable_read").statusCode());
+        assertEquals(503, get(survivor, "/readyz/serializable_read").statusCode());
+
+        servers.start(survivor % 3 + 1);
+        while (get(survivor, "/readyz/serializable_read").statusCode() != 200) {
+            Servers.pause();
+        }
+        assertEquals(
+                2,
+                servers.maintenance(survivor)
+                        .status(StatusRequest.getDefaultInstance())
+                        .getHeader()
+                        .getRevision());
     }
 
     @Test

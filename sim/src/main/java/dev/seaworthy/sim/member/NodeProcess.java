@@ -202,7 +202,7 @@ final class NodeProcess {
         return draining || exiting || replica.core().isHalted();
     }
 
-    /** What its probes would answer, without the store's quota. */
+    /** What its probes would answer, without the store's quota and the optional checks. */
     ProcessHealth health() {
         Status status = replica.core().status();
         return new ProcessHealth(
@@ -212,6 +212,7 @@ final class NodeProcess {
                         Objects.requireNonNullElse(node.storage().health(), status.disk()),
                         !replica.core().isHalted(),
                         null,
+                        false,
                         false,
                         false)),
                 0);

@@ -13,8 +13,20 @@ public sealed interface MaintenanceRequest<R> extends Request<R> {
     /** Reads the member's status, with or without a leader. */
     record GetStatus() implements MaintenanceRequest<MemberStatus> {}
 
-    /** The state of the replica, the last index that it has applied, and the footprint of the store. */
-    record MemberStatus(Status replica, long appliedIndex, long storeBytes) {}
+    /**
+     * The status of a member.
+     *
+     * @param provisional whether it has not caught up since its start, so that its store may be far behind its log
+     */
+    record MemberStatus(Status replica, long appliedIndex, long storeBytes, boolean provisional) {
+        /**
+         * Whether the commit and applied indexes mean anything. Both start at the snapshot, and need a leader to
+         * advance.
+         */
+        public boolean hasPosition() {
+            return !provisional || replica.leaderId() != 0;
+        }
+    }
 
     /**
      * Reads whether the disk or the store is full. A call that {@code modifies} alarms needs root, and does nothing.

@@ -23,11 +23,12 @@ public final class MaintenanceHandler {
     }
 
     /** Reads the status. */
-    public void getStatus(MaintenanceRequest.GetStatus request, ActiveCall<MaintenanceRequest.MemberStatus> call) {
+    public void getStatus(ActiveCall<MaintenanceRequest.MemberStatus> call, boolean provisional) {
         call.end(server.done(new MaintenanceRequest.MemberStatus(
                 server.raft().status(),
                 server.replica().appliedIndex(),
-                server.view().footprint())));
+                server.view().footprint(),
+                provisional)));
     }
 
     /** Reads the only alarm, which clears itself when there is space again. */

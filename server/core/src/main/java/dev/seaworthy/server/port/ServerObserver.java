@@ -19,6 +19,9 @@ public interface ServerObserver extends LeadershipListener {
     /** A command was applied, or a snapshot restored. The latter may happen before the core is started. */
     default void onStoreChanged(StoreView before, StoreView now) {}
 
+    /** This member has caught up for the first time since its start, and serves local reads from now on. */
+    default void onCaughtUp() {}
+
     /** The core passes a command to its replica. */
     default void onProposing(byte[] command) {}
 

@@ -1,24 +1,30 @@
 package dev.seaworthy.service.group;
 
+import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Status;
+import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.etcd.groups.GroupMembersResponse;
+import dev.seaworthy.etcd.groups.HostStatusRequest;
 import dev.seaworthy.etcd.groups.HostStatusResponse;
 import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.server.group.CatalogCalls;
+import dev.seaworthy.service.grpc.ReplicaMessages;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
 /** Converts the state of hosts and groups to responses. */
 final class GroupMessages {
+    private static final int PAGE_REPLICAS_MAX = 500;
+
     private GroupMessages() {}
 
     static ListGroupsResponse page(CatalogCalls.Placements placements) {
@@ -72,12 +78,14 @@ final class GroupMessages {
     static ReplicaStatusResponse status(long nodeId, GroupStatus group) {
         ReplicaStatusResponse.Builder response = ReplicaStatusResponse.newBuilder()
                 .setNode(nodeId)
+                .setGroup(group.groupId())
                 .setState(ReplicaStatusResponse.State.valueOf(group.state().name()))
                 .setDetail(group.detail());
         Status replica = group.replica();
         if (replica != null) {
             response.setLeader(replica.leaderId())
                     .setTerm(replica.term())
+                    .setReplica(ReplicaMessages.details(replica))
                     .setCommitIndex(replica.commitIndex())
                     .setAppliedIndex(group.appliedIndex())
                     .addAllVoters(nodeIds(replica.configuration().voters()));
@@ -85,9 +93,26 @@ final class GroupMessages {
         return response.build();
     }
 
-    static HostStatusResponse status(HostHealth health) {
+    private static ReplicaStatusResponse withPlacement(HostStatus host, GroupStatus group) {
+        ReplicaStatusResponse replica = status(host.self().nodeId(), group);
+        return host.catalogLeaderId() == 0
+                ? replica
+                : replica.toBuilder()
+                        .addAllHosts(group.placement().hosts())
+                        .addAllLostHosts(group.placement().lostHosts(host.hosts()))
+                        .build();
+    }
+
+    /** Called on the host's thread. Needs no quorum, and wakes no group. */
+    static HostStatusResponse status(HostHealth health, GroupHost loop, HostStatusRequest request) {
         HostStatus host = health.status();
+        List<ReplicaStatusResponse> page =
+                loop.placementsAfter(request.getAfter(), request.getWithReplicas() ? PAGE_REPLICAS_MAX : 0).stream()
+                        .map(it -> withPlacement(host, loop.status(it.groupId())))
+                        .toList();
         return HostStatusResponse.newBuilder()
+                .setCatalog(status(host.self().nodeId(), loop.status(GroupCatalog.GROUP_ID)))
+                .addAllReplicas(page)
                 .setNode(host.self().nodeId())
                 .setCatalogLeader(host.catalogLeaderId())
                 .addAllHosts(nodeIds(host.hosts().members()))

@@ -268,7 +268,7 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
     public void hostStatus(HostStatusRequest request, StreamObserver<HostStatusResponse> client) {
         Call<HostHealth> call =
                 new Call<>(CATALOG, false, (core, done) -> core.replicas().hostStatus(done));
-        calls.serve(request, client, call, GroupMessages::status);
+        calls.serve(request, client, call, health -> GroupMessages.status(health, calls.loop(), request));
     }
 
     /** Returns the parsed request, or refuses the call. */

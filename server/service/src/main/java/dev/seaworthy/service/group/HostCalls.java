@@ -52,6 +52,8 @@ public final class HostCalls {
     /** Used only on the host's thread. */
     private GroupServerCore core;
 
+    private GroupHost loop;
+
     /**
      * Creates the core on the host's thread, and lets it answer the hosts that ask to join.
      *
@@ -67,7 +69,10 @@ public final class HostCalls {
         this.clusterId = clusterId;
         this.metrics = metrics;
         responses = new GroupResponseBudget(responseBytesMax, UNCHARGED_RESPONSE_BYTES_MAX);
-        host.onHostThread(it -> core = newCore.apply(it));
+        host.onHostThread(it -> {
+            loop = it;
+            core = newCore.apply(it);
+        });
         host.serveJoins(this::onJoin);
     }
 
@@ -89,6 +94,11 @@ public final class HostCalls {
 
     long nodeId() {
         return host.self().nodeId();
+    }
+
+    /** For inspection, and only on the host's thread. */
+    GroupHost loop() {
+        return loop;
     }
 
     long leaderId(long groupId) {

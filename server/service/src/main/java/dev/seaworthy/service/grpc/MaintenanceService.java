@@ -102,7 +102,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         Status replica = done.value().replica();
         long bytes = DiskUsage.bytes(data);
         StatusResponse.Builder response = StatusResponse.newBuilder()
-                .setHeader(calls.headers().at(done.revision()))
+                .setHeader(calls.headers().at(done.value().provisional() ? 0 : done.revision()))
+                .setReplica(ReplicaMessages.details(replica))
                 .setVersion(GrpcServices.ETCD_VERSION)
                 .setStorageVersion(STORAGE_VERSION)
                 .setRelease(version)
@@ -110,11 +111,13 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                 .setDbSizeInUse(bytes)
                 .setDbSizeQuota(StoreQuota.BYTES_MAX)
                 .setLeader(replica.leaderId())
-                .setRaftIndex(replica.commitIndex())
                 .setRaftTerm(replica.term())
-                .setRaftAppliedIndex(done.value().appliedIndex())
                 .setDiskCondition(replica.disk().name().toLowerCase(Locale.ROOT))
                 .setIsLearner(replica.configuration().learners().contains(replica.self()));
+        if (done.value().hasPosition()) {
+            response.setRaftIndex(replica.commitIndex())
+                    .setRaftAppliedIndex(done.value().appliedIndex());
+        }
         if (!replica.configuration().contains(replica.self())) {
             response.addErrors("it is no member of the cluster, or not yet");
         }

@@ -136,15 +136,19 @@ final class HealthProbes<S> {
      * Answers as etcd does at {@code /health}.
      *
      * @param excluded alarms to ignore: {@code NOSPACE}
-     * @param serializable whether a known leader is sufficient, without a read
+     * @param serializable whether to judge only this process, without a leader or a read
      */
     CompletableFuture<OpsResponse> health(Set<String> excluded, boolean serializable) {
         return ask().thenCompose(now -> {
-                    String trouble = now.trouble(excluded.contains("NOSPACE"));
+                    boolean ignoresSpace = excluded.contains("NOSPACE");
+                    if (serializable) {
+                        return CompletableFuture.completedFuture(now.localTrouble(ignoresSpace));
+                    }
+                    String trouble = now.trouble(ignoresSpace);
                     if (trouble.isEmpty() && subject.read().isEmpty()) {
                         return CompletableFuture.completedFuture(now.report().troubleWithoutRead());
                     }
-                    return trouble.isEmpty() && !serializable
+                    return trouble.isEmpty()
                             ? read(subject).thenApply(Health::troubleOf)
                             : CompletableFuture.completedFuture(trouble);
                 })

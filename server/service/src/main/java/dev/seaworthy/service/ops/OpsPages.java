@@ -115,25 +115,27 @@ public final class OpsPages implements PageProvider, AutoCloseable {
     }
 
     /** Called when the member has started. */
-    public void onStarted(RaftNode node, BooleanSupplier isDatabaseDamaged) {
+    public void onStarted(RaftNode node, BooleanSupplier isDatabaseDamaged, BooleanSupplier isProvisional) {
         probes.onStarted(new HealthProbes.Subject<>(
                 node::status,
                 STATUS_MILLIS,
                 now -> judge(
                         now,
                         subject.store().get().footprint() > StoreQuota.BYTES_MAX,
-                        isDatabaseDamaged.getAsBoolean()),
+                        isDatabaseDamaged.getAsBoolean(),
+                        isProvisional.getAsBoolean()),
                 Optional.of(() -> node.read(subject.question()))));
     }
 
-    static HealthReport judge(NodeStatus now, boolean storeFull, boolean databaseDamaged) {
+    static HealthReport judge(NodeStatus now, boolean storeFull, boolean databaseDamaged, boolean provisional) {
         return Health.ofMember(new MemberHealth(
                 now.replica(),
                 now.storage().condition(),
                 now.running(),
                 now.halt() == null ? null : now.halt().code(),
                 storeFull,
-                databaseDamaged));
+                databaseDamaged,
+                provisional));
     }
 
     /** Called when the member begins to stop: it is no longer ready. */

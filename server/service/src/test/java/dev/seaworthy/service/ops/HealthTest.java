@@ -56,7 +56,7 @@ class HealthTest {
 
     @Test
     void damagedDatabaseIsReportedWithoutTakingTheMemberOutOfService() {
-        HealthReport report = OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, true);
+        HealthReport report = OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, true, false);
 
         assertTrue(report.checks()
                 .contains(new HealthCheckResult("data_corruption", "a checkpoint of its database is damaged")));
@@ -115,7 +115,7 @@ class HealthTest {
     }
 
     private static String troubles(NodeStatus now) {
-        return troubles(OpsPages.judge(now, false, false));
+        return troubles(OpsPages.judge(now, false, false, false));
     }
 
     private static String troubles(HealthReport report) {
