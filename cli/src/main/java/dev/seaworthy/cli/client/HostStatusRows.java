@@ -69,6 +69,7 @@ final class HostStatusRows {
                     .put("term", replica.getTerm())
                     .put("commitIndex", replica.getCommitIndex())
                     .put("appliedIndex", replica.getAppliedIndex());
+            StatusTable.addLogEnd(replica.getReplica(), row);
             if (replica.getLeader() == 0) {
                 errors.add("it knows no leader");
             }

@@ -15,13 +15,17 @@ import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.StatusResponse;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.etcd.groups.HostStatusRequest;
+import dev.seaworthy.etcd.groups.HostStatusResponse;
+import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
 import io.grpc.Status;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,6 +36,7 @@ import picocli.CommandLine.Option;
         name = "status",
         description = {
             "Ask every endpoint for its status, and print a table.",
+            "Below it, say what is degraded, how many more failures are tolerated, and what repairs it.",
             "The lag is the number of entries that any member knows to be committed and this one "
                     + "has not applied yet.",
             "Without --group, a host of many groups reports the numbers of its replicas."
@@ -79,8 +84,10 @@ public final class StatusCommand implements Callable<Integer> {
         PrintWriter err = options.err();
         ObjectNode json = Json.object();
         ArrayNode members = json.putArray("members");
+        ClusterSurvey survey =
+                new ClusterSurvey(group.isGiven() ? OptionalLong.of(group.id()) : OptionalLong.empty(), silent);
         int asked = options.runAt(endpoints, client -> {
-            endpoints.forEach(endpoint -> describe(client, endpoint, members.addObject()));
+            endpoints.forEach(endpoint -> describe(client, endpoint, members.addObject(), survey));
             return ExitCode.CLEAN;
         });
         if (asked != ExitCode.CLEAN) {
@@ -96,10 +103,14 @@ public final class StatusCommand implements Callable<Integer> {
         List<String> withoutGroup = members.findValue("groups") == null ? StatusTable.MEMBERS : StatusTable.HOSTS;
         StatusTable table = new StatusTable(members, group.isGiven() ? StatusTable.REPLICAS : withoutGroup);
         table.addLag();
+        StringWriter assessment = new StringWriter();
+        survey.report(json, new PrintWriter(assessment));
         if (options.json()) {
             Json.print(out, json);
         } else {
             table.print(out);
+            out.println();
+            assessment.toString().lines().forEach(out::println);
         }
         String trouble = table.problemSummary();
         if (!trouble.isEmpty()) {
@@ -108,14 +119,13 @@ public final class StatusCommand implements Callable<Integer> {
         return trouble.isEmpty() ? ExitCode.CLEAN : ExitCode.FOUND;
     }
 
-    private void describe(KvClient client, HostPort endpoint, ObjectNode member) {
+    private void describe(KvClient client, HostPort endpoint, ObjectNode member, ClusterSurvey survey) {
         member.put("endpoint", endpoint.toString());
         try {
             if (group.isGiven()) {
-                HostStatusRows.describe(
-                        client.askAt(endpoint, GroupsGrpc.getReplicaStatusMethod(), group.request()), member);
+                describeReplica(client, endpoint, member, survey);
             } else {
-                describeMemberOrHost(client, endpoint, member);
+                describeMemberOrHost(client, endpoint, member, survey);
             }
         } catch (KvClientException e) {
             boolean wrongGroup = group.isGiven() && e.kind() == KvClientException.Kind.REFUSED;
@@ -124,22 +134,62 @@ public final class StatusCommand implements Callable<Integer> {
                 throw e;
             }
             printError(member.put("reachable", false), e.getMessage());
+            if (!member.has("node")) {
+                survey.addSilent(endpoint);
+            }
         }
     }
 
-    private static void describeMemberOrHost(KvClient client, HostPort endpoint, ObjectNode member) {
+    private void describeReplica(KvClient client, HostPort endpoint, ObjectNode row, ClusterSurvey survey) {
+        HostStatusResponse host = askHost(client, endpoint, group.id() - 1);
+        row.put("node", host.getNode());
+        survey.addHost(host);
+        // After a restart without a quorum, a host runs groups that its copy of the catalog lacks.
+        ReplicaStatusResponse replica =
+                host.getReplicasCount() > 0 && host.getReplicas(0).getGroup() == group.id()
+                        ? host.getReplicas(0)
+                        : client.askAt(endpoint, GroupsGrpc.getReplicaStatusMethod(), group.request());
+        HostStatusRows.describe(replica, row);
+        survey.addReplica(host, replica);
+    }
+
+    private static void describeMemberOrHost(KvClient client, HostPort endpoint, ObjectNode row, ClusterSurvey survey) {
         try {
-            describeMember(
-                    client.askAt(endpoint, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()),
-                    member);
+            StatusResponse status =
+                    client.askAt(endpoint, MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+            describeMember(status, row);
+            survey.addMember(status);
         } catch (KvClientException e) {
             if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;
             }
-            HostStatusRows.describe(
-                    client.askAt(endpoint, GroupsGrpc.getHostStatusMethod(), HostStatusRequest.getDefaultInstance()),
-                    member);
+            describeHost(client, endpoint, row, survey);
         }
+    }
+
+    private static void describeHost(KvClient client, HostPort endpoint, ObjectNode row, ClusterSurvey survey) {
+        HostStatusResponse page = askHost(client, endpoint, 0);
+        HostStatusRows.describe(page, row);
+        survey.addHost(page);
+        while (page.getReplicasCount() > 0) {
+            for (ReplicaStatusResponse replica : page.getReplicasList()) {
+                survey.addReplica(page, replica);
+            }
+            page = askHost(
+                    client,
+                    endpoint,
+                    page.getReplicas(page.getReplicasCount() - 1).getGroup());
+        }
+    }
+
+    private static HostStatusResponse askHost(KvClient client, HostPort endpoint, long afterGroup) {
+        return client.askAt(
+                endpoint,
+                GroupsGrpc.getHostStatusMethod(),
+                HostStatusRequest.newBuilder()
+                        .setWithReplicas(true)
+                        .setAfter(afterGroup)
+                        .build());
     }
 
     private static void describeMember(StatusResponse status, ObjectNode member) {
@@ -157,6 +207,14 @@ public final class StatusCommand implements Callable<Integer> {
                 .put("disk", status.getDiskCondition())
                 // An earlier release gives its own version where others expect etcd's.
                 .put("version", status.getRelease().isEmpty() ? status.getVersion() : status.getRelease());
+        StatusTable.addLogEnd(status.getReplica(), member);
+        if (status.getHeader().getRevision() == 0) {
+            // It has not caught up since its start.
+            member.putNull("revision");
+            if (status.getLeader() == 0) {
+                member.putNull("commitIndex").putNull("appliedIndex").putNull("lag");
+            }
+        }
         ArrayNode errors = member.putArray("errors");
         status.getErrorsList().forEach(errors::add);
     }

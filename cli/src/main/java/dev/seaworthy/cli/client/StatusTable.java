@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.seaworthy.cli.common.TerminalEscaper;
+import dev.seaworthy.etcd.ReplicaDetails;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,7 @@ final class StatusTable {
             committed = Math.max(committed, member.path("commitIndex").asLong());
         }
         for (JsonNode member : members) {
-            if (member.has("appliedIndex")) {
+            if (member.hasNonNull("appliedIndex")) {
                 ((ObjectNode) member)
                         .put(
                                 "lag",
@@ -54,6 +55,13 @@ final class StatusTable {
                                         0,
                                         committed - member.path("appliedIndex").asLong()));
             }
+        }
+    }
+
+    /** Adds the last entry of a replica's log to its row, if it has reported that. */
+    static void addLogEnd(ReplicaDetails replica, ObjectNode row) {
+        if (replica.hasSelf()) {
+            row.put("lastTerm", replica.getLastTerm()).put("lastIndex", replica.getLastIndex());
         }
     }
 
@@ -121,6 +129,9 @@ final class StatusTable {
     private static String errors(JsonNode member) {
         List<String> errors = new ArrayList<>();
         member.path("errors").forEach(error -> errors.add(error.asText()));
+        if (member.has("lastIndex") && member.path("leader").asLong() == 0) {
+            errors.add("its log ends in term " + member.get("lastTerm") + " at index " + member.get("lastIndex"));
+        }
         return String.join("; ", errors);
     }
 

@@ -142,7 +142,11 @@ class MemberCommandTest {
         } while (well.out().lines().noneMatch(line -> line.matches(leading)) && System.nanoTime() < deadline);
         assertEquals("", well.err());
         List<String> lines = well.out().lines().toList();
-        assertEquals(4, lines.size(), well.out());
+        assertEquals(
+                List.of(
+                        "",
+                        "The cluster has all its voters, and tolerates 1 more failure. Voters known to work: 3 of 3."),
+                lines.subList(4, lines.size()));
         assertEquals(
                 List.of("member", "endpoint", "role", "term", "commit", "applied", "lag", "disk", "size", "version"),
                 List.of(lines.get(0).strip().split(" +")));
@@ -152,6 +156,7 @@ class MemberCommandTest {
     private void statusTellsWhoIsSilent(LocalCluster cluster, long leader, long gone) {
         Shell.Outcome outcome = run("status").expect(ExitCode.FOUND);
         assertEquals("seaworthy status: 1 of 3 does not answer (exit code 1)\n", outcome.err());
+        assertTrue(outcome.out().contains("seaworthy member remove " + gone), outcome::out);
         String silent = outcome.out().lines().toList().get((int) gone);
         assertTrue(
                 silent.matches(" *-  " + cluster.clients().get(gone) + " +unreachable .*Connection refused.*"),

@@ -148,6 +148,9 @@ class GroupOperatorTest {
         assertTrue(run("group list").expect(0).out().contains("7  degraded  1,2,3"));
         assertTrue(run("member list --group 7").expect(0).out().contains("2 lost"));
         await(() -> run("status").out().contains("replicas were lost in 1 group"));
+        await(() -> run("status")
+                .out()
+                .contains("host 2 has lost its replica: run 'seaworthy member replace 2 --with HOST --group 7'"));
         run("member remove 2 --group 7").expect(0);
         cluster.awaitPlaced(7);
         assertTrue(run("group list").expect(0).out().contains("7  placed    1,3"));
@@ -157,6 +160,30 @@ class GroupOperatorTest {
     private String runBriefly(String command) {
         return Shell.run((command + " --timeout 1s --endpoints " + cluster.endpoints()).split(" "))
                 .err();
+    }
+
+    @Test
+    void statusAssessesEachGroupAlsoWithoutAQuorum() throws Exception {
+        try (GroupCluster started =
+                new GroupCluster(home, 3, (id, server) -> server.stateMachines(group -> new MemoryCounter()))) {
+            cluster = started;
+            String all = cluster.endpoints();
+            cluster.client.createGroup(7, GroupCluster.ALL).join();
+            await(() -> run("status").out().contains("healthy: 1 of 1. The weakest tolerates 1 more failure."));
+            cluster.client.createGroup(8, List.of(3L)).join();
+            cluster.stop(3);
+            awaitOutput(all, "status", "The catalog is degraded", "Group 7 is degraded", "Group 8 has no quorum");
+            cluster.stop(2);
+            awaitOutput(all, "status", "--force-new-cluster --group 0'", "--force-new-cluster --group 7'");
+            cluster.restart(1);
+            awaitOutput(all, "status --group 7", "stop host 1, ", "--force-new-cluster --group 7'");
+            assertEquals(
+                    "unknown", run("status --json").json().at("/quorum/state").asText());
+        }
+    }
+
+    private static void awaitOutput(String endpoints, String command, String... parts) throws InterruptedException {
+        await(() -> Stream.of(parts).allMatch(runAt(endpoints, command).out()::contains));
     }
 
     @Test

@@ -1,0 +1,221 @@
+package dev.seaworthy.cli.client;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.cli.common.NumberFormats;
+import dev.seaworthy.etcd.ReplicaDetails;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The quorum of one Raft group, judged by its replicas' answers. Only a voter that has answered counts as working, and
+ * only one that was asked counts as failed. Immutable.
+ */
+final class QuorumAssessment {
+    /** From the worst to the best. */
+    enum State {
+        NO_QUORUM,
+        NO_LEADER,
+        DEGRADED,
+        UNKNOWN,
+        HEALTHY
+    }
+
+    /** §5.4.1: the order in which an election compares logs. */
+    private static final Comparator<ReplicaReport> BY_LOG = Comparator.<ReplicaReport>comparingLong(
+                    it -> it.details().getLastTerm())
+            .thenComparingLong(it -> it.details().getLastIndex());
+
+    private final OptionalLong group;
+    private final List<ReplicaReport> reports;
+    private final boolean hasLeader;
+    /** The sets of voters that each need a majority: two during a joint change, none if they are unknown. */
+    private final List<List<Long>> voterSets = new ArrayList<>();
+
+    private final Map<Long, ReplicaFault> faults = new TreeMap<>();
+
+    /**
+     * @param group empty for a cluster of members
+     * @param known the nodes that are known to be silent or lost
+     * @param placed the voters to assume if no running replica has answered
+     */
+    QuorumAssessment(
+            OptionalLong group, List<ReplicaReport> reports, Map<Long, ReplicaFault> known, List<Long> placed) {
+        this.group = group;
+        this.reports = reports;
+        hasLeader = reports.stream().anyMatch(it -> it.leader() != 0);
+        ReplicaDetails latest = latest(reports);
+        List<ReplicaDetails.Id> voters = latest.getVotersCount() > 0
+                ? latest.getVotersList()
+                : placed.stream()
+                        .map(it -> ReplicaDetails.Id.newBuilder().setNode(it).build())
+                        .toList();
+        for (List<ReplicaDetails.Id> set : List.of(voters, latest.getOutgoingList())) {
+            if (!set.isEmpty()) {
+                voterSets.add(set.stream().map(ReplicaDetails.Id::getNode).toList());
+            }
+            set.forEach(
+                    voter -> faults.computeIfAbsent(voter.getNode(), node -> known.getOrDefault(node, faultOf(voter))));
+        }
+    }
+
+    /** The details of the most recent log, whose configuration is taken as the group's; empty if there is none. */
+    static ReplicaDetails latest(List<ReplicaReport> reports) {
+        return reports.stream()
+                .filter(it -> it.details().getVotersCount() > 0)
+                .max(BY_LOG)
+                .map(ReplicaReport::details)
+                .orElse(ReplicaDetails.getDefaultInstance());
+    }
+
+    private ReplicaFault faultOf(ReplicaDetails.Id voter) {
+        ReplicaReport report = reports.stream()
+                .filter(it -> it.node() == voter.getNode())
+                .findAny()
+                .orElse(null);
+        if (report == null) {
+            return ReplicaFault.UNKNOWN;
+        }
+        if (report.details().hasSelf() && !report.details().getSelf().equals(voter)) {
+            return voter.getDisk() == 0 ? ReplicaFault.NOT_RUNNING : ReplicaFault.LOST;
+        }
+        return report.fault() == null && hasLeader && report.leader() == 0 ? ReplicaFault.CUT_OFF : report.fault();
+    }
+
+    /** By how many voters the majority is exceeded without those that have such a fault; negative if it is missed. */
+    private int margin(Predicate<ReplicaFault> counted) {
+        return voterSets.stream()
+                .mapToInt(set -> (set.size() - 1) / 2
+                        - (int) set.stream()
+                                .map(faults::get)
+                                .filter(Objects::nonNull)
+                                .filter(counted)
+                                .count())
+                .min()
+                .orElse(0);
+    }
+
+    private boolean isComplete() {
+        return !voterSets.isEmpty() && !faults.containsValue(ReplicaFault.UNKNOWN);
+    }
+
+    State state() {
+        if (margin(it -> it != ReplicaFault.UNKNOWN) < 0) {
+            // A leader steps down without a majority, so the silent voters may be unreachable only from here.
+            boolean mayServe = hasLeader && margin(it -> it != ReplicaFault.UNKNOWN && it != ReplicaFault.SILENT) >= 0;
+            return mayServe ? State.UNKNOWN : State.NO_QUORUM;
+        }
+        if (!hasLeader && isComplete()) {
+            return State.NO_LEADER;
+        }
+        if (faults.values().stream().anyMatch(it -> it != ReplicaFault.UNKNOWN)) {
+            return State.DEGRADED;
+        }
+        return isComplete() ? State.HEALTHY : State.UNKNOWN;
+    }
+
+    /** How many more voters may fail; null if that is unknown. */
+    Integer toleratedFailures() {
+        return switch (state()) {
+            case NO_QUORUM, NO_LEADER -> 0;
+            case UNKNOWN -> null;
+            case DEGRADED, HEALTHY -> isComplete() ? margin(any -> true) : null;
+        };
+    }
+
+    private long voters() {
+        return voterSets.stream().flatMap(List::stream).distinct().count();
+    }
+
+    /** Recovery rejects a log that has lost entries, so any other is preferred. */
+    private Optional<ReplicaReport> survivor() {
+        return reports.stream()
+                .filter(it -> it.details().getVotersCount() > 0)
+                .max(Comparator.<ReplicaReport, Boolean>comparing(
+                                it -> !it.details().getRecovering())
+                        .thenComparing(BY_LOG));
+    }
+
+    private String nodeName(long node) {
+        return (group.isEmpty() ? "member " : "host ") + node;
+    }
+
+    /** @param node 0 if it concerns the whole group */
+    private record Problem(long node, String problem, String remedy) {}
+
+    private List<Problem> problems() {
+        List<Problem> problems = new ArrayList<>();
+        boolean hasQuorum = hasLeader && margin(it -> it != ReplicaFault.UNKNOWN) >= 0;
+        faults.forEach((node, fault) -> problems.add(
+                new Problem(node, nodeName(node) + " " + fault.description(), fault.remedy(group, node, hasQuorum))));
+        if (state() == State.NO_LEADER) {
+            problems.add(
+                    new Problem(0, "no leader is elected", "if that lasts, check the network between the peer ports"));
+        } else if (!hasLeader && margin(ReplicaFault::mayBePermanent) < 0) {
+            problems.add(new Problem(
+                    0,
+                    "a majority is missing",
+                    "only if it is lost permanently, "
+                            + survivor().map(this::recovery).orElse("recover a stopped survivor, or restore a backup")
+                            + "; see docs/operators/disaster-recovery.md"));
+        }
+        return problems;
+    }
+
+    private String recovery(ReplicaReport survivor) {
+        return "stop " + nodeName(survivor.node()) + ", the best survivor that has answered (its log ends in term "
+                + survivor.details().getLastTerm() + " at index "
+                + survivor.details().getLastIndex() + "), and run 'seaworthy recover --force-new-cluster"
+                + (group.isEmpty() ? "" : " --group " + group.getAsLong()) + "' there";
+    }
+
+    void print(PrintWriter out) {
+        String subject = group.isEmpty()
+                ? "The cluster"
+                : group.getAsLong() == GroupOption.CATALOG ? "The catalog" : "Group " + group.getAsLong();
+        String tolerance = toleratedFailures() == null ? "" : ", and tolerates " + failures(toleratedFailures());
+        String verdict = switch (state()) {
+            case NO_QUORUM -> "has no quorum";
+            case NO_LEADER -> "has no leader";
+            case DEGRADED -> "is degraded" + tolerance;
+            case UNKNOWN -> "cannot be assessed";
+            case HEALTHY -> "has all its voters" + tolerance;
+        };
+        out.println(subject + " " + verdict
+                + (voterSets.isEmpty()
+                        ? ": its voters are unknown."
+                        : ". Voters known to work: " + (voters() - faults.size()) + " of " + voters() + "."));
+        problems().forEach(it -> out.println("  " + it.problem() + ": " + it.remedy()));
+    }
+
+    static String failures(int count) {
+        return count == 0 ? "no more failures" : NumberFormats.count(count, "more failure");
+    }
+
+    ObjectNode toJson() {
+        ObjectNode json = Json.object();
+        group.ifPresent(id -> json.put("group", id));
+        json.put("state", state().name().toLowerCase(Locale.ROOT))
+                .put("voters", voters())
+                .put("workingVoters", voters() - faults.size())
+                .put("toleratedFailures", toleratedFailures());
+        survivor().filter(any -> !hasLeader).ifPresent(it -> json.put("bestSurvivor", it.node()));
+        ArrayNode problems = json.putArray("problems");
+        problems()
+                .forEach(it -> problems.addObject()
+                        .put("node", it.node())
+                        .put("problem", it.problem())
+                        .put("remedy", it.remedy()));
+        return json;
+    }
+}

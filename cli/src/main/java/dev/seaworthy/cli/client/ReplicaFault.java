@@ -1,0 +1,61 @@
+package dev.seaworthy.cli.client;
+
+import java.util.OptionalLong;
+
+/** Why a voter does not count as working, and what repairs it. */
+enum ReplicaFault {
+    UNKNOWN("was not asked, or gave no details"),
+    SILENT("does not answer"),
+    LOST("has lost its replica"),
+    HALTED("has a halted replica"),
+    RECOVERING("may have lost entries, and does not vote"),
+    NOT_RUNNING("runs no replica yet"),
+    DISK_FULL("has a full disk"),
+    DISK_STALLED("has a disk that completes no writes"),
+    CUT_OFF("knows no leader, although others do");
+
+    private final String description;
+
+    ReplicaFault(String description) {
+        this.description = description;
+    }
+
+    String description() {
+        return description;
+    }
+
+    /** Whether the voter's data may be gone, so that a majority of such voters may need a forced recovery. */
+    boolean mayBePermanent() {
+        return this == SILENT || this == LOST || this == HALTED || this == RECOVERING;
+    }
+
+    /**
+     * @param group empty for a cluster of members
+     * @param hasQuorum whether the voters can be changed
+     */
+    String remedy(OptionalLong group, long node, boolean hasQuorum) {
+        String orReplace = hasQuorum ? "; if it is lost, " + replacement(group, node) : "";
+        return switch (this) {
+            case UNKNOWN ->
+                group.isEmpty() ? "use --cluster, or list all members in --endpoints" : "list all hosts in --endpoints";
+            case SILENT -> "start it, or check the network" + orReplace;
+            case LOST -> hasQuorum ? replacement(group, node) : "replace it when there is a quorum";
+            case HALTED -> "correct the cause that its log names, and restart it" + orReplace;
+            case RECOVERING -> "wait until a leader has sent them again";
+            case NOT_RUNNING -> "wait, or see its log";
+            case DISK_FULL -> "free space on it, or enlarge it";
+            case DISK_STALLED -> "check the device" + orReplace;
+            case CUT_OFF -> "check the network between the peer ports";
+        };
+    }
+
+    private static String replacement(OptionalLong group, long node) {
+        if (group.isEmpty()) {
+            return "run 'seaworthy member remove " + node + "' and 'seaworthy member add --peer HOST:PORT'";
+        }
+        return group.getAsLong() == GroupOption.CATALOG
+                ? "run 'seaworthy member remove " + node
+                        + " --group 0' and 'seaworthy member add --group 0 --host NEW --peer HOST:PORT'"
+                : "run 'seaworthy member replace " + node + " --with HOST --group " + group.getAsLong() + "'";
+    }
+}

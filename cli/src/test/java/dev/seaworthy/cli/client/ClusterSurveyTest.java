@@ -1,0 +1,147 @@
+package dev.seaworthy.cli.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.Json;
+import dev.seaworthy.etcd.ReplicaDetails;
+import dev.seaworthy.etcd.ResponseHeader;
+import dev.seaworthy.etcd.StatusResponse;
+import dev.seaworthy.node.transport.HostPort;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ClusterSurveyTest {
+    private final ClusterSurvey survey = new ClusterSurvey(OptionalLong.empty(), List.of());
+    private final ObjectNode json = Json.object();
+
+    private static ReplicaDetails.Id id(long node) {
+        return ReplicaDetails.Id.newBuilder().setNode(node).setDisk(10 + node).build();
+    }
+
+    private static ReplicaDetails.Builder log(long node, int voters) {
+        return ReplicaDetails.newBuilder()
+                .setSelf(id(node))
+                .setLastTerm(2)
+                .setLastIndex(28)
+                .addAllVoters(LongStream.rangeClosed(1, voters)
+                        .mapToObj(ClusterSurveyTest::id)
+                        .toList());
+    }
+
+    private static StatusResponse.Builder member(ReplicaDetails.Builder log, long leader) {
+        return StatusResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder().setMemberId(log.getSelf().getNode()))
+                .setLeader(leader)
+                .setReplica(log);
+    }
+
+    private String report(int silent, StatusResponse.Builder... members) {
+        Stream.of(members).forEach(it -> survey.addMember(it.build()));
+        for (int port = 1; port <= silent; port++) {
+            survey.addSilent(new HostPort("127.0.0.1", port));
+        }
+        StringWriter text = new StringWriter();
+        survey.report(json, new PrintWriter(text));
+        return text.toString().replace("\r", "");
+    }
+
+    private void assertQuorum(String expected) {
+        assertEquals(expected, json.at("/quorum/state").asText() + " " + json.at("/quorum/toleratedFailures"));
+    }
+
+    private static void assertInManual(String text) throws IOException {
+        assertTrue(
+                Files.readString(Path.of(System.getProperty("seaworthy.home"), "docs/operators/status.md"))
+                        .contains(text),
+                text);
+    }
+
+    @Test
+    void silentVoterIsNamedWithItsRemedy() throws IOException {
+        assertInManual(report(1, member(log(1, 3), 1), member(log(2, 3), 1)));
+        assertQuorum("degraded 0");
+    }
+
+    @Test
+    void lostMajorityLeadsToRecovery() throws IOException {
+        assertInManual(report(2, member(log(1, 3), 0)));
+        assertQuorum("no_quorum 0");
+    }
+
+    @Test
+    void bestSurvivorHasTheHighestTermAndAnIntactLog() {
+        report(
+                2,
+                member(log(1, 5).setLastIndex(99), 0),
+                member(log(2, 5).setLastTerm(3), 0),
+                member(log(3, 5).setLastTerm(4).setRecovering(true), 0));
+        assertQuorum("no_quorum 0");
+        assertEquals(2, json.at("/quorum/bestSurvivor").asInt());
+    }
+
+    @Test
+    void votersThatWereNotAskedAreNotCalledFailed() {
+        assertFalse(report(1, member(log(1, 3), 0)).contains("recover"));
+        assertQuorum("unknown null");
+    }
+
+    @Test
+    void recoveryIsNotSuggestedWhileThereIsALeader() {
+        assertFalse(report(2, member(log(1, 3), 1)).contains("recover"));
+        assertQuorum("unknown null");
+    }
+
+    @Test
+    void recoveryIsNotSuggestedForFullDisks() {
+        assertFalse(report(1, member(log(1, 3), 0), member(log(2, 3), 0).setDiskCondition("full"))
+                .contains("recover"));
+        assertQuorum("no_quorum 0");
+    }
+
+    @Test
+    void majorityWithoutALeaderToleratesNothing() {
+        report(0, member(log(1, 3), 0), member(log(2, 3), 0), member(log(3, 3), 0));
+        assertQuorum("no_leader 0");
+    }
+
+    @Test
+    void jointConfigurationNeedsBothMajorities() {
+        report(0, member(log(1, 3).setLastIndex(29).addOutgoing(id(1)), 1), member(log(2, 3), 1), member(log(3, 3), 1));
+        assertQuorum("healthy 0");
+    }
+
+    @Test
+    void nodeOnAnotherDiskIsNoVoter() {
+        report(
+                0,
+                member(log(1, 3), 1),
+                member(log(2, 3), 1),
+                member(log(3, 0).setSelf(id(3).toBuilder().setDisk(7)), 1));
+        assertQuorum("degraded 0");
+    }
+
+    @Test
+    void earlierReleaseIsNotAssessed() {
+        report(0, member(log(1, 2), 1), member(log(2, 2), 1).clearReplica());
+        assertQuorum("unknown null");
+    }
+
+    @Test
+    void membersOfDifferentClustersFormNoQuorum() {
+        StatusResponse.Builder other = member(log(2, 2), 1);
+        other.getHeaderBuilder().setClusterId(5);
+        assertTrue(report(0, member(log(1, 2), 1), other).contains("different clusters [0, 5]"));
+        assertQuorum("unknown null");
+    }
+}
