@@ -66,7 +66,7 @@ public final class ClusterInitializer {
      *
      * @throws BadInputException where it is there already, or cannot be written
      */
-    static void join(
+    public static void join(
             Path folder, StoreIdentity identity, AddressMap peers, AddressMap clients, DirectoryFormatter formatting) {
         Member self = identity.member();
         long clusterId = identity.clusterId();

@@ -60,6 +60,16 @@ public final class LocalCluster implements AutoCloseable {
 
         /** The command-line options of this node, in addition to its configuration file. */
         List<String> options(long node);
+
+        /** The main class and its first arguments. The program must exit at the end of its input. */
+        default List<String> program(Path home) {
+            return List.of(
+                    NodeJvm.MAIN,
+                    "node",
+                    "--config",
+                    home.resolve(NodeConfigFile.NAME).toString(),
+                    "--stop-at-end-of-input");
+        }
     }
 
     /** The cluster that was made in this folder, of which nothing runs. */
@@ -138,14 +148,9 @@ public final class LocalCluster implements AutoCloseable {
         Optional.ofNullable(System.getProperty("library.leveldbjni.path"))
                 .ifPresent(path -> command.add("-Dlibrary.leveldbjni.path=" + path));
         Optional.ofNullable(System.getProperty("seaworthy.node.jvm")).ifPresent(command::add);
-        command.addAll(List.of("-cp", launch.classPath(), NodeJvm.MAIN, "node"));
-        command.addAll(List.of(
-                "--config",
-                ClusterInitializer.nodeFolder(folder, node)
-                        .resolve(NodeConfigFile.NAME)
-                        .toString()));
+        command.addAll(List.of("-cp", launch.classPath()));
+        command.addAll(launch.program(ClusterInitializer.nodeFolder(folder, node)));
         command.addAll(launch.options(node));
-        command.add("--stop-at-end-of-input");
         try {
             ProcessBuilder.Redirect log =
                     ProcessBuilder.Redirect.appendTo(logOf(node).toFile());

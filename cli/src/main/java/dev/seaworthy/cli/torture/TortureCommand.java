@@ -1,6 +1,5 @@
 package dev.seaworthy.cli.torture;
 
-import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.edn.EdnHistoryWriter;
 import dev.seaworthy.cli.check.CheckPage;
 import dev.seaworthy.cli.check.CheckReport;
@@ -33,7 +32,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -58,6 +56,7 @@ import picocli.CommandLine.Spec;
                 + "again, or differs from the others; 2 bad usage; 3 the checker's budget ran out.")
 public final class TortureCommand implements Callable<Integer> {
     private static final int NODES_MAX = 9;
+    private static final int GROUPS_MAX = 100;
     private static final int CLIENTS_MAX = 200;
     private static final Duration TIME_MIN = Duration.ofSeconds(4);
     private static final Duration TIME_MAX = Duration.ofHours(1);
@@ -83,6 +82,12 @@ public final class TortureCommand implements Callable<Integer> {
     private int nodes = 5;
 
     @Option(
+            names = "--groups",
+            paramLabel = "N",
+            description = "Run hosts with so many groups, at most 100, instead of members; default: 0, for members.")
+    private int groups;
+
+    @Option(
             names = "--faults",
             paramLabel = "FAULT",
             split = ",",
@@ -93,8 +98,8 @@ public final class TortureCommand implements Callable<Integer> {
             names = "--workloads",
             paramLabel = "NAME",
             split = ",",
-            description = "What runs beside reads and writes: leases, watches, locks, users, members, or none; "
-                    + "default: all.")
+            description = "What runs beside reads and writes: leases, watches, locks, users, members, voters, "
+                    + "compactions; with --groups, moves; or none; default: all.")
     private List<String> workloadNames = List.of();
 
     @Option(
@@ -182,7 +187,7 @@ public final class TortureCommand implements Callable<Integer> {
 
     private Set<WorkloadKind> workloads() {
         try {
-            return WorkloadKind.named(workloadNames);
+            return WorkloadKind.named(workloadNames, groups > 0);
         } catch (IllegalArgumentException unknown) {
             throw new ParameterException(spec.commandLine(), unknown.getMessage(), unknown);
         }
@@ -191,6 +196,9 @@ public final class TortureCommand implements Callable<Integer> {
     private void refuseBadNumbers() {
         if (nodes < 3 || nodes > NODES_MAX) {
             throw new ParameterException(spec.commandLine(), "--nodes must be 3 to " + NODES_MAX + ", not " + nodes);
+        }
+        if (groups < 0 || groups > GROUPS_MAX) {
+            throw new ParameterException(spec.commandLine(), "--groups must be 0 to " + GROUPS_MAX + ", not " + groups);
         }
         if (clients < 1 || clients > CLIENTS_MAX) {
             throw new ParameterException(
@@ -226,8 +234,8 @@ public final class TortureCommand implements Callable<Integer> {
             PatchedBuild.write(broken.get().classes(), classes);
             classPath = classes + File.pathSeparator + classPath;
         }
-        TortureCluster cluster =
-                TortureCluster.create(folder, nodes, tiny, new TortureCluster.NodeStart(classPath, electionTimeout));
+        TortureCluster cluster = TortureCluster.create(
+                folder, nodes, tiny, new TortureCluster.NodeStart(classPath, electionTimeout, groups > 0));
         Thread hook = new Thread(() -> abandon(cluster, folder), "seaworthy-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         ProgressLine line = new ProgressLine(
@@ -237,17 +245,20 @@ public final class TortureCommand implements Callable<Integer> {
                 TortureProgress.PLAIN_LINE_NANOS);
         try (cluster) {
             cluster.startAll();
-            long leader = cluster.awaitLeader(TIMEOUT);
-            if (leader == 0 && broken.isEmpty()) {
-                List<String> problems = List.of("there is no leader, although no fault is active");
-                return new TortureRun.Outcome(History.of(List.of()), Map.of(), Map.of(), Map.of(), 0, problems);
+            // Hosts are waited for when their groups are created.
+            long leader = groups > 0 ? 0 : cluster.awaitLeader(TIMEOUT);
+            if (groups == 0 && leader == 0 && broken.isEmpty()) {
+                return TortureRun.Outcome.notStarted(List.of("there is no leader, although no fault is active"));
             }
             try (NemesisLog chronicle = new NemesisLog(folder.resolve("chronicle.txt"));
-                    WorkloadRunner workloads = new WorkloadRunner(cluster.clients(), kinds, chronicle::log)) {
-                chronicle.log("node " + leader + " leads");
+                    WorkloadRunner workloads =
+                            new WorkloadRunner(cluster.clients(), groups, cluster, kinds, chronicle::log)) {
+                chronicle.log(
+                        groups > 0 ? "creating " + NumberFormats.count(groups, "group") : "node " + leader + " leads");
                 return new TortureRun(schedule, cluster, cluster.network(), chronicle, clients)
                         .run(
                                 workloads,
+                                kinds().contains(FaultKind.KILL),
                                 cluster::unexpectedExit,
                                 json ? (millis, operations, doing) -> {} : new TortureProgress(line, time.toMillis()));
             }

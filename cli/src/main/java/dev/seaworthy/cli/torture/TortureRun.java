@@ -55,7 +55,11 @@ public final class TortureRun {
             Map<FaultKind, FailoverTimes.Losses> losses,
             Map<WorkloadKind, Long> workloads,
             long nanos,
-            List<String> problems) {}
+            List<String> problems) {
+        static Outcome notStarted(List<String> problems) {
+            return new Outcome(History.of(List.of()), Map.of(), Map.of(), Map.of(), 0, problems);
+        }
+    }
 
     /** Notified periodically of the progress. */
     @FunctionalInterface
@@ -75,13 +79,23 @@ public final class TortureRun {
     /**
      * Carries it out.
      *
+     * @param mayKill whether the last check may kill a minority
      * @param fallen reports a node that exited without being killed, which ends the run
      * @throws IOException where the machine does not let it, which is no fault of the nodes
      */
-    public Outcome run(WorkloadRunner workloads, Supplier<Optional<String>> fallen, Progress progress)
+    public Outcome run(WorkloadRunner workloads, boolean mayKill, Supplier<Optional<String>> fallen, Progress progress)
             throws IOException, InterruptedException {
         workloads.prepare();
-        Endpoints cluster = new Endpoints(victims.clients(), workloads.root());
+        Endpoints cluster = new Endpoints(victims.clients(), workloads.root(), workloads.groups());
+        if (cluster.groups() > 0) {
+            List<String> early = workloads.violations().isEmpty()
+                    ? new ConvergenceCheck(cluster, CONVERGENCE)
+                            .problem().stream().toList()
+                    : workloads.violations();
+            if (!early.isEmpty()) {
+                return Outcome.notStarted(early);
+            }
+        }
         FailoverTimes recovery = new FailoverTimes();
         Nemesis nemesis = new Nemesis(schedule, victims, network, recovery, nemesisLog);
         KvTraffic traffic = new KvTraffic(cluster, clients, schedule.seed(), recovery);
@@ -102,7 +116,7 @@ public final class TortureRun {
         workloads.stop();
         network.heal();
         if (problems.isEmpty() && workloads.violations().isEmpty()) {
-            checkAfterFaults(cluster, traffic, workloads).ifPresent(problems::add);
+            checkAfterFaults(cluster, traffic, workloads, mayKill).ifPresent(problems::add);
             fallen.get().ifPresent(problems::add);
         }
         problems.forEach(nemesisLog::log);
@@ -135,9 +149,14 @@ public final class TortureRun {
         }
     }
 
-    private Optional<String> checkAfterFaults(Endpoints cluster, KvTraffic traffic, WorkloadRunner workloads)
+    private Optional<String> checkAfterFaults(
+            Endpoints cluster, KvTraffic traffic, WorkloadRunner workloads, boolean mayKill)
             throws IOException, InterruptedException {
         nemesisLog.log("clients have stopped; all faults have ended");
+        workloads.settle(CONVERGENCE);
+        if (!workloads.violations().isEmpty()) {
+            return Optional.empty();
+        }
         Optional<String> problem = new ConvergenceCheck(cluster, CONVERGENCE).problem();
         if (problem.isPresent()) {
             return problem;
@@ -146,7 +165,9 @@ public final class TortureRun {
             return Optional.of("the keys cannot be read, although no fault is active");
         }
         workloads.finish(traffic.history(), CONVERGENCE);
-        return schedule.faults().isEmpty() || schedule.nodes() < 3 ? Optional.empty() : checkWithoutMinority(cluster);
+        return !mayKill || schedule.faults().isEmpty() || schedule.nodes() < 3
+                ? Optional.empty()
+                : checkWithoutMinority(cluster);
     }
 
     private Optional<String> checkWithoutMinority(Endpoints cluster) throws IOException, InterruptedException {

@@ -71,7 +71,8 @@ class AfterTheFaultsTest {
                 .addService(new Forgetful())
                 .build()
                 .start();
-        address = new Endpoints(new TreeMap<>(Map.of(1L, new HostPort("127.0.0.1", node.getPort()))), Optional.empty());
+        address = new Endpoints(
+                new TreeMap<>(Map.of(1L, new HostPort("127.0.0.1", node.getPort()))), Optional.empty(), 0);
     }
 
     @AfterEach

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,17 +49,34 @@ class TortureCommandTest {
     @Test
     void noFileSystemStaysMounted() throws Exception {
         assumeTrue(DiskFullInjector.areAllowed(home), "this process may not mount");
-        TortureCluster.create(home, 1, true, new TortureCluster.NodeStart("", Duration.ofSeconds(1)))
+        TortureCluster.create(home, 1, true, new TortureCluster.NodeStart("", Duration.ofSeconds(1), false))
                 .close();
         assertFalse(Files.readString(Path.of("/proc/self/mounts")).contains(home.toString()));
     }
 
     @Test
     void clusterThatNeedsAllItsNodesFails() throws Exception {
-        String arguments = "torture --nodes 3 --time 10s --faults pause --seed 3 --workloads none"
+        String arguments = "torture --nodes 3 --time 10s --faults kill --seed 3 --workloads none"
                 + " --election-timeout 1s --zoo no-service-while-a-voter-is-down";
         Shell.Outcome outcome = Shell.run(arguments.split(" ")).expect(ExitCode.FOUND);
         assertTrue(outcome.out().contains("does not serve while only the nodes"), outcome::out);
+    }
+
+    @Test
+    void groupsMoveBetweenPartitionedHostsWhichAreNotKilled() throws Exception {
+        String arguments = "torture --nodes 3 --groups 3 --clients 4 --time 10s --faults partition --seed 3"
+                + " --election-timeout 1s --json --out";
+        JsonNode result = Shell.run(Stream.concat(Stream.of(arguments.split(" ")), Stream.of(home.toString()))
+                        .toArray(String[]::new))
+                .expect(ExitCode.CLEAN)
+                .json();
+        assertTrue(result.at("/workloads/moves").asLong() > 0, result::toString);
+        String history = Files.readString(home.resolve("history.edn"));
+        for (int group = 1; group <= 3; group++) {
+            assertTrue(history.contains(":type :ok, :f :get, :key \"g" + group + "/"), result::toString);
+        }
+        String chronicle = Files.readString(home.resolve("chronicle.txt"));
+        assertTrue(chronicle.contains("over: ") && !chronicle.contains("minority"), chronicle);
     }
 
     @Test
@@ -84,7 +102,7 @@ class TortureCommandTest {
         assertEquals("LINEARIZABLE", result.get("verdict").asText());
         assertEquals(0, result.get("problems").size());
         assertTrue(result.get("acknowledged").asLong() > 50, result::toString);
-        for (WorkloadKind kind : WorkloadKind.values()) {
+        for (WorkloadKind kind : WorkloadKind.named(List.of(), false)) {
             assertTrue(result.get("workloads").get(kind.word()).asLong() > 0, result::toString);
         }
         JsonNode schedule = new ObjectMapper().readTree(Files.readString(out.resolve("schedule.json")));
@@ -127,6 +145,9 @@ class TortureCommandTest {
     void invalidOptionsAreRefused() throws Exception {
         refused("there is no fault 'flood'", "--faults", "kill,flood");
         refused("there is no workload 'queues'; use any of leases, ", "--workloads", "locks,queues");
+        refused("the workload 'moves' needs --groups", "--workloads", "moves");
+        refused("--workloads must be moves or none", "--groups", "2", "--workloads", "locks");
+        refused("--groups must be 0 to 100, not -1", "--groups", "-1");
         refused("--nodes must be 3 to 9, not 2", "--nodes", "2");
         refused("--clients must be 1 to 200, not 0", "--clients", "0");
         refused("--election-timeout must be 50ms to 10s", "--election-timeout", "1ms");

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 final class ContendedKeys {
     private static final int OPERATIONS_MAX = 300;
 
+    private final List<String> prefixes;
     private final AtomicIntegerArray taken;
     private final AtomicReferenceArray<ObservedValue> seen;
 
@@ -23,7 +24,10 @@ final class ContendedKeys {
      */
     record ObservedValue(String key, String value) {}
 
-    ContendedKeys(int slots) {
+    /** @param prefixes one for each group */
+    ContendedKeys(int slotsMin, List<String> prefixes) {
+        this.prefixes = prefixes;
+        int slots = Math.max(slotsMin, prefixes.size());
         taken = new AtomicIntegerArray(slots);
         seen = new AtomicReferenceArray<>(slots);
     }
@@ -44,8 +48,13 @@ final class ContendedKeys {
                 .toList();
     }
 
-    private static String key(int slot, int use) {
-        return "k" + slot + "." + use / OPERATIONS_MAX;
+    /** Whether the key is in the group whose leader the faults aim at. */
+    boolean isInFirstGroup(String key) {
+        return key.startsWith(prefixes.get(0));
+    }
+
+    private String key(int slot, int use) {
+        return prefixes.get(slot % prefixes.size()) + "k" + slot + "." + use / OPERATIONS_MAX;
     }
 
     /** Records a value of a key that a client has just observed. */

@@ -1,13 +1,8 @@
 package dev.seaworthy.torture;
 
-import com.google.protobuf.ByteString;
 import dev.seaworthy.etcd.HashKVRequest;
 import dev.seaworthy.etcd.HashKVResponse;
-import dev.seaworthy.etcd.KVGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
-import dev.seaworthy.etcd.PutRequest;
-import dev.seaworthy.etcd.PutResponse;
-import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
@@ -20,7 +15,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Whether a cluster that nothing is wrong with any more serves through every node, and all have the same history. */
+/**
+ * Whether a cluster that nothing is wrong with any more serves through every node, and all have the same history. Each
+ * host must have a replica of every group.
+ */
 public final class ConvergenceCheck {
     private static final Duration ATTEMPT = Duration.ofSeconds(2);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -40,15 +38,16 @@ public final class ConvergenceCheck {
     /** What is wrong, in a sentence; nothing where all is well. */
     public Optional<String> problem() throws IOException {
         Optional<Long> failing = firstNotServing(Duration.ZERO);
-        return failing.isEmpty()
-                ? differing()
-                : failing.map(node -> "node " + node + " does not serve, although no fault is active");
+        if (failing.isPresent()) {
+            return failing.map(node -> "node " + node + " does not serve, although no fault is active");
+        }
+        return cluster.groups() == 0 ? differing() : differingGroup();
     }
 
     /** The first node that has not served for so long without a failure before the patience ends. */
     Optional<Long> firstNotServing(Duration lasting) throws IOException {
         for (Map.Entry<Long, HostPort> entry : clients.entrySet()) {
-            try (KvClient client = cluster.connect(List.of(entry.getValue()), ATTEMPT)) {
+            try (StoreClient client = cluster.store(List.of(entry.getValue()), ATTEMPT)) {
                 while (!keepsServing(client, entry.getKey(), lasting)) {
                     if (System.nanoTime() > deadline) {
                         return Optional.of(entry.getKey());
@@ -60,7 +59,7 @@ public final class ConvergenceCheck {
         return Optional.empty();
     }
 
-    private static boolean keepsServing(KvClient client, long node, Duration lasting) {
+    private boolean keepsServing(StoreClient client, long node, Duration lasting) {
         long start = System.nanoTime();
         while (serves(client, node)) {
             if (System.nanoTime() - start >= lasting.toNanos()) {
@@ -70,18 +69,46 @@ public final class ConvergenceCheck {
         return false;
     }
 
-    private static boolean serves(KvClient client, long node) {
-        PutRequest put = PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(KEY + node))
-                .setValue(ByteString.copyFromUtf8("served"))
-                .build();
+    private boolean serves(StoreClient client, long node) {
         try {
-            PutResponse unused = client.callMutating(KVGrpc.getPutMethod(), put);
-            RangeRequest get = RangeRequest.newBuilder().setKey(put.getKey()).build();
-            return client.callIdempotent(KVGrpc.getRangeMethod(), get).getKvsCount() == 1;
-        } catch (KvClientException notYet) {
+            for (String prefix : cluster.keyPrefixes()) {
+                client.put(prefix + KEY + node, "served");
+                if (client.get(prefix + KEY + node) == null) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (StoreClient.CallFailedException notYet) {
             return false;
         }
+    }
+
+    /** Repeats the comparison, because a command with an unknown outcome may be executed between two reads. */
+    private Optional<String> differingGroup() throws IOException {
+        Optional<String> problem = compareGroups();
+        while (problem.isPresent() && System.nanoTime() < deadline) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+            problem = compareGroups();
+        }
+        return problem;
+    }
+
+    private Optional<String> compareGroups() throws IOException {
+        Map<Integer, String> first = new TreeMap<>();
+        for (Map.Entry<Long, HostPort> host : clients.entrySet()) {
+            try (StoreClient client = cluster.store(List.of(host.getValue()), ATTEMPT)) {
+                for (int group = 1; group <= cluster.groups(); group++) {
+                    String digest = client.get(HostStoreClient.prefixOf(group) + "digest");
+                    if (!first.computeIfAbsent(group, any -> digest).equals(digest)) {
+                        return Optional.of("the history of group " + group + " on node " + host.getKey()
+                                + " differs from that on node " + clients.firstKey());
+                    }
+                }
+            } catch (StoreClient.CallFailedException e) {
+                return Optional.of("node " + host.getKey() + " reports no hash of a group: " + e.getMessage());
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<String> differing() throws IOException {

@@ -29,7 +29,7 @@ public final class KvTraffic {
     private final long seed;
     private final FailoverTimes recovery;
     private final Recorder recorder = new Recorder();
-    private final ContendedKeys keys = new ContendedKeys(KEYS);
+    private final ContendedKeys keys;
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicLong answered = new AtomicLong();
     private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
@@ -44,6 +44,7 @@ public final class KvTraffic {
         endpoints = List.copyOf(cluster.nodes().values());
         this.clients = clients;
         this.seed = seed;
+        keys = new ContendedKeys(KEYS, cluster.keyPrefixes());
         this.recovery = recovery;
     }
 
@@ -59,7 +60,7 @@ public final class KvTraffic {
     }
 
     private TortureClient client(int number, List<HostPort> nodes) throws IOException {
-        return new TortureClient(number, cluster.connect(nodes, TIMEOUT), seed, keys, recorder, recovery, answered);
+        return new TortureClient(number, cluster.store(nodes, TIMEOUT), seed, keys, recorder, recovery, answered);
     }
 
     /** Whether a client never writes. */

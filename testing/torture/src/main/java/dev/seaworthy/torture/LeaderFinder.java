@@ -3,6 +3,8 @@ package dev.seaworthy.torture;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.StatusRequest;
 import dev.seaworthy.etcd.StatusResponse;
+import dev.seaworthy.etcd.groups.GroupRequest;
+import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
@@ -11,19 +13,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
-/** Asks nodes whether they lead. One thread at a time. */
+/** Asks nodes whether they lead; hosts, whether they lead group 1. One thread at a time. */
 final class LeaderFinder implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMillis(250);
 
     private final TreeMap<Long, HostPort> addresses;
     private final Map<Long, KvClient> clients = new TreeMap<>();
+    private final boolean hosts;
     private long last;
 
     LeaderFinder(Endpoints cluster) throws IOException {
         addresses = cluster.nodes();
+        hosts = cluster.groups() > 0;
         for (Map.Entry<Long, HostPort> entry : addresses.entrySet()) {
             clients.put(entry.getKey(), cluster.connect(List.of(entry.getValue()), TIMEOUT));
         }
@@ -35,12 +38,10 @@ final class LeaderFinder implements AutoCloseable {
         long term = 0;
         // The last leader is asked first: it most likely still leads, and a later term would override it.
         for (long node : lastFirst()) {
-            Optional<StatusResponse> status = status(node);
-            if (status.isPresent()
-                    && status.get().getLeader() == node
-                    && status.get().getRaftTerm() > term) {
+            long led = termLedBy(node);
+            if (led > term) {
                 leader = node;
-                term = status.get().getRaftTerm();
+                term = led;
             }
         }
         last = leader;
@@ -55,12 +56,20 @@ final class LeaderFinder implements AutoCloseable {
         return order;
     }
 
-    private Optional<StatusResponse> status(long node) {
+    /** 0 if the node does not lead, or does not answer. */
+    private long termLedBy(long node) {
+        KvClient client = clients.get(node);
         try {
-            return Optional.of(clients.get(node)
-                    .askAt(addresses.get(node), MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()));
+            if (hosts) {
+                GroupRequest first = GroupRequest.newBuilder().setGroup(1).build();
+                return client.askAt(addresses.get(node), GroupsGrpc.getLeaderStatusMethod(), first)
+                        .getTerm();
+            }
+            StatusResponse status = client.askAt(
+                    addresses.get(node), MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+            return status.getLeader() == node ? status.getRaftTerm() : 0;
         } catch (KvClientException silent) {
-            return Optional.empty();
+            return 0;
         }
     }
 

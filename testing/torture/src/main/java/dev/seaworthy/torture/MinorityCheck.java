@@ -35,8 +35,9 @@ public final class MinorityCheck {
             nodes.kill(node);
             majority.remove(node);
         }
-        Optional<Long> failing =
-                new ConvergenceCheck(new Endpoints(majority, cluster.user()), patience).firstNotServing(LASTING);
+        Optional<Long> failing = new ConvergenceCheck(
+                        new Endpoints(majority, cluster.user(), cluster.groups()), patience)
+                .firstNotServing(LASTING);
         minority.forEach(nodes::start);
         return failing.map(node -> "node " + node + " does not serve while only the nodes " + minority + " are down");
     }

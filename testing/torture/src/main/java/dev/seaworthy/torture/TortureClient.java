@@ -1,22 +1,8 @@
 package dev.seaworthy.torture;
 
-import com.google.protobuf.ByteString;
 import dev.seaworthy.checker.Keyword;
 import dev.seaworthy.checker.record.NoEffectException;
 import dev.seaworthy.checker.record.Recorder;
-import dev.seaworthy.etcd.Compare;
-import dev.seaworthy.etcd.DeleteRangeRequest;
-import dev.seaworthy.etcd.DeleteRangeResponse;
-import dev.seaworthy.etcd.KVGrpc;
-import dev.seaworthy.etcd.PutRequest;
-import dev.seaworthy.etcd.PutResponse;
-import dev.seaworthy.etcd.RangeRequest;
-import dev.seaworthy.etcd.RangeResponse;
-import dev.seaworthy.etcd.RequestOp;
-import dev.seaworthy.etcd.TxnRequest;
-import dev.seaworthy.etcd.TxnResponse;
-import dev.seaworthy.service.KvClient;
-import dev.seaworthy.service.KvClientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -43,12 +29,12 @@ final class TortureClient {
     private final Recorder recorder;
     private final FailoverTimes recovery;
     private final AtomicLong answered;
-    private final KvClient client;
+    private final StoreClient client;
     private int written;
 
     TortureClient(
             int number,
-            KvClient client,
+            StoreClient client,
             long seed,
             ContendedKeys keys,
             Recorder recorder,
@@ -135,19 +121,19 @@ final class TortureClient {
             Object unused = recorder.call(function, key, input, () -> {
                 try {
                     return call.call();
-                } catch (KvClientException e) {
-                    if (!write || e.kind() != KvClientException.Kind.UNKNOWN) {
+                } catch (StoreClient.CallFailedException e) {
+                    if (!write || !e.mayHaveEffect) {
                         throw new NoEffectException(e.getMessage());
                     }
                     throw e;
                 }
             });
-            if (write) {
+            if (write && keys.isInFirstGroup(key)) {
                 recovery.onWrite(from, System.nanoTime());
             }
             answered.incrementAndGet();
             return true;
-        } catch (NoEffectException | KvClientException notDone) {
+        } catch (NoEffectException | StoreClient.CallFailedException notDone) {
             return false;
         } catch (RuntimeException bug) {
             throw bug;
@@ -157,73 +143,28 @@ final class TortureClient {
     }
 
     private Object get(int slot, String key) {
-        RangeResponse response = client.callIdempotent(
-                KVGrpc.getRangeMethod(),
-                RangeRequest.newBuilder().setKey(bytes(key)).build());
-        String value = valueOf(response);
+        String value = client.get(key);
         keys.recordValue(slot, key, value);
         return value;
     }
 
     private Object put(int slot, String key, String value) {
-        PutResponse unused = client.callMutating(
-                KVGrpc.getPutMethod(),
-                PutRequest.newBuilder()
-                        .setKey(bytes(key))
-                        .setValue(bytes(value))
-                        .build());
+        client.put(key, value);
         keys.recordValue(slot, key, value);
         return null;
     }
 
     private Object delete(int slot, String key) {
-        DeleteRangeResponse response = client.callMutating(
-                KVGrpc.getDeleteRangeMethod(),
-                DeleteRangeRequest.newBuilder()
-                        .setKey(bytes(key))
-                        .setPrevKv(true)
-                        .build());
+        String previous = client.delete(key);
         keys.recordValue(slot, key, null);
-        return response.getPrevKvsCount() == 0
-                ? Keyword.ABSENT
-                : response.getPrevKvs(0).getValue().toStringUtf8();
+        return Keyword.absentIfNull(previous);
     }
 
     private Object compareAndSet(int slot, String key, List<Object> pair) {
-        Compare.Builder compare = Compare.newBuilder().setKey(bytes(key)).setResult(Compare.CompareResult.EQUAL);
-        if (pair.get(0) instanceof String expected) {
-            compare.setTarget(Compare.CompareTarget.VALUE).setValue(bytes(expected));
-        } else {
-            compare.setTarget(Compare.CompareTarget.CREATE).setCreateRevision(0);
-        }
         String next = (String) pair.get(1);
-        TxnResponse response = client.callMutating(
-                KVGrpc.getTxnMethod(),
-                TxnRequest.newBuilder()
-                        .addCompare(compare)
-                        .addSuccess(RequestOp.newBuilder()
-                                .setRequestPut(PutRequest.newBuilder()
-                                        .setKey(bytes(key))
-                                        .setValue(bytes(next))))
-                        .addFailure(RequestOp.newBuilder()
-                                .setRequestRange(RangeRequest.newBuilder().setKey(bytes(key))))
-                        .build());
-        if (response.getSucceeded()) {
-            keys.recordValue(slot, key, next);
-            return pair;
-        }
-        String actual = valueOf(response.getResponses(0).getResponseRange());
-        keys.recordValue(slot, key, actual);
-        return pair(ACTUAL, Keyword.absentIfNull(actual));
-    }
-
-    private static String valueOf(RangeResponse response) {
-        return response.getKvsCount() == 0
-                ? null
-                : response.getKvs(0).getValue().toStringUtf8();
-    }
-
-    private static ByteString bytes(String text) {
-        return ByteString.copyFromUtf8(text);
+        StoreClient.Swap swap =
+                client.compareAndSet(key, pair.get(0) instanceof String expected ? expected : null, next);
+        keys.recordValue(slot, key, swap.succeeded() ? next : swap.actual());
+        return swap.succeeded() ? pair : pair(ACTUAL, Keyword.absentIfNull(swap.actual()));
     }
 }

@@ -14,11 +14,17 @@ final class MemberOracle {
     private final Set<Long> present = new TreeSet<>();
 
     private final Set<Long> removed = new TreeSet<>();
+    private final Set<Long> mayVote = new TreeSet<>();
+    private final Set<Long> promoted = new TreeSet<>();
 
     /** @param voters the members that the cluster starts with, which are never removed */
     MemberOracle(Set<Long> voters, ViolationCollector findings) {
         this.voters = voters;
         this.findings = findings;
+    }
+
+    boolean isFounder(long id) {
+        return voters.contains(id);
     }
 
     /** The addition of a learner was acknowledged. */
@@ -30,14 +36,26 @@ final class MemberOracle {
         present.add(id);
     }
 
-    /** The removal of a learner is about to be requested. Without an acknowledgement it may happen at any time. */
+    /** The promotion of a learner is about to be requested. Without an acknowledgement it may happen at any time. */
+    void promoting(long id) {
+        mayVote.add(id);
+    }
+
+    /** The promotion of a learner was acknowledged. */
+    void promoted(long id) {
+        findings.count(WorkloadKind.VOTERS, 1);
+        promoted.add(id);
+    }
+
+    /** The removal of a member is about to be requested. Without an acknowledgement it may happen at any time. */
     void removing(long id) {
         present.remove(id);
     }
 
-    /** The removal of a learner was acknowledged. */
+    /** The removal of a member was acknowledged. */
     void removed(long id) {
         findings.count(WorkloadKind.MEMBERS, 1);
+        findings.count(WorkloadKind.VOTERS, promoted.contains(id) ? 1 : 0);
         removed.add(id);
     }
 
@@ -49,7 +67,10 @@ final class MemberOracle {
             if (removed.contains(member.getID())) {
                 findings.violation("member " + member.getID() + " is listed after its removal was acknowledged");
             }
-            if (!member.getIsLearner()) {
+            if (member.getIsLearner() && promoted.contains(member.getID())) {
+                findings.violation("member " + member.getID() + " is a learner after its promotion was acknowledged");
+            }
+            if (!member.getIsLearner() && !mayVote.contains(member.getID())) {
                 voting.add(member.getID());
             }
         }

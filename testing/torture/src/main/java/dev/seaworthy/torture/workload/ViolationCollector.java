@@ -30,7 +30,7 @@ final class ViolationCollector {
     }
 
     synchronized void count(WorkloadKind kind, long checked) {
-        counts.merge(kind, checked, Long::sum);
+        counts.computeIfPresent(kind, (selected, sum) -> sum + checked);
     }
 
     synchronized List<String> violations() {

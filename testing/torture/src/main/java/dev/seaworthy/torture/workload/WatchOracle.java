@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Checks watches on all keys of a new cluster that is never compacted. Thread-safe.
+ * Checks watches on all keys of a new cluster, which is compacted only behind them. Thread-safe.
  *
  * <p>Every revision changes a key, so such a watch must see consecutive revisions. The first watcher to see a revision
  * defines its events, and the others must agree. The events are applied to a copy of the store, which must match each

@@ -22,11 +22,16 @@ final class WatchWorkload implements Workload {
 
     private final Connections cluster;
     private final WatchOracle oracle;
-    private long next = WatchOracle.FIRST_REVISION;
+    private volatile long next = WatchOracle.FIRST_REVISION;
 
     WatchWorkload(Connections cluster, WatchOracle oracle) {
         this.cluster = cluster;
         this.oracle = oracle;
+    }
+
+    /** The last revision that this watcher has received. May be called by any thread. */
+    long revision() {
+        return next - 1;
     }
 
     @Override

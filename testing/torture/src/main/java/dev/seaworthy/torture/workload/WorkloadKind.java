@@ -13,7 +13,10 @@ public enum WorkloadKind {
     WATCHES("watch events"),
     LOCKS("lock acquisitions"),
     USERS("denied requests"),
-    MEMBERS("membership changes");
+    MEMBERS("membership changes"),
+    VOTERS("changes of voters"),
+    COMPACTIONS("compactions"),
+    MOVES("moves of groups");
 
     private final String unit;
 
@@ -32,17 +35,22 @@ public enum WorkloadKind {
     }
 
     /**
-     * Parses {@code --workloads}: an empty list selects all, and {@code none} selects none.
+     * Parses {@code --workloads}: an empty list selects all that apply, and {@code none} selects none.
      *
-     * @throws IllegalArgumentException if a name is unknown; the message lists the known ones
+     * @throws IllegalArgumentException if a name is unknown, or does not apply to this kind of node
      */
-    public static Set<WorkloadKind> named(List<String> words) {
+    public static Set<WorkloadKind> named(List<String> words, boolean hosts) {
+        EnumSet<WorkloadKind> all = hosts ? EnumSet.of(MOVES) : EnumSet.complementOf(EnumSet.of(MOVES));
         if (words.isEmpty()) {
-            return EnumSet.allOf(WorkloadKind.class);
+            return all;
         }
         Set<WorkloadKind> kinds = EnumSet.noneOf(WorkloadKind.class);
         if (!words.equals(List.of("none"))) {
             words.forEach(word -> kinds.add(parse(word.strip())));
+        }
+        if (!all.containsAll(kinds)) {
+            throw new IllegalArgumentException(
+                    hosts ? "with --groups, --workloads must be moves or none" : "the workload 'moves' needs --groups");
         }
         return kinds;
     }

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Runs the selected workloads, each client on a thread. The order of calls is prepare, start, stop, finish. */
+/** Runs the selected workloads, each client on a thread. The order of calls is prepare, start, stop, settle, finish. */
 public final class WorkloadRunner implements AutoCloseable {
     private static final int CLIENTS_PER_WORKLOAD = 3;
     private static final Duration SETUP_TIMEOUT = Duration.ofSeconds(30);
@@ -32,6 +32,9 @@ public final class WorkloadRunner implements AutoCloseable {
 
     private final TreeMap<Long, HostPort> nodes;
     private final Set<WorkloadKind> kinds;
+    private final int groups;
+    private final SpareNode spare;
+    private final List<WatchWorkload> watchers = new ArrayList<>();
     private final ViolationCollector findings;
     private final WriteOracle writes;
     private final List<Workload> clients = new ArrayList<>();
@@ -46,10 +49,14 @@ public final class WorkloadRunner implements AutoCloseable {
 
     /**
      * @param nodes the client address of each node of a new cluster
+     * @param groups how many groups to create if the nodes are hosts; otherwise 0
      * @param log gets each violation when it is found, on any thread
      */
-    public WorkloadRunner(TreeMap<Long, HostPort> nodes, Set<WorkloadKind> kinds, Consumer<String> log)
+    public WorkloadRunner(
+            TreeMap<Long, HostPort> nodes, int groups, SpareNode spare, Set<WorkloadKind> kinds, Consumer<String> log)
             throws IOException {
+        this.groups = groups;
+        this.spare = spare;
         this.nodes = nodes;
         this.kinds = kinds;
         findings = new ViolationCollector(kinds, log);
@@ -62,6 +69,11 @@ public final class WorkloadRunner implements AutoCloseable {
         return kinds.contains(WorkloadKind.USERS) ? Optional.of(Accounts.ROOT) : Optional.empty();
     }
 
+    /** The number of groups; 0 if the nodes are members. */
+    public int groups() {
+        return groups;
+    }
+
     /** Sets the cluster up, before any fault. A failure is recorded as a violation. */
     public void prepare() throws IOException {
         if (root().isPresent()) {
@@ -72,7 +84,21 @@ public final class WorkloadRunner implements AutoCloseable {
             }
         }
         Connections cluster = connect(root());
+        if (groups > 0) {
+            retry(
+                    () -> {
+                        moves(cluster).createGroups();
+                        return null;
+                    },
+                    "the groups cannot be created",
+                    System.nanoTime() + 2 * SETUP_TIMEOUT.toNanos());
+        }
         for (WorkloadKind kind : kinds) {
+            if (kind == WorkloadKind.VOTERS && kinds.contains(WorkloadKind.MEMBERS)) {
+                // Their oracle needs the changes in sequence, so one client makes both kinds.
+                firstClients.put(kind, firstClients.get(WorkloadKind.MEMBERS));
+                continue;
+            }
             int first = clients.size();
             addClients(kind, cluster);
             firstClients.put(kind, clients.get(first));
@@ -84,7 +110,10 @@ public final class WorkloadRunner implements AutoCloseable {
             case LEASES -> addSeveral(() -> new LeaseWorkload(cluster, findings));
             case WATCHES -> {
                 WatchOracle oracle = new WatchOracle(writes, findings);
-                addSeveral(() -> new WatchWorkload(cluster, oracle));
+                Stream.generate(() -> new WatchWorkload(cluster, oracle))
+                        .limit(CLIENTS_PER_WORKLOAD)
+                        .forEach(watchers::add);
+                clients.addAll(watchers);
             }
             case LOCKS -> {
                 LockOracle oracle = new LockOracle(findings);
@@ -95,12 +124,18 @@ public final class WorkloadRunner implements AutoCloseable {
                 Connections anonymous = connect(Optional.empty());
                 clients.add(new UserWorkload(cluster, tenant, anonymous, new AccessOracle(findings), writes));
             }
-            case MEMBERS -> {
+            case COMPACTIONS -> clients.add(new CompactionWorkload(cluster, watchers, findings));
+            case MOVES -> clients.add(moves(cluster));
+            case MEMBERS, VOTERS -> {
                 String host = learnerSocket.getInetAddress().getHostAddress();
                 String url = "http://" + new HostPort(host, learnerSocket.getLocalPort());
-                clients.add(new MemberWorkload(cluster, url, new MemberOracle(nodes.keySet(), findings)));
+                clients.add(new MemberWorkload(cluster, url, new MemberOracle(nodes.keySet(), findings), spare, kinds));
             }
         }
+    }
+
+    private MoveWorkload moves(Connections cluster) {
+        return new MoveWorkload(cluster, List.copyOf(nodes.keySet()), groups, findings);
     }
 
     private void addSeveral(Supplier<Workload> client) {
@@ -152,6 +187,15 @@ public final class WorkloadRunner implements AutoCloseable {
         }
     }
 
+    /** Moves all groups back to all hosts, as the checks after the faults expect. */
+    public void settle(Duration timeout) {
+        Workload moves = firstClients.get(WorkloadKind.MOVES);
+        if (moves != null) {
+            runUntilChecked(WorkloadKind.MOVES, moves, System.nanoTime() + timeout.toNanos());
+            finish(moves, System.nanoTime() + timeout.toNanos());
+        }
+    }
+
     /**
      * Makes the checks that need a cluster without faults.
      *
@@ -159,6 +203,8 @@ public final class WorkloadRunner implements AutoCloseable {
      * @param timeout how long leases may take to expire and watchers to catch up, in total
      */
     public void finish(History history, Duration timeout) {
+        // A watcher that has received nothing would prevent every compaction.
+        watchers.forEach(watcher -> finish(watcher, System.nanoTime() + timeout.toNanos()));
         firstClients.forEach((kind, client) -> runUntilChecked(kind, client, System.nanoTime() + timeout.toNanos()));
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         for (Workload client : clients) {
@@ -192,12 +238,17 @@ public final class WorkloadRunner implements AutoCloseable {
     }
 
     private void finish(Workload client, long deadlineNanos) {
+        retry(client::finish, "a final check fails", deadlineNanos);
+    }
+
+    /** Repeats a step that behaves like {@link Workload#finish}. */
+    private void retry(Supplier<String> step, String failure, long deadlineNanos) {
         while (findings.violations().isEmpty()) {
             String missing;
             try {
-                missing = client.finish();
+                missing = step.get();
             } catch (KvClientException e) {
-                missing = "a final check fails (" + e.getMessage() + ")";
+                missing = failure + " (" + e.getMessage() + ")";
             }
             if (missing == null) {
                 return;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.seaworthy.etcd.Member;
 import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.WatchResponse;
+import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.mvccpb.Event;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.torture.workload.AccessOracle.Result;
@@ -162,5 +163,31 @@ class WorkloadOraclesTest {
         assertReported("the voters are [1, 3] instead of [1]");
         members.added(2);
         assertReported("the member id 2 was assigned twice");
+    }
+
+    @Test
+    void memberMayVoteOnceItsPromotionIsRequestedAndMustOnceItIsAcknowledged() {
+        MemberOracle members = new MemberOracle(Set.of(1L), findings);
+        List<Member> learner = List.of(member(1, false), member(2, true));
+        members.promoting(2);
+        members.listed(learner);
+        members.listed(List.of(member(1, false), member(2, false)));
+        assertReported();
+        members.promoted(2);
+        members.listed(learner);
+        assertReported("member 2 is a learner after its promotion was acknowledged");
+    }
+
+    @Test
+    void groupsStayWhereTheyWerePlaced() {
+        MoveWorkload moves = new MoveWorkload(null, List.of(1L), 1, findings);
+        ListGroupsResponse.Group.Builder group =
+                ListGroupsResponse.Group.newBuilder().setGroup(1).addHosts(1);
+        moves.check(List.of(group.build()));
+        assertReported();
+        moves.check(List.of(group.addHosts(2).build()));
+        assertReported("group 1 is placed on [1, 2] instead of [1]");
+        moves.check(List.of());
+        assertReported("the catalog lists 0 of 1 groups");
     }
 }
