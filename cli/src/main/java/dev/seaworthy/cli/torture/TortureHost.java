@@ -3,21 +3,34 @@ package dev.seaworthy.cli.torture;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.node.AddressMap;
 import dev.seaworthy.engine.core.Limits;
 import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.node.HostListener;
 import dev.seaworthy.node.NodeHalt;
+import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.GroupServer;
+import dev.seaworthy.service.GroupServerBuilder;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import org.slf4j.LoggerFactory;
 
 /** The process of one host under torture: a {@link GroupServer} of {@link TextMapMachine}s. */
 public final class TortureHost {
     /** Few, so that restarts and moves go through snapshots. */
     private static final int SNAPSHOT_ENTRIES = 100;
+
+    /**
+     * A host that cannot reach another through its proxy tries the address that the other advertises, which would
+     * bypass all partitions. So each advertises its port at this address, where it refuses connections.
+     */
+    private static final String ADVERTISED_HOST = "127.0.0.2";
 
     private TortureHost() {}
 
@@ -31,15 +44,22 @@ public final class TortureHost {
         Thread input = new Thread(TortureHost::exitAtEndOfInput, "seaworthy-input");
         input.setDaemon(true);
         input.start();
+        long node = Long.parseLong(arguments[1]);
+        Map<Long, HostPort> hosts =
+                new TreeMap<>(new AddressMap.Converter().convert(arguments[2]).byNode());
+        HostPort own = hosts.get(node);
+        hosts.put(node, new HostPort(ADVERTISED_HOST, own.port()));
+
         long electionNanos = Duration.parse(arguments[4]).toNanos();
         Limits limits = HostOptions.DEFAULT
                 .limits()
                 .withTimeoutsNanos(electionNanos / 5, electionNanos, 2 * electionNanos)
                 .withTrailingEntries(SNAPSHOT_ENTRIES / 2);
-        GroupServer server = GroupServer.builder()
+        GroupServerBuilder server = GroupServer.builder()
                 .directory(Path.of(arguments[0]))
-                .nodeId(Long.parseLong(arguments[1]))
-                .hosts(arguments[2])
+                .nodeId(node)
+                .hosts(hosts)
+                .bindHost(own.host())
                 .clientAddress(arguments[3])
                 .options(HostOptions.DEFAULT.withLimits(limits).withSnapshotEntries(SNAPSHOT_ENTRIES))
                 .stateMachines(group -> new TextMapMachine())
@@ -48,9 +68,11 @@ public final class TortureHost {
                     public void onGroupHalted(long groupId, NodeHalt halt) {
                         fail("group " + groupId, halt);
                     }
-                })
-                .start();
-        fail("the host", server.awaitHalt());
+                });
+        try (Socket reserved = new Socket()) {
+            reserved.bind(new InetSocketAddress(ADVERTISED_HOST, own.port()));
+            fail("the host", server.start().awaitHalt());
+        }
     }
 
     private static void fail(String subject, NodeHalt halt) {

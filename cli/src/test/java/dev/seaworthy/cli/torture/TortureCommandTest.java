@@ -75,6 +75,10 @@ class TortureCommandTest {
         for (int group = 1; group <= 3; group++) {
             assertTrue(history.contains(":type :ok, :f :get, :key \"g" + group + "/"), result::toString);
         }
+        for (int node = 1; node <= 3; node++) {
+            String log = Files.readString(home.resolve("node-" + node + "/node.log"));
+            assertFalse(log.contains(", and not at 127.0.0.1"), () -> "a proxy was bypassed: " + log);
+        }
         String chronicle = Files.readString(home.resolve("chronicle.txt"));
         assertTrue(chronicle.contains("over: ") && !chronicle.contains("minority"), chronicle);
     }

@@ -38,7 +38,7 @@ final class MemberWorkload implements Workload {
     MemberWorkload(Connections cluster, String peerUrl, MemberOracle oracle, SpareNode spare, Set<WorkloadKind> kinds) {
         this.spare = spare;
         this.kinds = kinds;
-        addsSpare = kinds.contains(WorkloadKind.VOTERS);
+        addsSpare = !kinds.contains(WorkloadKind.MEMBERS);
         this.cluster = cluster;
         this.peerUrl = peerUrl;
         this.oracle = oracle;
