@@ -75,12 +75,15 @@ final class FullDiskPolicy implements ReplicaExtension {
         if (type == ExtensionMessage.WRITES_RESTRICTED) {
             term = host.core().term();
             leaderRestrictedUntilNanos = expiryNanos;
+            // The notice that this answers may have arrived after the one that revokes it.
+            reportedFull |= !full;
             update();
         } else if (type == ExtensionMessage.DISK_NOTICE) {
             term = host.core().term();
-            fullFollowers.put(from, body.readBoolean() ? expiryNanos : Long.MIN_VALUE);
+            boolean isFull = body.readBoolean();
+            fullFollowers.put(from, isFull ? expiryNanos : Long.MIN_VALUE);
             update();
-            if (restricted) {
+            if (restricted && isFull) {
                 host.send(from, ExtensionMessage.WRITES_RESTRICTED, out -> {});
             }
         }
