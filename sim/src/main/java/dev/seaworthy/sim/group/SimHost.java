@@ -106,6 +106,7 @@ final class SimHost implements Node {
 
     /** Makes the machine a founder of a new cluster, with an empty disk. It stays down. */
     void reinstall(Member member, Configuration founders) {
+        terminate();
         if (inService) {
             decommission();
         }

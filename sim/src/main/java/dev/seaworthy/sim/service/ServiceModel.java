@@ -195,10 +195,12 @@ public final class ServiceModel {
                         || hasHadTimeToCatchUp(node));
     }
 
-    /** Only the disks and links of hosts have a longest delay. */
+    /** Only the disks and links of hosts have a longest delay. A snapshot has none, because of its rate limit. */
     private boolean hasHadTimeToCatchUp(int node) {
         long undisturbedNanos = world.now() - Math.max(disturbedNanos[node], disturbedNanos[Disturbances.ALL]);
         return world.scenario().hosts() != null
+                && replicas.replica(node).core().lastEntry().index()
+                        >= replicas.replica(leader).core().baseEntry().index()
                 && Math.min(
                                 undisturbedNanos,
                                 Math.min(
