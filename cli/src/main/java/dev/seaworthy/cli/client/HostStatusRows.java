@@ -69,6 +69,9 @@ final class HostStatusRows {
                     .put("term", replica.getTerm())
                     .put("commitIndex", replica.getCommitIndex())
                     .put("appliedIndex", replica.getAppliedIndex());
+            if (replica.getProvisional()) {
+                row.putNull("commitIndex").putNull("appliedIndex");
+            }
             StatusTable.addLogEnd(replica.getReplica(), row);
             if (replica.getLeader() == 0) {
                 errors.add("it knows no leader");

@@ -137,13 +137,11 @@ final class QuorumAssessment {
         return voterSets.stream().flatMap(List::stream).distinct().count();
     }
 
-    /** Recovery rejects a log that has lost entries, so any other is preferred. */
+    /** As {@code recover} chooses: what is left of a damaged log is sound, and may still be the most recent. */
     private Optional<ReplicaReport> survivor() {
         return reports.stream()
                 .filter(it -> it.details().getVotersCount() > 0)
-                .max(Comparator.<ReplicaReport, Boolean>comparing(
-                                it -> !it.details().getRecovering())
-                        .thenComparing(BY_LOG));
+                .max(BY_LOG.thenComparing(it -> !it.details().getRecovering()));
     }
 
     private String nodeName(long node) {
@@ -173,10 +171,14 @@ final class QuorumAssessment {
     }
 
     private String recovery(ReplicaReport survivor) {
+        if (group.orElse(GroupOption.CATALOG) != GroupOption.CATALOG) {
+            return "run 'seaworthy recover --force-new-cluster --group " + group.getAsLong()
+                    + "' with all running hosts in --endpoints";
+        }
         return "stop " + nodeName(survivor.node()) + ", the best survivor that has answered (its log ends in term "
                 + survivor.details().getLastTerm() + " at index "
                 + survivor.details().getLastIndex() + "), and run 'seaworthy recover --force-new-cluster"
-                + (group.isEmpty() ? "" : " --group " + group.getAsLong()) + "' there";
+                + (group.isEmpty() ? "" : " --group 0 --data DIR --lost HOSTS") + "' there";
     }
 
     void print(PrintWriter out) {

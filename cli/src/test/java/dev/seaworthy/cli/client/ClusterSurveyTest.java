@@ -80,14 +80,14 @@ class ClusterSurveyTest {
     }
 
     @Test
-    void bestSurvivorHasTheHighestTermAndAnIntactLog() {
+    void bestSurvivorHasTheHighestTermAndOfEqualLogsAnIntactOne() {
         report(
                 2,
                 member(log(1, 5).setLastIndex(99), 0),
-                member(log(2, 5).setLastTerm(3), 0),
-                member(log(3, 5).setLastTerm(4).setRecovering(true), 0));
+                member(log(2, 5).setLastTerm(3).setRecovering(true), 0),
+                member(log(3, 5).setLastTerm(3), 0));
         assertQuorum("no_quorum 0");
-        assertEquals(2, json.at("/quorum/bestSurvivor").asInt());
+        assertEquals(3, json.at("/quorum/bestSurvivor").asInt());
     }
 
     @Test

@@ -174,9 +174,13 @@ class GroupOperatorTest {
             cluster.stop(3);
             awaitOutput(all, "status", "The catalog is degraded", "Group 7 is degraded", "Group 8 has no quorum");
             cluster.stop(2);
-            awaitOutput(all, "status", "--force-new-cluster --group 0'", "--force-new-cluster --group 7'");
+            awaitOutput(all, "status", "--force-new-cluster --group 0 --data", "--force-new-cluster --group 7'");
             cluster.restart(1);
-            awaitOutput(all, "status --group 7", "stop host 1, ", "--force-new-cluster --group 7'");
+            awaitOutput(all, "status", "stop host 1, ", "--force-new-cluster --group 7'");
+            assertTrue(run("status --group 7 --json")
+                    .json()
+                    .at("/members/0/commitIndex")
+                    .isNull());
             assertEquals(
                     "unknown", run("status --json").json().at("/quorum/state").asText());
         }

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The loop around all replicas of one process, the same in production and simulation.
@@ -348,5 +349,18 @@ public final class GroupHost {
     /** Up to {@code limit} groups of this host's copy of the catalog with an id above this one, in ascending order. */
     public List<GroupPlacement> placementsAfter(long groupId, int limit) {
         return catalog.placementsAfter(groupId).stream().limit(limit).toList();
+    }
+
+    /** The same for ids, including those of this host's replicas, which a restarted copy of the catalog may lack. */
+    public List<Long> groupIdsAfter(long groupId, int limit) {
+        return Stream.concat(
+                        placementsAfter(groupId, limit).stream().map(GroupPlacement::groupId),
+                        host.groups
+                                .idsAfter(Math.max(groupId, GroupCatalog.GROUP_ID))
+                                .limit(limit))
+                .distinct()
+                .sorted()
+                .limit(limit)
+                .toList();
     }
 }

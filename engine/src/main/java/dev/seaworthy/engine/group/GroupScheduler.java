@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The groups of a host, and whose turn it is: round robin among those with work. Quiet groups cost no time.
@@ -53,6 +54,10 @@ final class GroupScheduler {
 
     Collection<Group> all() {
         return groups.values();
+    }
+
+    Stream<Long> idsAfter(long groupId) {
+        return groups.tailMap(groupId, false).keySet().stream();
     }
 
     /** The group with the next higher id, or else the first one. */

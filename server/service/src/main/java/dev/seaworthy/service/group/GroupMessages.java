@@ -83,7 +83,11 @@ final class GroupMessages {
                 .setDetail(group.detail());
         Status replica = group.replica();
         if (replica != null) {
-            response.setLeader(replica.leaderId())
+            // A replica that starts knows only its snapshot to be committed.
+            response.setProvisional(replica.leaderId() == 0
+                            && replica.commitIndex() == replica.snapshotIndex()
+                            && replica.commitIndex() < replica.lastIndex())
+                    .setLeader(replica.leaderId())
                     .setTerm(replica.term())
                     .setReplica(ReplicaMessages.details(replica))
                     .setCommitIndex(replica.commitIndex())
@@ -95,7 +99,7 @@ final class GroupMessages {
 
     private static ReplicaStatusResponse withPlacement(HostStatus host, GroupStatus group) {
         ReplicaStatusResponse replica = status(host.self().nodeId(), group);
-        return host.catalogLeaderId() == 0
+        return host.catalogLeaderId() == 0 || group.placement() == null
                 ? replica
                 : replica.toBuilder()
                         .addAllHosts(group.placement().hosts())
@@ -107,8 +111,8 @@ final class GroupMessages {
     static HostStatusResponse status(HostHealth health, GroupHost loop, HostStatusRequest request) {
         HostStatus host = health.status();
         List<ReplicaStatusResponse> page =
-                loop.placementsAfter(request.getAfter(), request.getWithReplicas() ? PAGE_REPLICAS_MAX : 0).stream()
-                        .map(it -> withPlacement(host, loop.status(it.groupId())))
+                loop.groupIdsAfter(request.getAfter(), request.getWithReplicas() ? PAGE_REPLICAS_MAX : 0).stream()
+                        .map(it -> withPlacement(host, loop.status(it)))
                         .toList();
         return HostStatusResponse.newBuilder()
                 .setCatalog(status(host.self().nodeId(), loop.status(GroupCatalog.GROUP_ID)))
