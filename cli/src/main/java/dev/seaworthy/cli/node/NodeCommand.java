@@ -5,7 +5,6 @@ import ch.qos.logback.classic.Logger;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.node.NodeHalt;
-import dev.seaworthy.node.runtime.SystemdNotifier;
 import dev.seaworthy.service.KvServer;
 import dev.seaworthy.service.ServiceOptions;
 import dev.seaworthy.service.ServiceTuning;
@@ -47,9 +46,6 @@ public final class NodeCommand implements Callable<Integer> {
     /** The library logs what clients do wrong with a stack trace each. Held here, or its level would be forgotten. */
     private static final java.util.logging.Logger LIBRARY = java.util.logging.Logger.getLogger("io.grpc");
 
-    private static final long LEADER_WAIT_MILLIS = 10_000;
-    private static final long LEADER_POLL_MILLIS = 50;
-
     @Spec
     private CommandSpec spec;
 
@@ -87,8 +83,9 @@ public final class NodeCommand implements Callable<Integer> {
         server.opsAddress().ifPresent(it -> out.println("metrics and probes at " + it));
         out.flush();
         watchInput();
+        // In this order: systemd restarts a service that exits before it was ready, whatever its exit code.
+        SystemdReadiness.report(server, System.getenv("NOTIFY_SOCKET"));
         CompletableFuture<Void> unused = server.removal().thenRun(() -> exitAsRemoved(server));
-        notifySystemd(server, System.getenv("NOTIFY_SOCKET"));
         NodeHalt halt = server.awaitHalt();
         PrintWriter err = spec.commandLine().getErr();
         err.println("seaworthy node: stopped, " + halt);
@@ -97,22 +94,6 @@ public final class NodeCommand implements Callable<Integer> {
         // Not through the hook, which ends with success.
         halt(haltCode);
         return haltCode;
-    }
-
-    /** Waits for a leader, so that restarts can follow each other, but not for long: systemd would end a survivor. */
-    private static void notifySystemd(KvServer server, String socket) throws InterruptedException {
-        if (socket == null || socket.isEmpty()) {
-            return;
-        }
-        for (long waited = 0; server.leaderId() == 0 && waited < LEADER_WAIT_MILLIS; waited += LEADER_POLL_MILLIS) {
-            Thread.sleep(LEADER_POLL_MILLIS);
-        }
-        try {
-            SystemdNotifier.sendReady(socket);
-        } catch (IOException e) {
-            LoggerFactory.getLogger(NodeCommand.class)
-                    .warn("cannot notify systemd at {}: {}; set Type=exec in the unit", socket, e.toString());
-        }
     }
 
     /** Not a failure, so that a service manager does not restart the node. */

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ class FirstStartTest {
     Path home;
 
     private final List<Process> processes = new ArrayList<>();
+    private Map<String, String> environment = Map.of();
     private List<HostPort> ports;
 
     @AfterEach
@@ -60,7 +62,9 @@ class FirstStartTest {
                 "--listen-client-urls=http://" + client(node),
                 "--stop-at-end-of-input"));
         command.addAll(List.of(flags));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        Process process = builder.start();
         processes.add(process);
         return process;
     }
@@ -136,6 +140,13 @@ class FirstStartTest {
         member("remove 5");
         awaitLine(last, "stopped, node 5 has been removed");
         assertEquals(0, last.waitFor());
+
+        // systemd would restart it forever if it exited without a report. The warning shows the attempt.
+        environment = Map.of("NOTIFY_SOCKET", home.resolve("no-socket").toString());
+        Process restarted = start(3);
+        awaitLine(restarted, "cannot notify systemd");
+        awaitLine(restarted, "stopped, node 5 has been removed");
+        assertEquals(0, restarted.waitFor());
     }
 
     private void member(String arguments) {

@@ -378,6 +378,11 @@ public final class KvServer implements AutoCloseable {
         return node.leaderId();
     }
 
+    /** Whether this member has caught up with its cluster at least once since it started. */
+    public boolean hasCaughtUp() {
+        return !core.isProvisional();
+    }
+
     /** The first address on which this member listens for clients, with the actual port if 0 was configured. */
     public HostPort clientAddress() {
         return clientAddresses().get(0);
