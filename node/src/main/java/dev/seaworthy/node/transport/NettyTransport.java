@@ -137,7 +137,7 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
                 loop,
                 lookups,
                 callBack,
-                where.keySet().iterator().next().getAddress(),
+                Sockets.ipToAnnounce(where.keySet(), advertised == null ? listen.port() : advertised.port()),
                 addressBook,
                 new TransportCounters(),
                 new Complaints(System::nanoTime, LOG::warn));

@@ -18,8 +18,12 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
@@ -89,6 +93,14 @@ public final class Sockets {
         ServerChannel made = EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel();
         made.pipeline().addFirst(new AcceptPause());
         return made;
+    }
+
+    /** Of the addresses at which a node listens, the one at which other machines most likely reach it at this port. */
+    static InetAddress ipToAnnounce(Collection<InetSocketAddress> listening, int port) {
+        Comparator<InetSocketAddress> remoteFirst =
+                Comparator.comparing(it -> it.getAddress().isLoopbackAddress());
+        return Collections.min(listening, remoteFirst.thenComparing(it -> it.getPort() != port))
+                .getAddress();
     }
 
     /** Listens for members at all these addresses, or at none. The values are their names for an error message. */

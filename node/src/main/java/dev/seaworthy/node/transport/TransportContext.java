@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * @param loop the thread that serves all connections
  * @param resolverExecutor resolves host names, so that lookups block no connection
  * @param advertised the address at which other members reach this node
- * @param listenIp the first IP address at which this node listens
+ * @param listenIp the IP address that this node announces; see {@link Sockets#ipToAnnounce}
  * @param addressBook the addresses of the other nodes
  * @param counters the counters
  * @param complaints logs warnings that may repeat

@@ -10,6 +10,7 @@ import dev.seaworthy.node.Await;
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -173,6 +174,20 @@ class PeerPortTest {
             socket.getOutputStream().write(ByteBufUtil.getBytes(hello.encode()));
             Await.until(() -> two.status().inbound().contains(ONE));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.1:2380, 127.0.0.1",
+        "127.0.0.1:2380 192.0.2.1:2380 192.0.2.2:2380, 192.0.2.1",
+        "192.0.2.1:7001 192.0.2.2:2380, 192.0.2.2"
+    })
+    void nodeAnnouncesTheAddressThatOtherMachinesReach(String listening, String announced) {
+        List<InetSocketAddress> all = Stream.of(listening.split(" "))
+                .map(HostPort::parse)
+                .map(it -> new InetSocketAddress(it.host(), it.port()))
+                .toList();
+        assertEquals(announced, Sockets.ipToAnnounce(all, 2380).getHostAddress());
     }
 
     /** A port at which 127.0.0.1 has another node. */
