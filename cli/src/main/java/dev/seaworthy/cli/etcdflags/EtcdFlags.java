@@ -174,7 +174,8 @@ public final class EtcdFlags {
         return Optional.empty();
     }
 
-    void ignore(String origin, String reason) {
+    /** Warns that a setting, or a part of it, has no effect. */
+    public void ignore(String origin, String reason) {
         warn("ignoring " + origin + ": " + reason);
     }
 

@@ -45,7 +45,7 @@ final class FlagTable {
                         + " key-file trusted-ca-file client-cert-auth peer-cert-file peer-key-file"
                         + " peer-trusted-ca-file peer-client-cert-auth cipher-suites tls-min-version"
                         + " peer-cert-allowed-cn peer-cert-allowed-hostname config-file");
-        add(new Rule(Treatment.GENERAL, "", ""), "data-dir election-timeout log-level");
+        add(new Rule(Treatment.GENERAL, "", ""), "data-dir election-timeout log-level auth-token bcrypt-cost");
         addIgnored();
         addRejected();
     }
@@ -82,8 +82,6 @@ final class FlagTable {
         ignore("initial-election-tick-advance max-learners downgrade-check-time", "this setting is fixed");
         add(new Rule(Treatment.IGNORED, "it is always on", TRUE), "pre-vote strict-reconfig-check");
         add(new Rule(Treatment.IGNORED, "a node always syncs its log", FALSE), "unsafe-no-fsync");
-        ignore("auth-token", "tokens have Seaworthy's own format and work at every member; see --auth-token-ttl");
-        ignore("bcrypt-cost", "the cost of password hashes is fixed");
         ignore("cors", "requests from web pages are always rejected");
         ignore("peer-skip-client-san-verification", "the source address of a member's connection is never checked");
         ignore("metrics", "there is one set of metrics");
@@ -103,7 +101,6 @@ final class FlagTable {
     }
 
     private static void addRejected() {
-
         reject(
                 "discovery discovery-srv discovery-token discovery-endpoints",
                 "",
@@ -112,7 +109,6 @@ final class FlagTable {
                 "force-new-cluster",
                 FALSE,
                 "stop the node and run 'seaworthy recover', as docs/operators/disaster-recovery.md describes");
-
         reject("enable-v2v3", FALSE, "there is no v2 API; move its clients to v3 and remove the flag");
         reject("proxy", "off", "a node is not a proxy; run 'etcd grpc-proxy' in front of the cluster");
         reject(
@@ -130,7 +126,6 @@ final class FlagTable {
                 "client-crl-file peer-crl-file",
                 "",
                 "revocation lists are not checked; replace the authority to revoke a certificate, and remove the flag");
-
         reject(
                 "client-cert-allowed-hostname",
                 "",

@@ -1,11 +1,21 @@
 package dev.seaworthy.cli.node;
 
+import dev.seaworthy.cli.etcdflags.EtcdFlags;
+import dev.seaworthy.cli.etcdflags.Setting;
 import dev.seaworthy.service.ApiOptions;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options of {@code seaworthy node} for the client API. They have the names of etcd's flags. */
 final class ApiFlags {
+    private static final Pattern TOKEN_TTL = Pattern.compile(",\\s*ttl=([^,\\s]+)");
+
     @Option(
             names = "--watch-progress-notify-interval",
             paramLabel = "DURATION",
@@ -61,5 +71,35 @@ final class ApiFlags {
                 .withMaxRequestBytes(maxRequestBytes)
                 .withMaxTxnOps(maxTxnOps)
                 .withAutoCompaction(AutoCompactionFlags.parse(autoCompactionMode, autoCompactionRetention));
+    }
+
+    /** The same, with those of etcd's flags that make authentication stricter. */
+    ApiOptions toOptions(EtcdFlags etcd) {
+        ApiOptions options = toOptions();
+        Optional<Setting> token = etcd.get("auth-token");
+        if (token.isPresent()) {
+            etcd.ignore(token.get().origin(), "tokens have Seaworthy's own format; only the option ttl is used");
+            options = options.withAuthTokenTtl(token.get().as(this::shortestTtl));
+        }
+        Optional<Setting> cost = etcd.get("bcrypt-cost");
+        if (cost.isPresent()) {
+            int wanted = cost.get().as(Integer::valueOf);
+            if (wanted < options.bcryptCost()) {
+                etcd.ignore(cost.get().origin(), "the cost is at least " + options.bcryptCost());
+            }
+            options = options.withBcryptCost(Math.max(wanted, options.bcryptCost()));
+        }
+        return options;
+    }
+
+    /** @param tokenOptions such as {@code jwt,sign-method=RS256,ttl=10m} */
+    private Duration shortestTtl(String tokenOptions) {
+        Duration own = Duration.ofSeconds(authTokenTtlSeconds);
+        Matcher ttl = TOKEN_TTL.matcher(tokenOptions);
+        try {
+            return ttl.find() ? Collections.min(List.of(own, new GoDurationConverter().convert(ttl.group(1)))) : own;
+        } catch (TypeConversionException e) {
+            throw new IllegalArgumentException("ttl: " + e.getMessage(), e);
+        }
     }
 }

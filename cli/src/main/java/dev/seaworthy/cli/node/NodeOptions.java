@@ -258,7 +258,7 @@ final class NodeOptions {
                             : (int) Math.min(snapshotEntries, Integer.MAX_VALUE),
                     electionTimeout,
                     snapshotEntries == null,
-                    api.toOptions());
+                    api.toOptions(etcd));
         } catch (IllegalArgumentException senseless) {
             throw new BadInputException("cannot start: " + senseless.getMessage(), senseless);
         }

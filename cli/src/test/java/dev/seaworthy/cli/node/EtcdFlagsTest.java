@@ -131,6 +131,25 @@ class EtcdFlagsTest {
         assertFalse(warnings.contains("secret"), warnings);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --bcrypt-cost=12 --auth-token=jwt,ttl=10m,sign-method=RS256 | 12 | 600
+            --bcrypt-cost=4 --auth-token=simple                         | 10 | 3600
+            --auth-token=jwt,ttl=10m --auth-token-ttl=60                | 10 | 60
+            """)
+    void stricterSettingsOfAuthenticationTakeEffect(String flags, int cost, long ttlSeconds) {
+        assertEquals(cost, settings(flags).tuning().api().bcryptCost());
+        assertEquals(ttlSeconds, settings(flags).tuning().api().authTokenTtl().toSeconds());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--bcrypt-cost=32", "--bcrypt-cost=high", "--auth-token=jwt,ttl=10"})
+    void invalidSettingOfAuthenticationIsRejected(String flag) {
+        String message =
+                assertThrows(BadInputException.class, () -> settings(flag)).getMessage();
+        assertTrue(message.contains(flag.substring(2, flag.indexOf('='))), message);
+    }
+
     @Test
     void flagsHaveTheSyntaxOfGoAndOverrideVariables() {
         NodeSettings settings = settings(

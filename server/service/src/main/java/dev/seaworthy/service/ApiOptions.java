@@ -1,5 +1,6 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.service.protocol.Passwords;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -17,13 +18,16 @@ import java.util.Objects;
  *     member accepts; from 1 to {@link #TXN_OPS_CEILING}. A nested transaction may have as many as the enclosing ones
  *     leave. Above the default, a member starts only with 8 KiB of heap for each
  * @param autoCompaction which history this member compacts while it leads. Should be the same on all members
+ * @param bcryptCost the cost with which this member hashes new passwords; from 10 to 31. Each step doubles the time of
+ *     a login. Should be the same on all members
  */
 public record ApiOptions(
         Duration watchProgressNotifyInterval,
         Duration authTokenTtl,
         int maxRequestBytes,
         int maxTxnOps,
-        AutoCompaction autoCompaction) {
+        AutoCompaction autoCompaction,
+        int bcryptCost) {
     /** The highest {@link #maxRequestBytes}: 32 MiB. */
     public static final int REQUEST_BYTES_CEILING = 32 << 20;
 
@@ -50,6 +54,20 @@ public record ApiOptions(
         requireInRange("max-request-bytes", maxRequestBytes, REQUEST_BYTES_CEILING);
         requireInRange("max-txn-ops", maxTxnOps, TXN_OPS_CEILING);
         Objects.requireNonNull(autoCompaction, "autoCompaction");
+        if (bcryptCost < Passwords.COST_MIN || bcryptCost > Passwords.COST_MAX) {
+            throw new IllegalArgumentException("bcrypt-cost must be from " + Passwords.COST_MIN + " to "
+                    + Passwords.COST_MAX + ", not " + bcryptCost);
+        }
+    }
+
+    /** With the default cost of password hashes, 10. */
+    public ApiOptions(
+            Duration watchProgressNotifyInterval,
+            Duration authTokenTtl,
+            int maxRequestBytes,
+            int maxTxnOps,
+            AutoCompaction autoCompaction) {
+        this(watchProgressNotifyInterval, authTokenTtl, maxRequestBytes, maxTxnOps, autoCompaction, Passwords.COST_MIN);
     }
 
     private static void requireInRange(String option, int value, int max) {
@@ -69,27 +87,35 @@ public record ApiOptions(
 
     /** Returns a copy with another interval between progress notifications. */
     public ApiOptions withWatchProgressNotifyInterval(Duration interval) {
-        return new ApiOptions(interval, authTokenTtl, maxRequestBytes, maxTxnOps, autoCompaction);
+        return new ApiOptions(interval, authTokenTtl, maxRequestBytes, maxTxnOps, autoCompaction, bcryptCost);
     }
 
     /** Returns a copy with another lifetime of unused tokens. */
     public ApiOptions withAuthTokenTtl(Duration ttl) {
-        return new ApiOptions(watchProgressNotifyInterval, ttl, maxRequestBytes, maxTxnOps, autoCompaction);
+        return new ApiOptions(watchProgressNotifyInterval, ttl, maxRequestBytes, maxTxnOps, autoCompaction, bcryptCost);
     }
 
     /** Returns a copy with another maximum size of a request, in bytes. */
     public ApiOptions withMaxRequestBytes(int bytes) {
-        return new ApiOptions(watchProgressNotifyInterval, authTokenTtl, bytes, maxTxnOps, autoCompaction);
+        return new ApiOptions(watchProgressNotifyInterval, authTokenTtl, bytes, maxTxnOps, autoCompaction, bcryptCost);
     }
 
     /** Returns a copy with another maximum number of operations in a transaction. */
     public ApiOptions withMaxTxnOps(int operations) {
-        return new ApiOptions(watchProgressNotifyInterval, authTokenTtl, maxRequestBytes, operations, autoCompaction);
+        return new ApiOptions(
+                watchProgressNotifyInterval, authTokenTtl, maxRequestBytes, operations, autoCompaction, bcryptCost);
     }
 
     /** Returns a copy with another automatic compaction. */
     public ApiOptions withAutoCompaction(AutoCompaction compaction) {
-        return new ApiOptions(watchProgressNotifyInterval, authTokenTtl, maxRequestBytes, maxTxnOps, compaction);
+        return new ApiOptions(
+                watchProgressNotifyInterval, authTokenTtl, maxRequestBytes, maxTxnOps, compaction, bcryptCost);
+    }
+
+    /** Returns a copy with another cost of password hashes. */
+    public ApiOptions withBcryptCost(int cost) {
+        return new ApiOptions(
+                watchProgressNotifyInterval, authTokenTtl, maxRequestBytes, maxTxnOps, autoCompaction, cost);
     }
 
     /** @throws IllegalArgumentException if a raised limit needs a larger heap; the message names the option */

@@ -82,7 +82,8 @@ final class CoreRuntime implements AutoCloseable {
                         addresses.hasMoved(),
                         tuning.api().autoCompaction().policy()),
                 machine,
-                new ServerPorts(workers, relay, new Passwords(), MemberUrls::canonical, events));
+                new ServerPorts(
+                        workers, relay, new Passwords(tuning.api().bcryptCost()), MemberUrls::canonical, events));
         channel = new ServiceChannel(core);
         // What the core itself admits of reads and of writes.
         calls = new CoreCalls(core, channel, 2 * limits.calls().waitingBytesMax(), threads::returnToCaller);

@@ -5,6 +5,8 @@ import static dev.seaworthy.service.AnyMethod.outcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.etcd.MaintenanceGrpc;
+import dev.seaworthy.etcd.SnapshotRequest;
 import io.grpc.Channel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -65,6 +67,21 @@ class PasswordTest {
         }
         for (AnyMethod.Call login : logins) {
             assertEquals(OK, login.next());
+        }
+    }
+
+    @Test
+    void newPasswordIsHashedWithTheConfiguredCost(@TempDir Path other) throws Exception {
+        try (Servers single = new Servers(other, 1, Duration.ofSeconds(20))) {
+            single.stop(1);
+            single.start(1, ServiceTuning.DEFAULT.withApi(ApiOptions.DEFAULT.withBcryptCost(11)), null);
+            Channel channel = single.channel(single.awaitLeader());
+            assertEquals(OK, outcome(channel, "Auth/UserAdd", "name: 'dan' password: 'pw'"));
+            StringBuilder backup = new StringBuilder();
+            MaintenanceGrpc.newBlockingStub(channel)
+                    .snapshot(SnapshotRequest.getDefaultInstance())
+                    .forEachRemaining(it -> backup.append(it.getBlob().toString(StandardCharsets.ISO_8859_1)));
+            assertTrue(backup.toString().contains("$2a$11$"));
         }
     }
 

@@ -12,8 +12,11 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /** Hashes passwords with bcrypt, and makes secrets. Thread-safe. */
 public final class Passwords implements Cryptography {
-    /** As in etcd, which reads our hashes and we read its. */
-    private static final int COST = 10;
+    /** Also the default, as in etcd, which reads our hashes and we read its. */
+    public static final int COST_MIN = 10;
+
+    /** The highest cost that bcrypt has. */
+    public static final int COST_MAX = 31;
 
     /** bcrypt ignores what comes after these. */
     private static final int BYTES_MAX = 72;
@@ -21,10 +24,21 @@ public final class Passwords implements Cryptography {
     private static final int SECRET_BYTES = 32;
     private static final Pattern HASH = Pattern.compile("\\$2[aby]?\\$(0[4-9]|[12][0-9]|3[01])\\$[./A-Za-z0-9]{53}");
 
-    /** The hash of a random password, for users that do not exist: a fast response must not reveal them. */
-    private static final String DUMMY_HASH = "$2a$10$3g9v87aiSgX26Iq9vjJkW.Hbug240YWPNlwGrAPbKMRYx9LU2Yfs.";
+    /** The salt and hash for users that do not exist: a fast response must not reveal them. */
+    private static final String DUMMY_HASH = "3g9v87aiSgX26Iq9vjJkW.Hbug240YWPNlwGrAPbKMRYx9LU2Yfs.";
 
     private final SecureRandom random = new SecureRandom();
+    private final int cost;
+
+    /** Hashes with the default cost. */
+    public Passwords() {
+        this(COST_MIN);
+    }
+
+    /** @param cost from {@link #COST_MIN} to {@link #COST_MAX} */
+    public Passwords(int cost) {
+        this.cost = cost;
+    }
 
     @Override
     public byte[] secret() {
@@ -35,7 +49,7 @@ public final class Passwords implements Cryptography {
 
     @Override
     public String hash(String password) {
-        return BCrypt.hashpw(password.getBytes(StandardCharsets.UTF_8), BCrypt.gensalt(COST));
+        return BCrypt.hashpw(password.getBytes(StandardCharsets.UTF_8), BCrypt.gensalt(cost));
     }
 
     @Override
@@ -44,7 +58,7 @@ public final class Passwords implements Cryptography {
         // etcd 3.4 accepts longer passwords, and its users keep theirs when they are moved here.
         byte[] bytes = Arrays.copyOf(all, Math.min(all.length, BYTES_MAX));
         boolean possible = HASH.matcher(hash).matches();
-        return BCrypt.checkpw(bytes, possible ? hash : DUMMY_HASH) && possible;
+        return BCrypt.checkpw(bytes, possible ? hash : "$2a$" + cost + "$" + DUMMY_HASH) && possible;
     }
 
     /**
