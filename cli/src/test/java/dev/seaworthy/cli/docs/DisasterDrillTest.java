@@ -13,6 +13,8 @@ import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.storage.Directories;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -35,6 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 class DisasterDrillTest {
     private static final String PAGE = "docs/operators/disaster-recovery.md";
     private static final List<Integer> NODES = List.of(1, 2, 3);
+
+    private static final String SMALL_HEAP = "-Xmx128m";
+    private static final long LARGE_BYTES = 160 << 20;
 
     /** Their alphabetical order differs from that of the nodes. */
     private static final List<String> NAMES = List.of("etcd-8", "etcd-9", "etcd-10");
@@ -149,6 +154,38 @@ class DisasterDrillTest {
         assertEquals(List.of("2", "2"), addToBothGroups());
     }
 
+    @Test
+    void groupThatExceedsEveryHeapIsSavedAndRestored() throws Exception {
+        for (int node : NODES) {
+            startHost(node);
+        }
+        run("group create 7 --hosts 1,3 --endpoints " + endpoints).expect(0);
+        run("group create 8 --hosts 1,2,3 --endpoints " + endpoints).expect(0);
+        assertEquals(List.of("1", "1"), addToBothGroups());
+        kill(1);
+        lose(3);
+        try (RandomAccessFile file =
+                new RandomAccessFile(data(1).resolve("state/7-1/current/large").toFile(), "rw")) {
+            file.setLength(LARGE_BYTES);
+        }
+        // The counter's checkpoints leave that file out, so it is read from the stopped host.
+        runInSmallHeap("snapshot save backup --group 7 --allow-stale --data " + data(1));
+        startHost(1);
+        run("group list --endpoints " + addresses.get(0)).expect(0);
+        runInSmallHeap("snapshot restore backup --replace --hosts 1 --timeout 2m --endpoints " + endpoints);
+        assertEquals(List.of("2", "2"), addToBothGroups());
+        assertEquals(LARGE_BYTES, Files.size(data(1).resolve("state/7-3/current/large")));
+    }
+
+    private void runInSmallHeap(String line) throws Exception {
+        ProcessBuilder command = Shell.process(line.split(" "));
+        command.command().add(1, SMALL_HEAP);
+        Process process =
+                command.directory(home.toFile()).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, process.waitFor(), output);
+    }
+
     private List<String> addToBothGroups() throws IOException {
         try (GroupClient client =
                 new GroupClient(ConnectOptions.of(endpoints.split(",")).withTimeout(Duration.ofMinutes(2)))) {
@@ -210,6 +247,7 @@ class DisasterDrillTest {
         ProcessBuilder host = Shell.process(
                 Integer.toString(node), data(node).toString(), peers(it -> it + "="), addresses.get(node - 1));
         Collections.replaceAll(host.command(), Main.class.getName(), CounterHost.class.getName());
+        host.command().add(1, SMALL_HEAP);
         start(node, host);
     }
 

@@ -35,6 +35,7 @@ import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
 import java.util.List;
@@ -137,7 +138,6 @@ public final class GroupServer implements AutoCloseable {
 
     private RaftHost startHost(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
         HostPort own = wanted.hosts.get(wanted.nodeId);
-
         RaftHostBuilder builder = RaftHost.builder()
                 .directory(wanted.directory)
                 .identity(identity.clusterId(), identity.member())
@@ -194,7 +194,10 @@ public final class GroupServer implements AutoCloseable {
 
     private void listen(GroupServerBuilder wanted, Optional<ClientTls> tls, HostCalls calls) throws IOException {
         HostPort address = wanted.bound(wanted.clientAddress);
-        HttpGateway http = new HttpGateway(pages, List.of(), List.of());
+        ServerServiceDefinition backups =
+                new MalformedRequestHandler().refusedBy(new GroupBackupsService(calls, restorer, wanted.directory));
+        // The gateway must know that a restore is a stream, or it counts the whole upload as one buffered request.
+        HttpGateway http = new HttpGateway(pages, List.of(backups), List.of());
         Server server = GrpcEndpoints.listen(
                         address, tls, wanted.plaintextAnywhere, threads.clients(), meters.refusedConnections(), http)
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
@@ -202,8 +205,7 @@ public final class GroupServer implements AutoCloseable {
                 .intercept(meters.calls(
                         List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor())))
                 .addService(new MalformedRequestHandler().refusedBy(new GroupsService(calls)))
-                .addService(new MalformedRequestHandler()
-                        .refusedBy(new GroupBackupsService(calls, restorer, wanted.directory)))
+                .addService(backups)
                 .build();
         listeners.start(server, address);
     }
