@@ -367,6 +367,10 @@ public final class LevelDbStore implements OrderedStore {
             return new ShortageException("LevelDB cannot begin a log file in " + directory, reason);
         }
         failed = true;
+        if (reason.contains("Corruption: ")) {
+            // A compaction has failed since the guard's check.
+            return failure("could not be compacted", directory, e);
+        }
         return new StoreException(
                 "a batch of " + batch.changes().size() + " changes could not be written to " + directory + " (" + reason
                         + "): close the store, " + OsErrorAdvice.remedy(reason) + ", and open it again",

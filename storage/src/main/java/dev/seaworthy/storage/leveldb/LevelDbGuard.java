@@ -34,7 +34,8 @@ public final class LevelDbGuard {
     private boolean closed;
 
     /**
-     * Begins to watch a store that LevelDB has just opened.
+     * Begins to watch a store that LevelDB has just opened. If a compaction has met a damaged block already, only
+     * writes fail, so that the rest can still be copied.
      *
      * @param logs the number of log files that LevelDB had to read
      * @throws StoreException if LevelDB has hidden an error; it must close the store without writing anything
@@ -46,7 +47,7 @@ public final class LevelDbGuard {
         boolean sound = false;
         try {
             infoLog.readOpening(logs);
-            if (infoLog.failure() != null) {
+            if (infoLog.mayHaveLostData()) {
                 throw hiddenErrorException(infoLog.failure());
             }
             LevelDbHardLinks.endOpening(directory);

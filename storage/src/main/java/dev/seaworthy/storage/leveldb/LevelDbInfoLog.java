@@ -44,6 +44,7 @@ final class LevelDbInfoLog implements AutoCloseable {
     private boolean opened;
     private int recovered;
     private String failure;
+    private String damage;
     private String shortage;
 
     /** Opens the info log of a store that LevelDB has just opened. */
@@ -98,7 +99,9 @@ final class LevelDbInfoLog implements AutoCloseable {
             }
         } else if (failed.matches()) {
             // LevelDB waits after every error, also after one that is known and will pass.
-            if (!message.startsWith("Waiting") || shortage == null) {
+            if (!message.startsWith("MANIFEST") && failed.group(1).startsWith("Corruption: ")) {
+                damage = damage == null ? failed.group(1) : damage;
+            } else if (!message.startsWith("Waiting") || shortage == null) {
                 fail(failed.group(1));
             }
         } else if (DROPPED.matcher(message).matches()) {
@@ -126,9 +129,14 @@ final class LevelDbInfoLog implements AutoCloseable {
         }
     }
 
-    /** The first error that LevelDB has hidden; null for none. */
+    /** The first error that LevelDB has hidden, or else the damage that a compaction has met; null for none. */
     String failure() {
-        return failure;
+        return failure == null ? damage : failure;
+    }
+
+    /** Whether reads may miss data. A damaged block fails only the reads that meet it. */
+    boolean mayHaveLostData() {
+        return failure != null;
     }
 
     /** Why a table cannot be written at the moment; null if it can. */

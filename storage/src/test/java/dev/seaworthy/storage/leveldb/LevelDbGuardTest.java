@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
@@ -59,6 +60,16 @@ class LevelDbGuardTest {
         assertTrue(assertThrows(StoreException.class, () -> guard.beforeWrite(1))
                 .getMessage()
                 .contains("broken"));
+    }
+
+    /** The compaction runs in the background, and meets the same block after every opening. */
+    @Test
+    void storeWhoseFirstCompactionHasMetDamageOpensForReadingUnlessALogWasLost() throws IOException {
+        guard.close();
+        say("Compaction error: Corruption: block checksum mismatch");
+        assertThrows(StoreException.class, () -> new LevelDbGuard(directory, LevelDbOptions.DEFAULT, 2));
+        guard = new LevelDbGuard(directory, LevelDbOptions.DEFAULT, 1);
+        assertThrows(DamagedStoreException.class, () -> guard.beforeWrite(1));
     }
 
     @Test
