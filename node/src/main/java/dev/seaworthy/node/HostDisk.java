@@ -60,6 +60,10 @@ final class HostDisk implements StorageWorkers {
     private static void rebuild(RaftHostBuilder wanted) {
         HostDirectory files = openDirectory(wanted);
         try (files) {
+            if (!HostLogRebuild.isRequested(wanted.directory)) {
+                // Opening has completed an interrupted rebuild.
+                return;
+            }
             Path old = HostLogRebuild.run(
                     wanted.directory,
                     files.store(),

@@ -34,7 +34,7 @@ public final class HostLogRebuild {
     }
 
     /**
-     * Rebuilds the store, and returns where the old one is now.
+     * Rebuilds the store, and returns where the old one is now. That must still be {@linkplain #isRequested requested}.
      *
      * @param damaged the open store, which this closes
      * @param copy durably fills the empty new store
