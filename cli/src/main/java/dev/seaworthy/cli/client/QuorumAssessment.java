@@ -160,10 +160,11 @@ final class QuorumAssessment {
             problems.add(
                     new Problem(0, "no leader is elected", "if that lasts, check the network between the peer ports"));
         } else if (!hasLeader && margin(ReplicaFault::mayBePermanent) < 0) {
+            boolean canReturn = margin(it -> it == ReplicaFault.RECOVERING) >= 0;
             problems.add(new Problem(
                     0,
                     "a majority is missing",
-                    "only if it is lost permanently, "
+                    (canReturn ? "only if it is lost permanently, " : "it cannot return by itself, so ")
                             + survivor().map(this::recovery).orElse("recover a stopped survivor, or restore a backup")
                             + "; see docs/operators/disaster-recovery.md"));
         }
@@ -171,14 +172,15 @@ final class QuorumAssessment {
     }
 
     private String recovery(ReplicaReport survivor) {
+        String damage = survivor.details().getRecovering() ? " --accept-damage" : "";
         if (group.orElse(GroupOption.CATALOG) != GroupOption.CATALOG) {
-            return "run 'seaworthy recover --force-new-cluster --group " + group.getAsLong()
+            return "run 'seaworthy recover --force-new-cluster --group " + group.getAsLong() + damage
                     + "' with all running hosts in --endpoints";
         }
         return "stop " + nodeName(survivor.node()) + ", the best survivor that has answered (its log ends in term "
                 + survivor.details().getLastTerm() + " at index "
                 + survivor.details().getLastIndex() + "), and run 'seaworthy recover --force-new-cluster"
-                + (group.isEmpty() ? "" : " --group 0 --data DIR --lost HOSTS") + "' there";
+                + (group.isEmpty() ? "" : " --group 0 --data DIR --lost HOSTS") + damage + "' there";
     }
 
     void print(PrintWriter out) {

@@ -41,8 +41,10 @@ enum ReplicaFault {
             case SILENT -> "start it, or check the network" + orReplace;
             case LOST -> hasQuorum ? replacement(group, node) : "replace it when there is a quorum";
             case HALTED -> "correct the cause that its log names, and restart it" + orReplace;
-            case RECOVERING -> "wait until a leader has sent them again";
-            case NOT_RUNNING -> "wait, or see its log";
+            case RECOVERING -> hasQuorum ? "wait until a leader has sent them again" : "only a leader can repair it";
+            case NOT_RUNNING ->
+                "wait, or see its log"
+                        + (hasQuorum || group.isEmpty() ? "" : "; if a restore or recovery was interrupted, repeat it");
             case DISK_FULL -> "free space on it, or enlarge it";
             case DISK_STALLED -> "check the device" + orReplace;
             case CUT_OFF -> "check the network between the peer ports";

@@ -91,6 +91,13 @@ class ClusterSurveyTest {
     }
 
     @Test
+    void damagedMajorityIsNotLeftToWaitForALeader() {
+        String text = report(0, member(log(1, 2).setRecovering(true), 0), member(log(2, 2), 0));
+        assertFalse(text.contains("wait until") || text.contains("only if") || text.contains("--accept-damage"), text);
+        assertTrue(text.contains("stop member 2"), text);
+    }
+
+    @Test
     void votersThatWereNotAskedAreNotCalledFailed() {
         assertFalse(report(1, member(log(1, 3), 0)).contains("recover"));
         assertQuorum("unknown null");
