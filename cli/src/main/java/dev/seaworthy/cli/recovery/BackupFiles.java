@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Verified backups of groups: one file, or the folder of a whole cluster.
@@ -38,7 +39,11 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
     /** Whether a path seems to be such a file or folder. */
     public static boolean isAt(Path path) {
         if (Files.isDirectory(path)) {
-            return Files.exists(fileOf(path, GroupCatalog.GROUP_ID));
+            try (Stream<Path> files = Files.list(path)) {
+                return files.anyMatch(BackupFiles::isPartOfFolder);
+            } catch (IOException unreadable) {
+                return false;
+            }
         }
         try (DataInputStream in = new DataInputStream(Files.newInputStream(path))) {
             return in.readLong() == GroupBackup.MAGIC;
@@ -71,6 +76,9 @@ public record BackupFiles(Path path, List<Item> backups, List<Long> lost) {
     public static BackupFiles verify(Path path, ByteProgress progress) throws IOException {
         if (!Files.isDirectory(path)) {
             return new BackupFiles(path, List.of(verifyFile(path, progress)), List.of());
+        }
+        if (Files.notExists(fileOf(path, GroupCatalog.GROUP_ID))) {
+            throw new IOException(path + " is incomplete: it lacks catalog. Its files can be used one by one");
         }
         Item catalog = verifyFile(fileOf(path, GroupCatalog.GROUP_ID), progress);
         List<Item> backups = new ArrayList<>(List.of(catalog));

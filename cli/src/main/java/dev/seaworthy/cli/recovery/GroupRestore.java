@@ -10,7 +10,6 @@ import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.service.KvClient;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,17 +59,16 @@ public final class GroupRestore {
         GroupCatalog catalog = hosts.catalog(/* allowStale= */ false);
         GroupResults results = new GroupResults(options);
         RestoreMarker marker = new RestoreMarker(files.path(), hosts.clusterId());
-        Map<Path, BackupCalls.Target> plan =
-                plan(files, catalog, hosts, replace ? marker.read().orElse(Long.MAX_VALUE) : 0, results);
-        if (isFolder && replace) {
-            marker.createUnlessPresent(catalog.version(), options.err());
-        }
-        List<Path> done = new ArrayList<>();
-        for (Map.Entry<Path, BackupCalls.Target> step : plan.entrySet()) {
+        Map<BackupFiles.Item, BackupCalls.Target> plan = plan(files, catalog, hosts, marker, results);
+        List<Long> done = new ArrayList<>();
+        for (Map.Entry<BackupFiles.Item, BackupCalls.Target> step : plan.entrySet()) {
             BackupCalls.Target target = step.getValue();
             results.attempt(target.groupId(), isFolder, () -> {
-                hosts.restore(step.getKey(), target, progress);
-                done.add(step.getKey());
+                hosts.restore(step.getKey().file(), target, progress);
+                if (isFolder && replace) {
+                    marker.add(step.getKey().head(), hosts.restoredReplicaId(target), options.err());
+                }
+                done.add(target.groupId());
                 results.add(target.groupId(), "restored", target.nodeIds(), "");
             });
         }
@@ -81,11 +79,11 @@ public final class GroupRestore {
         return results.finish();
     }
 
-    /** @param begunVersion the groups of a folder that were restored after this version of the catalog are kept */
-    private Map<Path, BackupCalls.Target> plan(
-            BackupFiles files, GroupCatalog catalog, RunningHosts hosts, long begunVersion, GroupResults results) {
+    private Map<BackupFiles.Item, BackupCalls.Target> plan(
+            BackupFiles files, GroupCatalog catalog, RunningHosts hosts, RestoreMarker marker, GroupResults results) {
         boolean isFolder = Files.isDirectory(files.path());
-        Map<Path, BackupCalls.Target> plan = new LinkedHashMap<>();
+        Map<BackupFiles.Item, BackupCalls.Target> plan = new LinkedHashMap<>();
+        List<GroupPlacement> kept = new ArrayList<>();
         for (BackupFiles.Item item :
                 files.backups().subList(isFolder ? 1 : 0, files.backups().size())) {
             long id = Objects.requireNonNullElse(groupId, item.head().groupId());
@@ -94,21 +92,26 @@ public final class GroupRestore {
                 results.addFailure(id, "deleted", " since; to get it back, restore its file with another --group");
             } else if (isFolder
                     && present != null
-                    && wasRestoredAfter(begunVersion, present)
+                    && (replace
+                            ? marker.has(item.head(), present)
+                            : present.founders().isEmpty())
                     && hosts.of(present).canElect()) {
-                results.add(id, "kept", present.hosts(), ", because it has been restored before");
+                kept.add(present);
             } else if (present == null || replace || awaitsBackup(present, hosts)) {
-                plan.put(item.file(), target(id, item, catalog, hosts));
+                plan.put(item, target(id, item, catalog, hosts));
             } else {
                 throw new BadInputException("nothing was changed, because group " + id + " exists: restore "
                         + item.file() + " with --replace, which deletes its data, or with another --group");
             }
         }
+        // The catalog does not say from which backup they were restored, so success would be a guess.
+        if (!replace && plan.isEmpty() && !kept.isEmpty()) {
+            throw new BadInputException("nothing was changed, because all groups exist. If they were restored from this"
+                    + " backup, that is complete. Otherwise give --replace, which deletes their data");
+        }
+        String why = replace ? "it has been restored before" : "an earlier restore or recovery has created it";
+        kept.forEach(it -> results.add(it.groupId(), "kept", it.hosts(), ", because " + why));
         return plan;
-    }
-
-    private static boolean wasRestoredAfter(long version, GroupPlacement placement) {
-        return placement.founders().isEmpty() && placement.replicas().stream().allMatch(it -> it.replicaId() > version);
     }
 
     /** Whether a restore was interrupted after the catalog had replaced the replicas. */

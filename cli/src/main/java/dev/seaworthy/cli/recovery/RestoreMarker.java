@@ -1,48 +1,60 @@
 package dev.seaworthy.cli.recovery;
 
-import dev.seaworthy.cli.common.BadInputException;
-import dev.seaworthy.storage.Directories;
+import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.server.recovery.GroupBackup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
- * A file beside a folder of backups while its groups replace those of a cluster. It has the version of the catalog from
- * before, so that a repeated command does not roll back the groups again that already serve.
+ * A file beside a folder of backups while its groups replace those of a cluster, so that a repeated command does not
+ * roll back the groups again that already serve. Each line names a backup and the replica that was made from it. A line
+ * that is lost or damaged only has its group restored again. Not thread-safe.
  */
-record RestoreMarker(Path folder, long clusterId) {
-    private Path file() {
-        Path named = folder.toAbsolutePath().normalize();
-        return named.resolveSibling(named.getFileName() + ".restoring-" + clusterId);
-    }
+final class RestoreMarker {
+    private final Path file;
+    private final Set<String> lines = new HashSet<>();
+    private boolean warned;
 
-    Optional<Long> read() throws IOException {
-        try {
-            return Files.exists(file())
-                    ? Optional.of(Long.valueOf(Files.readString(file()).strip()))
-                    : Optional.empty();
-        } catch (NumberFormatException e) {
-            throw new BadInputException(file() + " is damaged: delete it, and all groups are restored again", e);
+    RestoreMarker(Path folder, long clusterId) throws IOException {
+        Path named = folder.toAbsolutePath().normalize();
+        file = named.resolveSibling(named.getFileName() + ".restoring-" + clusterId);
+        if (Files.exists(file)) {
+            lines.addAll(Files.readAllLines(file, StandardCharsets.ISO_8859_1));
         }
     }
 
-    /** Backups are often on a volume that is mounted read-only. */
-    void createUnlessPresent(long catalogVersion, PrintWriter err) {
+    private static String line(GroupBackup backup, long replicaId) {
+        return "cluster " + backup.clusterId() + " group " + backup.groupId() + " term "
+                + backup.last().term() + " index " + backup.last().index() + " replica " + replicaId;
+    }
+
+    /** Whether the present replicas of a group descend from this very backup. */
+    boolean has(GroupBackup backup, GroupPlacement present) {
+        return present.replicas().stream().anyMatch(it -> lines.contains(line(backup, it.replicaId())));
+    }
+
+    /** Only warns of a failure, because backups are often on a volume that is mounted read-only. */
+    void add(GroupBackup backup, long replicaId, PrintWriter err) {
         try {
-            if (Files.notExists(file())) {
-                Directories.replace(file(), (catalogVersion + "\n").getBytes(StandardCharsets.US_ASCII));
-            }
+            Files.writeString(
+                    file, line(backup, replicaId) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            err.println("warning: " + file() + " cannot be written, so a repeated command restores all groups again");
+            if (!warned) {
+                err.println("warning: " + file + " cannot be written, so a repeated command restores all groups again");
+            }
+            warned = true;
         }
     }
 
     void delete() throws IOException {
-        if (Files.exists(file())) {
-            Files.delete(file());
+        if (Files.exists(file)) {
+            Files.delete(file);
         }
     }
 }

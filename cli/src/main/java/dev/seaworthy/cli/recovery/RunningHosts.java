@@ -275,6 +275,11 @@ final class RunningHosts {
         }
     }
 
+    /** The id of the replicas that {@link #restore} has just created. */
+    long restoredReplicaId(BackupCalls.Target target) {
+        return position(target.nodeIds().get(0), target.groupId()).getStoredReplica();
+    }
+
     private static RestoreGroupRequest nextPiece(InputStream in) {
         try {
             return RestoreGroupRequest.newBuilder()
