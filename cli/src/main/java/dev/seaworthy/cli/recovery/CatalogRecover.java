@@ -48,10 +48,8 @@ public record CatalogRecover(
             return Consent.ask(options.err());
         }
         try (HostDirectory files = HostDirectory.open(data, identity)) {
-            replace(
-                    new StoppedHostSource(data, identity.clusterId(), StoppedHost.of(files, identity.member())),
-                    own,
-                    hosts);
+            StoppedHost host = StoppedHost.of(files, identity.member());
+            replace(new StoppedHostSource(data, identity.clusterId(), host, accepted -> {}), own, hosts);
         } finally {
             Directories.giveToOwner(data);
         }
@@ -93,7 +91,6 @@ public record CatalogRecover(
     }
 
     private List<ReplicaPosition> ask(List<Member> expected, long clusterId, KvClient client) {
-
         RunningHosts running;
         try {
             running = new RunningHosts(client, options);

@@ -61,7 +61,7 @@ public record GroupRecover(
                     "nothing was changed, because group " + groups.one().get()
                             + (lost.isEmpty()
                                     ? " has a quorum: replace its lost replicas with 'seaworthy group move'"
-                                    : " has no replica left: use 'seaworthy snapshot restore --replace'"));
+                                    : " has no working replica left: use 'seaworthy snapshot restore --replace'"));
         }
         if (!plan.isEmpty() && !consent.isGiven()) {
             return describe(plan);
@@ -122,7 +122,8 @@ public record GroupRecover(
             throw new BadInputException(
                     "nothing was changed, because " + replica + " is being opened: wait, and retry");
         }
-        requireAccepted(replica + " has halted, and would be deleted (" + status.getDetail() + ")");
+        requireAccepted(replica + " has halted (" + status.getDetail()
+                + "), and would be deleted. Stop that host, and keep its data with 'snapshot save --data'");
     }
 
     private void requireAccepted(String damage) {

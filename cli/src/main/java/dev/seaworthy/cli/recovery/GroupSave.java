@@ -53,17 +53,7 @@ public record GroupSave(GroupSelection groups, boolean allowStale, ByteProgress 
             HostDirectory.read(data, files -> {
                 try {
                     StoppedHost host = StoppedHost.of(files, identity.member());
-                    BackupSource source = new StoppedHostSource(data, identity.clusterId(), host);
-                    write(
-                            (groupId, out) -> {
-                                boolean saved = source.save(groupId, out);
-                                if (saved && host.position(groupId).recovering()) {
-                                    warnings.accept("warning: this replica of " + BackupFiles.nameOf(groupId)
-                                            + " may have lost entries through damage: prefer another one");
-                                }
-                                return saved;
-                            },
-                            target);
+                    write(new StoppedHostSource(data, identity.clusterId(), host, warnings), target);
                     return target;
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);

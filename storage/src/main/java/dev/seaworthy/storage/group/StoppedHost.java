@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.HostStorage;
 import dev.seaworthy.engine.group.HostStorage.Stored;
+import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
@@ -139,11 +140,31 @@ public final class StoppedHost {
 
     /** The content of that snapshot. */
     public Optional<SnapshotView> state(long groupId) {
-        return snapshot(groupId).map(snapshot -> out -> {
+        return snapshot(groupId).map(snapshot -> contentOf(groupId, snapshot));
+    }
+
+    /** The content of a snapshot of a replica, which may be unusable otherwise. */
+    public SnapshotView contentOf(long groupId, SnapshotMeta snapshot) {
+        return out -> {
             try (InputStream in = archive(groupId).open(snapshot)) {
                 in.transferTo(out);
             }
-        });
+        };
+    }
+
+    /** The newest snapshot of a replica, found without its log; empty if there is none, or it is damaged. */
+    public Optional<SnapshotMeta> newestSnapshot(long groupId) {
+        ReplicaId id = find(groupId).id();
+        String prefix = PrefixedBlobs.prefixOf(id);
+        PrefixedBlobs own = new PrefixedBlobs(blobs, id);
+        blobs.names().stream()
+                .filter(name -> name.startsWith(prefix))
+                .forEach(name -> own.found(name.substring(prefix.length())));
+        try {
+            return Optional.ofNullable(new SnapshotArchive(own).verifyNewest());
+        } catch (StoreException damaged) {
+            return Optional.empty();
+        }
     }
 
     private SnapshotArchive archive(long groupId) {
