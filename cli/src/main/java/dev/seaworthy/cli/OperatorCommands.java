@@ -59,7 +59,7 @@ final class OperatorCommands {
             case "snapshot" -> new SnapshotCommand(context);
             case "import" -> new ImportCommand(context);
             case "recover" -> new RecoverCommand(context);
-            case "storage" -> new StorageCommand();
+            case "storage" -> new StorageCommand(context);
             case "options" -> new OptionsCommand();
             default -> throw new IllegalArgumentException("no command " + name);
         };

@@ -1,6 +1,8 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ByteProgress;
+import dev.seaworthy.cli.common.CommandContext;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
@@ -34,8 +36,15 @@ import picocli.CommandLine.Spec;
 public final class StorageCommand implements Runnable {
     private static final String ONE_GROUP = "On a host: only this group, in detail; 0 is the catalog.";
 
+    private final CommandContext context;
+
     @Spec
     private CommandSpec spec;
+
+    /** Creates the command. */
+    public StorageCommand(CommandContext context) {
+        this.context = context;
+    }
 
     @Override
     public void run() {
@@ -124,7 +133,7 @@ public final class StorageCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         try {
             if (groupId != null || HostDirectory.isOfHost(directory)) {
-                return printHost(directory, HostStorageReport.of(directory, groupId, contents), json);
+                return printHost(directory, groupId, contents, json);
             }
             Inspection found = contents ? Inspector.verify(directory) : Inspector.inspect(directory);
             String logStore = DataDirectory.logStoreOf(directory).word();
@@ -136,11 +145,7 @@ public final class StorageCommand implements Runnable {
             } else {
                 StorageReport.print(out, found);
                 out.println("  log store " + logStore);
-                SetAside.list(directory).forEach(path -> out.println("  " + SetAside.describe(path)));
-                if (stateBytes > 0) {
-                    out.println("  durable state machine of " + NumberFormats.count(stateBytes)
-                            + " bytes, which was not examined");
-                }
+                printOtherFiles(directory, stateBytes, out);
             }
             return found.isDamaged() ? ExitCode.FOUND : ExitCode.CLEAN;
         } catch (AmnesiaException e) {
@@ -155,13 +160,26 @@ public final class StorageCommand implements Runnable {
         }
     }
 
-    private int printHost(Path directory, HostStorageReport report, boolean json) {
+    private static void printOtherFiles(Path directory, long stateBytes, PrintWriter out) {
+        SetAside.list(directory).forEach(path -> out.println("  " + SetAside.describe(path)));
+        if (stateBytes > 0) {
+            out.println(
+                    "  durable state machine of " + NumberFormats.count(stateBytes) + " bytes, which was not examined");
+        }
+    }
+
+    private int printHost(Path directory, Long groupId, boolean contents, boolean json) {
         PrintWriter out = spec.commandLine().getOut();
+        HostStorageReport report;
+        try (ByteProgress progress = new ByteProgress(spec.commandLine().getErr(), context)) {
+            report = HostStorageReport.of(directory, groupId, contents, progress);
+        }
+        long stateBytes = DiskUsage.bytes(directory.resolve(StateDirectory.NAME));
         if (json) {
-            Json.print(out, report.toJson());
+            Json.print(out, report.toJson().put("durableStateBytes", stateBytes));
         } else {
             report.print(out);
-            SetAside.list(directory).forEach(path -> out.println("  " + SetAside.describe(path)));
+            printOtherFiles(directory, stateBytes, out);
         }
         return report.verdict().opens() && !(report.verdict() instanceof Verdict.Damaged)
                 ? ExitCode.CLEAN
