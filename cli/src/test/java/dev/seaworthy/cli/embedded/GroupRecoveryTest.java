@@ -8,12 +8,14 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.recovery.Consent;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.group.GroupStatus;
+import dev.seaworthy.sim.campaign.RaftSimulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -81,17 +83,13 @@ class GroupRecoveryTest {
         cluster.restart(1);
         assertEquals(List.of(1L, 1L), List.of(cluster.read(7), cluster.read(8)));
         assertTrue(cluster.execute(7, "index") > lostIndex + 1_000_000);
-        assertEquals(
-                "kept",
-                run("snapshot restore ~/all --json")
-                        .expect(0)
-                        .json()
-                        .at("/groups/0/result")
-                        .asText());
+        assertFails(2, "snapshot restore ~/all", "nothing was changed, because all groups exist");
         cluster.client.deleteGroup(7).join();
         assertTrue(run("snapshot restore ~/all --replace").expect(1).out().startsWith("group 7: deleted"));
         Files.delete(home.resolve("all/group-7"));
         assertFails(1, "snapshot restore ~/all --replace", "it lacks group-7");
+        Files.move(home.resolve("all/catalog"), home.resolve("all/group-7"));
+        assertFails(1, "snapshot restore ~/all --replace", "it lacks catalog");
     }
 
     @ParameterizedTest
@@ -151,18 +149,58 @@ class GroupRecoveryTest {
         run("recover --group 0 --data ~/own/host-1 --accept-damage").expect(0);
         cluster.restart(1);
         assertFails(2, "recover --all-groups", "give --accept-damage");
+        String status = run("status").expect(1).out();
+        assertTrue(status.contains("run 'seaworthy recover --force-new-cluster --group 7 --accept-damage'"), status);
         run("recover --all-groups --accept-damage").expect(0);
         // The database of the second is ahead of its log.
         assertEquals(List.of(1L, 2L), List.of(cluster.read(7), cluster.read(8)));
     }
 
+    private void startWithGroup7FailingIf(AtomicBoolean broken, String name) throws IOException {
+        cluster = new GroupCluster(
+                home.resolve(name),
+                1,
+                (id, server) -> server.stateMachines(group -> group == 7 && broken.get() ? null : new MemoryCounter()));
+    }
+
+    private List<String> results(int code, String command) {
+        return run(command + " --json").expect(code).json().findValuesAsText("result");
+    }
+
+    @Test
+    void interruptedRestoreDoesNotPassForThatOfAnotherBackup() throws Exception {
+        AtomicBoolean broken = new AtomicBoolean();
+        startWithGroup7FailingIf(broken, "own");
+        createWithOneCommand(7, 1L);
+        createWithOneCommand(8, 1L);
+        run("snapshot save ~/all --all-groups").expect(0);
+        cluster.execute(8, "add");
+        run("snapshot save ~/later --all-groups").expect(0);
+        broken.set(true);
+        String restore = "snapshot restore ~/all --replace";
+        run(restore).expect(1);
+        run("snapshot restore ~/later/group-8 --replace").expect(0);
+        run(restore).expect(1);
+        assertEquals(1, cluster.read(8));
+
+        Files.move(home.resolve("all"), home.resolve("earlier"));
+        Files.move(home.resolve("later"), home.resolve("all"));
+        broken.set(false);
+        run(restore).expect(0);
+        assertEquals(2, cluster.read(8));
+
+        cluster.close();
+        startWithGroup7FailingIf(broken, "new");
+        broken.set(true);
+        assertEquals(List.of("failed", "restored"), results(1, "snapshot restore ~/all"));
+        broken.set(false);
+        assertEquals(List.of("kept", "restored"), results(0, "snapshot restore ~/all"));
+    }
+
     @Test
     void repeatedRestoreContinuesAfterTheGroupsThatServeAlready() throws Exception {
         AtomicBoolean broken = new AtomicBoolean();
-        cluster = new GroupCluster(
-                home,
-                1,
-                (id, server) -> server.stateMachines(group -> group == 7 && broken.get() ? null : new MemoryCounter()));
+        startWithGroup7FailingIf(broken, "own");
         createWithOneCommand(7, 1L);
         createWithOneCommand(8, 1L);
         run("snapshot save ~/all --all-groups").expect(0);
@@ -186,12 +224,16 @@ class GroupRecoveryTest {
         // The database cannot be moved to the folder of the new replica.
         Files.createDirectories(cluster.directory(1).resolve("state/7-2/obstacle"));
         assertFails(3, "recover --group 7", "has no data until the command is repeated");
+        String status = run("status").expect(1).out();
+        assertTrue(status.contains("if a restore or recovery was interrupted, repeat it"), status);
         run("recover --group 7 --hosts 2,1").expect(0);
         assertEquals(1, cluster.read(7));
     }
 
-    @Test
-    void startRebuildsALogWithADamagedTable() throws Exception {
+    /** With enough tables, LevelDB begins a compaction as soon as it is opened. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void startRebuildsALogWithADamagedTable(int tables) throws Exception {
         start("own", 1, false);
         createWithOneCommand(7, 1L);
         createWithOneCommand(8, 1L);
@@ -200,7 +242,9 @@ class GroupRecoveryTest {
             cluster.execute(7, i == 4 ? "tomorrow" : "add" + " ".repeat(70_000));
         }
         // A start writes LevelDB's log to a table.
-        cluster.restart(1);
+        for (int i = 0; i < tables; i++) {
+            cluster.restart(1);
+        }
         cluster.stop(1);
         inspect().expect(0);
         flipMarkedEntry(".sst");
@@ -214,6 +258,57 @@ class GroupRecoveryTest {
         cluster.stop(1);
         inspect().expect(0);
         assertTrue(Files.exists(cluster.directory(1).resolve("log.set-aside")));
+
+        // What a kill leaves after the old log has been set aside.
+        Files.move(cluster.directory(1).resolve("log"), cluster.directory(1).resolve("log.rebuilt"));
+        Files.createFile(cluster.directory(1).resolve("rebuild-log"));
+        assertTrue(inspect().expect(2).err().contains("start the host once"));
+        cluster.restart(1);
+        assertEquals(2, cluster.read(8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void stateOfAReplicaThatHasLostItsLogCanBeRestored(boolean durable) throws Exception {
+        start("own", 1, durable);
+        createWithOneCommand(7, 1L);
+        createWithOneCommand(8, 1L);
+        run("snapshot take --group 7").expect(0);
+        // The mark lies in the first block of group 8, which also has the end of group 7.
+        cluster.execute(7, "index" + " ".repeat(70_000));
+        cluster.execute(7, "add");
+        cluster.execute(8, "tomorrow");
+        cluster.execute(8, "add" + " ".repeat(70_000));
+        cluster.restart(1);
+        cluster.stop(1);
+        flipMarkedEntry(".sst");
+        cluster.restart(1);
+        assertFails(2, "recover --group 7", "'snapshot save --data'");
+        cluster.stop(1);
+
+        assertTrue(run("snapshot save ~/rest --group 7 --allow-stale --data ~/own/host-1")
+                .expect(0)
+                .err()
+                .contains("has lost its log"));
+        cluster.restart(1);
+        run("snapshot restore ~/rest --replace").expect(0);
+        assertEquals(durable ? 2 : 1, cluster.read(7));
+    }
+
+    @Test
+    void verifyingAHostShowsProgressAndNamesWhatItLeavesOut() throws Exception {
+        start("own", 1, true);
+        createWithOneCommand(7, 1L);
+        cluster.stop(1);
+        AtomicLong clock = new AtomicLong();
+        Shell.Outcome verified = Shell.run(
+                        Shell.surroundings(new RaftSimulator(), () -> clock.addAndGet(60_000_000_000L)),
+                        "storage",
+                        "verify",
+                        cluster.directory(1).toString())
+                .expect(0);
+        assertTrue(verified.err().contains("reading group 7") && verified.err().contains("reading the log"));
+        assertTrue(verified.out().contains("which was not examined"), verified.out());
     }
 
     private void flipMarkedEntry(String suffix) throws IOException {
