@@ -2,6 +2,7 @@ package dev.seaworthy.cli.node;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.NumberFormats;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.storage.DamagedStoreException;
@@ -29,25 +30,38 @@ record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, 
      * @param groupId the only group to look at; null for all
      * @param contents whether to read every byte
      */
-    static HostStorageReport of(Path directory, Long groupId, boolean contents) {
+    static HostStorageReport of(Path directory, Long groupId, boolean contents, ByteProgress progress) {
         StoreIdentity identity = HostDirectory.identityOf(directory);
         try {
             return HostDirectory.read(directory, files -> {
                 StoppedHost host = StoppedHost.of(files, identity.member());
                 SortedMap<Long, Inspection> replicas = new TreeMap<>();
                 for (long id : groupId == null ? host.groupIds() : List.of(groupId)) {
-                    replicas.put(id, host.inspect(id, identity.clusterId(), contents));
+                    Inspection found = host.inspect(id, identity.clusterId(), contents);
+                    replicas.put(id, found);
+                    progress.add("reading group " + id, contents ? snapshotBytes(found) : 0);
                 }
-                return new HostStorageReport(identity, contents ? readAll(files) : files.verdict(), replicas);
+                return new HostStorageReport(identity, contents ? readAll(files, progress) : files.verdict(), replicas);
             });
         } catch (DamagedStoreException e) {
             return new HostStorageReport(identity, damaged(e), new TreeMap<>());
         }
     }
 
-    private static Verdict readAll(HostDirectory files) {
+    private static long snapshotBytes(Inspection found) {
+        return found.snapshots().stream()
+                .filter(it -> it.meta() != null)
+                .mapToLong(it -> it.meta().bytes())
+                .sum();
+    }
+
+    private static Verdict readAll(HostDirectory files, ByteProgress progress) {
         try {
-            files.store().scan(new byte[0], new byte[] {(byte) 0xFF}, (key, value) -> {});
+            files.store()
+                    .scan(
+                            new byte[0],
+                            new byte[] {(byte) 0xFF},
+                            (key, value) -> progress.add("reading the log", value.length));
             return files.verdict();
         } catch (DamagedStoreException e) {
             return damaged(e);
