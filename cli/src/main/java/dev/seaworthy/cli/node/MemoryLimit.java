@@ -1,11 +1,10 @@
 package dev.seaworthy.cli.node;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
-import com.sun.management.OperatingSystemMXBean;
-import com.sun.management.VMOption;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.Heap;
 import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -21,23 +20,37 @@ record MemoryLimit(long limit, long heap, boolean heapIsExplicit) {
     /** The JVM rounds the size of the heap up. */
     private static final long ROUNDING = 8;
 
+    private static final String MAX_RAM = "-XX:MaxRAM=";
+
     static MemoryLimit ofThisProcess() {
-        long bytes = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? system.getTotalMemorySize()
-                : Long.MAX_VALUE;
-        boolean explicit = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .anyMatch(it -> it.startsWith("-Xmx") || it.startsWith("-XX:MaxHeapSize="));
-        return new MemoryLimit(maxRam().orElse(bytes) >> 20, Heap.maxMegabytes(), explicit);
+        List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments();
+        boolean explicit = options.stream().anyMatch(it -> it.startsWith("-Xmx") || it.startsWith("-XX:MaxHeapSize="));
+        return new MemoryLimit(maxRam(options).orElseGet(MemoryLimit::totalBytes) >> 20, Heap.maxMegabytes(), explicit);
     }
 
-    private static Optional<Long> maxRam() {
+    /** The last value of that option, in bytes. The JVM has checked its syntax. */
+    static Optional<Long> maxRam(List<String> options) {
+        return options.stream()
+                .filter(it -> it.startsWith(MAX_RAM))
+                .reduce((first, second) -> second)
+                .map(it -> bytesOf(it.substring(MAX_RAM.length()).toLowerCase(Locale.ROOT)));
+    }
+
+    private static long bytesOf(String size) {
+        int unit = 1 + "kmgt".indexOf(size.charAt(size.length() - 1));
+        String digits = unit == 0 ? size : size.substring(0, size.length() - 1);
+        long count = digits.startsWith("0x") ? Long.decode(digits) : Long.parseLong(digits);
+        return count << (10 * unit);
+    }
+
+    /** That of the container, if there is one. Not every JVM has the interface that reports it. */
+    private static long totalBytes() {
         try {
-            return Optional.ofNullable(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class))
-                    .map(jvm -> jvm.getVMOption("MaxRAM"))
-                    .filter(it -> it.getOrigin() == VMOption.Origin.VM_CREATION)
-                    .map(it -> Long.valueOf(it.getValue()));
-        } catch (IllegalArgumentException noSuchOption) {
-            return Optional.empty();
+            return (long) Class.forName("com.sun.management.OperatingSystemMXBean")
+                    .getMethod("getTotalMemorySize")
+                    .invoke(ManagementFactory.getOperatingSystemMXBean());
+        } catch (ReflectiveOperationException unknown) {
+            return Long.MAX_VALUE;
         }
     }
 

@@ -8,6 +8,7 @@ import dev.seaworthy.cli.common.BadInputException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MemoryLimitTest {
+    @ParameterizedTest
+    @CsvSource({"384m,402653184", "1G,1073741824", "524288k,536870912", "402653184,402653184", "0x100m,268435456"})
+    void lastMaxRamCounts(String size, long bytes) {
+        assertEquals(Optional.of(bytes), MemoryLimit.maxRam(List.of("-XX:MaxRAM=1t", "-XX:MaxRAM=" + size, "-ea")));
+    }
+
     @Test
     void smallLimitIsRefusedUnlessTheUserHasSizedTheHeap() {
         String message = assertThrows(BadInputException.class, new MemoryLimit(256, 180, false)::check)
