@@ -169,6 +169,7 @@ public final class MemberCluster implements Cluster {
         status.check();
         if (served != null) {
             served.oracles().checkProgress();
+            served.reportConnections();
         }
         world.checkAfter(scenario.progressUnitNanos() / 2 + 1, this::checkPeriodically);
     }
@@ -194,10 +195,7 @@ public final class MemberCluster implements Cluster {
 
     @Override
     public boolean toleratesLoss(FaultKind kind, int node) {
-        // A server that promotes or removes a member cannot know that another has just lost its disk.
-        boolean unsafeChanges =
-                kind == FaultKind.WIPE && served != null && served.spec().memberPpm() > 0;
-        return !unsafeChanges && new DataLossLimiter(this).allows(node(node).member());
+        return new DataLossLimiter(this).allows(node(node).member());
     }
 
     @Override

@@ -50,6 +50,7 @@ final class ServedCluster implements Environment {
     private long restSinceNanos = -1;
     private long checkpointFailedNanos = -1;
     private long refusedNanos = -1;
+    private long connectionReports;
 
     ServedCluster(MemberCluster cluster, ServerSpec spec) {
         this.cluster = cluster;
@@ -86,6 +87,20 @@ final class ServedCluster implements Environment {
 
     ServedClients clients() {
         return clients;
+    }
+
+    /** Reports the connections of removed nodes to the other nodes in turn, as transports do. Called periodically. */
+    void reportConnections() {
+        for (SimNode peer : cluster.nodes()) {
+            if (peer.isUp() && oracles.removals().isUnaware(peer.id())) {
+                SimNode member =
+                        cluster.node(1 + (int) (++connectionReports % scenario().nodes()));
+                if (member.isUp() && member.id() != peer.id()) {
+                    server(member.id())
+                            .onPeerConnected(peer.member(), peer.process().capabilities());
+                }
+            }
+        }
     }
 
     /** Every membership change that a server has asked for. */

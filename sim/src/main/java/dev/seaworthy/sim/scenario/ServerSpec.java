@@ -18,7 +18,7 @@ import java.util.List;
  * @param workerMeanNanos the mean time of a job on another thread: a long query, a password, a turn of the watch core
  * @param etcdClientPpm the share of clients and watchers that follow the rules of etcd's Go client; the others run this
  *     project's client core
- * @param memberPpm the share of operations that list or change the members. If there are any, no disk is wiped
+ * @param memberPpm the share of operations that list or change the members
  * @param maintenancePpm the share of operations that are about one member, such as its status or a backup
  * @param applicationPpm the share of operations for a state machine beside the store; 0 if there is none
  * @param burstPpm the share of operations that begin right after the previous one

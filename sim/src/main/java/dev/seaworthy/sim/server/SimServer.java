@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Digest;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -170,6 +171,11 @@ public final class SimServer {
         watches.schedule();
     }
 
+    /** The transport reports that a node is connected. */
+    public void onPeerConnected(Member peer, int peerCapabilities) {
+        input(() -> core.onPeerConnected(peer, peerCapabilities));
+    }
+
     /** When the last step of a large command ends, in virtual time. */
     public long busyUntilNanos() {
         return busyUntilNanos;
@@ -282,6 +288,11 @@ public final class SimServer {
         @Override
         public void onLeadershipLost(long term) {
             world.oracles().leadership().lost(node, term);
+        }
+
+        @Override
+        public void onRemoved() {
+            world.oracles().removals().reported(node);
         }
 
         @Override

@@ -7,9 +7,9 @@ import dev.seaworthy.server.state.ServerContext;
 /**
  * Finds out that this node has been removed from its cluster, and reports that once.
  *
- * <p>A node id is added by one entry, and never used again. So if this node's log has it as a member at some index, and
- * the committed configuration at that index or a later one lacks it, it will never be a member again. Earlier
- * configurations, which a joining node replays and a lagging member still has, prove nothing.
+ * <p>A node id is added by one committed entry, and never used again. So if this node's log has it as a member at some
+ * committed index, and the committed configuration at that index or a later one lacks it, it will never be a member
+ * again. Earlier configurations, which a joining node replays and a lagging member still has, prove nothing.
  *
  * <p>The evidence comes from the node's own log or, if it has missed the commit, from a notice of another member.
  */
@@ -33,6 +33,9 @@ public final class RemovalDetector {
             seen = server.raft().configuration();
             isMember = has(seen, server.nodeId());
             searchLog();
+        }
+        if (isMember && !isNewestUncertain()) {
+            memberSince = Math.min(memberSince, Math.max(1, server.raft().commitIndex()));
         }
         if (!isMember && isAbsent(server.nodeId())) {
             onAbsentAt(server.raft().commitIndex());
@@ -59,7 +62,9 @@ public final class RemovalDetector {
         long first = raft.snapshot() == null
                 ? raft.baseEntry().index()
                 : raft.snapshot().last().index();
-        long index = raft.lastEntry().index();
+        long index = isNewestUncertain()
+                ? raft.configurationIndex() - 1
+                : raft.lastEntry().index();
         while (index >= first) {
             long since = Math.max(first, raft.configurationIndexAt(index));
             if (has(raft.configurationAt(index), server.nodeId())) {
@@ -67,6 +72,11 @@ public final class RemovalDetector {
             }
             index = Math.min(index, since) - 1;
         }
+    }
+
+    /** Only the newest configuration of a log can be undone. The first one is the same in every log. */
+    private boolean isNewestUncertain() {
+        return server.raft().configurationIndex() > Math.max(1, server.raft().commitIndex());
     }
 
     /** The disk does not count: a learner that has not run may lose its place to another disk, and get it back. */

@@ -37,6 +37,7 @@ public final class ServerOracles {
     private final ApplicationOracle application;
     private final MemberOracle members;
     private final MemberRecordOracle records;
+    private final RemovalOracle removals;
     private final CauseOracle causes;
     private final FieldOracle fields;
     private final AvailabilityOracle availability;
@@ -74,6 +75,7 @@ public final class ServerOracles {
         proposals = new ProposalOracle(cluster, log);
         members = new MemberOracle(cluster);
         records = new MemberRecordOracle(cluster, log);
+        removals = new RemovalOracle(cluster);
         causes = new CauseOracle(cluster, log, members, events);
         fields = new FieldOracle(cluster, log);
         availability = new AvailabilityOracle(cluster, log);
@@ -118,6 +120,10 @@ public final class ServerOracles {
 
     public ProposalOracle proposals() {
         return proposals;
+    }
+
+    public RemovalOracle removals() {
+        return removals;
     }
 
     /** A server is asked to shut down. */
@@ -170,6 +176,7 @@ public final class ServerOracles {
     /** A configuration is committed; the initial one has index 0. */
     public void configured(long index, Configuration configuration) {
         members.committed(index, configuration);
+        removals.committed(index, configuration);
     }
 
     /** Checks what must happen in time. Called periodically. */
@@ -250,6 +257,7 @@ public final class ServerOracles {
     void ran(int node) {
         keepAlives.checkWaiting(node);
         leadership.ran(node);
+        removals.ran(node);
     }
 
     void processEnded(int node) {
@@ -257,5 +265,6 @@ public final class ServerOracles {
         handovers.processEnded(node);
         leadership.processEnded(node);
         shutdowns.processEnded(node);
+        removals.processEnded(node);
     }
 }

@@ -18,7 +18,7 @@
  *       keeps its entry, and a waiter is woken when its turn has come.
  *   <li>{@code Quota}: a full store takes no more data, and one with space does not reject it.
  *   <li>{@code MemberRequests}: lists and changes of members agree with the committed configurations and records.
- *       Members record their names, and learners that are to vote are promoted.
+ *       Members record their names, and learners that are to vote are promoted. Exactly the removed members stop.
  *   <li>{@code Admission}: a member holds no more calls than its limits allow, and counts none that has ended. A
  *       starting member reports overload only if a queue is full.
  *   <li>{@code LeaderLoss}: without a leader, calls that require one end in time, and others wait for the election.
