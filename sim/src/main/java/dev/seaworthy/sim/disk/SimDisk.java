@@ -43,6 +43,7 @@ public final class SimDisk {
     private SimStore open;
     private boolean full;
     private boolean failsRead;
+    private int failedReads;
     private int failsAfter = -1;
     private long version;
     private boolean flipped;
@@ -340,9 +341,15 @@ public final class SimDisk {
         failsAfter = writes;
     }
 
+    /** How many reads have failed because of {@link #failNextRead}. */
+    public int failedReads() {
+        return failedReads;
+    }
+
     void refuseToRead() {
         if (failsRead) {
             failsRead = false;
+            failedReads++;
             throw new InjectedErrorException("the disk cannot read what it holds: input/output error");
         }
     }

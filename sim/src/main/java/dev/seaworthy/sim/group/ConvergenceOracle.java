@@ -81,11 +81,10 @@ final class ConvergenceOracle {
         List<ReplicaId> owners =
                 new ArrayList<>(replicas.stream().map(replica -> replica.id).toList());
         owners.addAll(host.applications.owners());
-        // A removal must succeed even if the keys cannot be read, which are then left behind.
-        if (!host.hadReadError) {
-            owners.addAll(host.disk.owners(StoredReplica.LOG));
-            owners.addAll(host.disk.owners(StoredReplica.SLOTS));
-        }
+        owners.addAll(host.disk.owners(StoredReplica.LOG));
+        owners.addAll(host.disk.owners(StoredReplica.SLOTS));
+        owners.removeIf(id -> host.lifeCycle.mayHaveLeftKeys(id)
+                && !host.applications.owners().contains(id));
         for (ReplicaId id : owners) {
             GroupGhost group = cluster.groups.get(id.groupId());
             if (group.isDeleted() || !group.oracles.committedConfiguration().contains(id.member())) {

@@ -1,23 +1,39 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.sim.oracle.conformance.CalmOracle;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
+import java.util.TreeMap;
 
 /** Shows one group to the {@link CalmOracle} while a majority of its replicas is healthy. */
 final class GroupCalmMonitor {
+    /**
+     * A member's position, which has not changed since its leader's host had sent so many chunks.
+     *
+     * @param ownChunks those that the member has been sent
+     */
+    private record Wait(long appliedIndex, EntryId last, long ownChunks, long hostChunks) {}
+
     private final World world;
+    private final HostCluster cluster;
     private final GroupGhost group;
     private final CalmOracle oracle;
+
+    /** By node, for the members that were behind the leader at the last check. */
+    private final TreeMap<Integer, Wait> waits = new TreeMap<>();
 
     /** The healthy members at the last check. */
     private List<Member> healthy = List.of();
 
+    private ReplicaMonitor checkedLeader;
+
     GroupCalmMonitor(HostCluster cluster, GroupGhost group) {
+        this.cluster = cluster;
         world = cluster.world();
         this.group = group;
         long delayNanos = cluster.spec.hosts().wakeNanos()
@@ -52,8 +68,8 @@ final class GroupCalmMonitor {
                 : leader.core().configuration().members().stream()
                         .filter(this::isHealthy)
                         .toList();
-        if (!healthy.equals(before)) {
-            oracle.onDisturbed();
+        if (!healthy.equals(before) || leader != checkedLeader) {
+            onDisturbed();
         }
         if (world.judges(Check.REPLICATION_PROGRESSES, excuse(leader))) {
             List<CalmOracle.NodeProgress> followers = healthy.stream()
@@ -62,8 +78,14 @@ final class GroupCalmMonitor {
                     .toList();
             oracle.check(world.now(), leader.core().term(), progressOf(leader, leader), followers);
         } else {
-            oracle.onDisturbed();
+            onDisturbed();
         }
+        checkedLeader = leader;
+    }
+
+    private void onDisturbed() {
+        oracle.onDisturbed();
+        waits.clear();
     }
 
     /** It may still lack data that it has lost. */
@@ -84,10 +106,7 @@ final class GroupCalmMonitor {
                 : "no majority is healthy";
     }
 
-    /**
-     * A member that needs a snapshot shares the rate limit of the leader's host, so the chunks for any group count as
-     * its progress. {@link TimingOracle} has a stricter bound on outcomes.
-     */
+    /** {@link TimingOracle} has a stricter bound on outcomes. */
     private CalmOracle.NodeProgress progressOf(ReplicaMonitor replica, ReplicaMonitor leader) {
         RaftCore core = replica.core();
         int node = replica.process.machine.id;
@@ -95,8 +114,28 @@ final class GroupCalmMonitor {
                 node,
                 replica.appliedIndex(),
                 core.lastEntry(),
-                leader.process.snapshotRate.chunks(),
+                chunksOf(replica, leader),
                 group.oracles.isRecovering(node),
                 Long.MAX_VALUE);
+    }
+
+    /**
+     * The transfers of a host share its rate limit, and take turns. The chunks for others therefore count as a member's
+     * progress, but only as many as one round has.
+     */
+    private long chunksOf(ReplicaMonitor replica, ReplicaMonitor leader) {
+        int node = replica.process.machine.id;
+        long hostChunks = leader.process.snapshotRate.chunks();
+        Wait before = waits.remove(node);
+        if (replica.appliedIndex() >= leader.appliedIndex()) {
+            return 0;
+        }
+        long since = before == null ? hostChunks : before.hostChunks();
+        Wait wait = new Wait(replica.appliedIndex(), replica.core().lastEntry(), group.chunks[node], since);
+        if (!wait.equals(before)) {
+            wait = new Wait(wait.appliedIndex(), wait.last(), wait.ownChunks(), hostChunks);
+        }
+        waits.put(node, wait);
+        return Math.min(hostChunks, wait.hostChunks() + (long) cluster.groups.size() * group.nodes());
     }
 }

@@ -70,6 +70,12 @@ final class GroupGhost implements DurableView, ViolationSink {
     /** The size of the largest snapshot that each member has been sent a chunk of. */
     final TreeMap<Member, Long> snapshotBytes = new TreeMap<>();
 
+    /** By node, how many chunks of snapshots and blocks of checkpoints it has been sent. */
+    final long[] chunks;
+
+    /** By node, how often the operator has asked its host for a snapshot. */
+    final int[] snapshotRequests;
+
     /** When it last had work: a request, an entry, a snapshot or a change. */
     long activeNanos;
 
@@ -95,7 +101,8 @@ final class GroupGhost implements DurableView, ViolationSink {
         world = cluster.world();
         this.id = id;
         replicas = new StoredReplica[world.scenario().nodes() + 1];
-
+        chunks = new long[replicas.length];
+        snapshotRequests = new int[replicas.length];
         targets.add(founders.voters());
         oracles = new Oracles(this, founders, world.timeoutNanos(), this);
         ApplicationCode code = isCatalog() ? null : code();

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.group;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.RetryPolicy;
@@ -15,18 +16,21 @@ import dev.seaworthy.sim.group.served.SimGroupClient;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.world.World;
+import dev.seaworthy.storage.Verdict;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Creates, moves and deletes groups, and adds and removes hosts. It also does what the manual asks of an operator: it
- * replaces a lost disk in the catalog, moves a group away from a damaged replica, and after the heal restarts the hosts
- * on which a replica has halted, and replaces a disk with a damaged block.
+ * Creates, moves and deletes groups, and adds and removes hosts. It also makes the manual's repairs, going by what the
+ * hosts report: it replaces a lost disk in the catalog, and moves a group away from a replica whose data is damaged.
+ * After the heal it restarts the hosts on which a replica has halted, and moves the group if that does not help.
  */
 final class GroupOperator {
     /** A placement on the fragile host has so many replicas that the loss of one is survived. */
@@ -53,6 +57,9 @@ final class GroupOperator {
 
     /** When each group may next be moved for a repair. */
     private final TreeMap<Long, Long> nextRepairNanos = new TreeMap<>();
+
+    /** The halted replicas whose hosts it has restarted. */
+    private final Set<ReplicaId> restarted = new LinkedHashSet<>();
 
     GroupOperator(HostCluster cluster) {
         this.cluster = cluster;
@@ -162,15 +169,11 @@ final class GroupOperator {
     }
 
     void snapshot(GroupGhost group, SimHost via) {
-        calls.repeatable(
-                via.id,
-                calls.mustSucceed(
-                        group.id,
-                        new HostCall<Long>(
-                                group.id,
-                                false,
-                                "a snapshot",
-                                (port, done) -> port.core().replicas().takeSnapshot(group.id, done))));
+        HostCall<Long> call = new HostCall<>(group.id, false, "a snapshot", (port, done) -> {
+            group.snapshotRequests[port.node()]++;
+            port.core().replicas().takeSnapshot(group.id, done);
+        });
+        calls.repeatable(via.id, calls.mustSucceed(group.id, call));
     }
 
     /** Reads the state of the cluster or of a group a few times. */
@@ -197,7 +200,7 @@ final class GroupOperator {
     /** Looks at the cluster, and takes the next step of every repair. Returns whether none is needed. */
     boolean inspect() {
         if (world.now() >= world.scenario().healNanos()) {
-            cluster.hosts.forEach(GroupOperator::restartIfHalted);
+            cluster.hosts.forEach(this::restartIfHalted);
         }
         boolean done = hosts.inspect();
         for (GroupGhost group : cluster.groups.values()) {
@@ -208,17 +211,37 @@ final class GroupOperator {
         return done;
     }
 
-    private static void restartIfHalted(SimHost host) {
-        if (host.disk.keys.files().hasDamagedBlock()) {
-            host.terminate();
-            host.replaceDisk();
-            host.start();
-        } else if (host.process != null
-                && host.process.replicas.values().stream()
-                        .anyMatch(it -> it.hasHalted() && !host.lifeCycle.isDamaged(it.id))) {
+    private void restartIfHalted(SimHost host) {
+        boolean restarts = false;
+        for (GroupGhost group : cluster.groups.values()) {
+            GroupStatus halted = haltedStatus(host, group.id);
+            restarts |= halted != null && !namesDamage(halted) && restarted.add(replicaOf(halted, host));
+        }
+        if (restarts) {
             host.process.stop();
             host.start();
         }
+    }
+
+    /** Null unless the host reports a halted replica of a group that is placed on it. */
+    private static GroupStatus haltedStatus(SimHost host, long groupId) {
+        GroupStatus status = host.process == null ? null : host.process.host().status(groupId);
+        return status != null
+                        && status.state() == GroupStatus.State.HALTED
+                        && status.placement() != null
+                        && status.placement().replicaOn(host.member()) != null
+                ? status
+                : null;
+    }
+
+    private static ReplicaId replicaOf(GroupStatus status, SimHost host) {
+        return new ReplicaId(
+                status.groupId(), status.placement().replicaOn(host.member()).member());
+    }
+
+    /** The detail of a replica that could not be opened begins with the verdict on its data. */
+    private static boolean namesDamage(GroupStatus status) {
+        return status.detail().startsWith(new Verdict.Amnesia("").word());
     }
 
     private boolean repair(GroupGhost group) {
@@ -264,8 +287,9 @@ final class GroupOperator {
     private boolean isUsable(GroupGhost group, GroupPlacement.Assignment replica) {
         SimHost host = cluster.host(replica.host().nodeId());
         ReplicaId id = new ReplicaId(group.id, replica.member());
-        ReplicaMonitor opened = host.process == null ? null : host.process.replicas.get(group.id);
-        boolean lost = opened != null && opened.id.equals(id) && opened.hasHalted() && host.lifeCycle.isDamaged(id);
+        GroupStatus halted = haltedStatus(host, group.id);
+        boolean lost =
+                halted != null && replicaOf(halted, host).equals(id) && (namesDamage(halted) || restarted.contains(id));
         return wanted.contains((long) host.id) && host.member().equals(replica.host()) && !lost;
     }
 }

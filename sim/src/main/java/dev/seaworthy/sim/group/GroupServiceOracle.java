@@ -4,6 +4,7 @@ import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.oracle.ServiceBounds;
@@ -12,6 +13,7 @@ import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.service.ElectionMonitor;
 import dev.seaworthy.sim.service.LogCacheOracle;
+import dev.seaworthy.sim.service.LogLengthOracle;
 import dev.seaworthy.sim.service.ReplicaSet;
 import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.World;
@@ -32,6 +34,7 @@ final class GroupServiceOracle implements ReplicaSet {
     private final World world;
     private final HostCluster cluster;
     private final GroupGhost group;
+    private final LogLengthOracle logs;
 
     /** The leader that a command has reached while its disk was full; 0 for none. */
     private int calledWhileFull;
@@ -45,6 +48,7 @@ final class GroupServiceOracle implements ReplicaSet {
         world = cluster.world();
         model = new ServiceModel(world, this);
         elections = new ElectionMonitor(world, model);
+        logs = new LogLengthOracle(world, model);
     }
 
     /** Called twice per election timeout. */
@@ -54,8 +58,22 @@ final class GroupServiceOracle implements ReplicaSet {
         model.check();
         elections.check();
         checkMove();
+        checkLogs();
         if (leader != 0 && replica(leader) != null) {
             LogCacheOracle.check(this, leader, cluster.spec.options().memoryPartBytes());
+        }
+    }
+
+    private void checkLogs() {
+        for (SimHost host : cluster.hosts) {
+            if (replica(host.id) != null && !isPaused(host.id)) {
+                ReplicaMonitor running = host.process.running(group.id);
+                boolean sendsCheckpoint = group.durable != null
+                        && host.id == group.oracles.leader()
+                        && world.now() - host.process.snapshotRate.sentNanos()
+                                < NodeHost.CHECKPOINT_RETRY_TIMEOUTS * world.timeoutNanos();
+                logs.check(host.id, running.firstIndex(), running.turns.compactableIndex(), sendsCheckpoint);
+            }
         }
     }
 
@@ -159,6 +177,11 @@ final class GroupServiceOracle implements ReplicaSet {
 
     @Override
     public boolean runsNewestRelease(int node) {
+        return true;
+    }
+
+    @Override
+    public boolean runsUsableRelease(int node) {
         return true;
     }
 

@@ -34,6 +34,7 @@ final class LifeCycleOracle {
     private final Sentence.Name host;
     private final Set<ReplicaId> created = new LinkedHashSet<>();
     private final Set<ReplicaId> opened = new LinkedHashSet<>();
+    private final Set<ReplicaId> removedUnread = new LinkedHashSet<>();
     private final TreeSet<Long> reportedDeleted = new TreeSet<>();
 
     /** The replicas that have not run since they were damaged. */
@@ -42,6 +43,10 @@ final class LifeCycleOracle {
     private List<StoredReplica> present;
     private byte[] hostRecord;
     private boolean sharedDamage;
+
+    /** How many reads had failed when the disk last changed. */
+    private int failedReads;
+
     private Runnable trigger = () -> {};
 
     LifeCycleOracle(HostCluster cluster, SharedDisk disk) {
@@ -102,6 +107,7 @@ final class LifeCycleOracle {
             before.stream().filter(replica -> !present.contains(replica)).forEach(this::onRemoved);
             present.stream().filter(replica -> !before.contains(replica)).forEach(this::onCreated);
         }
+        failedReads = disk.keys.failedReads();
     }
 
     private void onCreated(StoredReplica replica) {
@@ -116,6 +122,14 @@ final class LifeCycleOracle {
     private void onRemoved(StoredReplica replica) {
         onChange(replica.id.groupId(), () -> "removes " + MemberName.of(replica.id.member()));
         requireRetired(replica.id, "REMOVED_WHILE_PLACED", "removes");
+        if (replica.isUnreadable() || disk.keys.failedReads() > failedReads) {
+            removedUnread.add(replica.id);
+        }
+    }
+
+    /** A removal must succeed even if the keys cannot be read. They then stay until the store is rebuilt. */
+    boolean mayHaveLeftKeys(ReplicaId id) {
+        return removedUnread.contains(id) && !disk.replica(id).exists();
     }
 
     /** A host that starts deletes the databases and snapshots of these replicas. */

@@ -117,6 +117,11 @@ final class ReplicaMonitor implements ReplicaObserver {
         return appliedIndex;
     }
 
+    /** The first entry on its disk. */
+    long firstIndex() {
+        return stored.log.base() + 1;
+    }
+
     void onOpening(Restored restored) {
         running = true;
         triggers.onStarted(id.member(), restored.hardState());
@@ -279,7 +284,7 @@ final class ReplicaMonitor implements ReplicaObserver {
         if (message instanceof Message.InstallSnapshot chunk) {
             group.onChange((int) chunk.to().nodeId());
             group.snapshotBytes.merge(chunk.to(), chunk.snapshot().bytes(), Math::max);
-            process.snapshotRate.onSent(chunk.chunk().bytes());
+            process.snapshotRate.onSent(group, chunk.to(), chunk.chunk().bytes());
         } else if (message instanceof Message.TimeoutNow) {
             // A leader that steps down sends one too, but waits for nothing.
             transferring = replica.core().status().transferTarget() != null;
@@ -321,7 +326,7 @@ final class ReplicaMonitor implements ReplicaObserver {
 
     @Override
     public void onSnapshotCaptured(EntryId last) {
-        turns.onSnapshotCaptured();
+        turns.onSnapshotCaptured(last.index());
     }
 
     private void reportSessions() {

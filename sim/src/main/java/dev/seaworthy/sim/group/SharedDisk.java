@@ -10,7 +10,9 @@ import dev.seaworthy.sim.disk.Volume;
 import dev.seaworthy.sim.world.Machine;
 import dev.seaworthy.storage.MarkSync;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.group.GroupStorage;
+import dev.seaworthy.storage.group.LogSalvage;
 import dev.seaworthy.storage.group.SharedLog;
 import dev.seaworthy.storage.group.StoppedHost;
 import dev.seaworthy.storage.thread.SpaceBudget;
@@ -18,6 +20,7 @@ import dev.seaworthy.storage.thread.StorageWorkers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The disk of one host, through all its processes. A replaced disk is another instance. */
@@ -77,6 +80,39 @@ final class SharedDisk {
             budget = new SpaceBudget(volume::usableBytes, spec.storage());
             return new GroupStorage(log, snapshots, workers, budget, spec.storage());
         });
+    }
+
+    /** Whether the newest process has met a damaged block. */
+    boolean hasMetDamagedBlock() {
+        return log != null && log.hasDamagedBlock();
+    }
+
+    /**
+     * Replaces the store by production's copy of it, which has no damaged block.
+     *
+     * @param losing gets each replica that the copy lacks, before its keys are gone
+     * @throws StoreException if the damage affects the whole host, or the disk is full
+     */
+    void rebuild(HostSettings spec, Consumer<StoredReplica> losing) {
+        SimDisk copy = SimDisk.withImmediateSyncs();
+        copy.setFull(volume.usableBytes() == 0);
+        try (SimStore source = keys.open();
+                SimStore target = copy.open()) {
+            LogSalvage.copy(source, keys.slots(), member, spec.hosts().packBytesMax(), target);
+        }
+        registered().stream().filter(StoredReplica::isUnreadable).forEach(losing);
+        keys.files().restoreTable();
+        WriteBatch leftOut = new WriteBatch();
+        keys.keys(new byte[0], new byte[] {-1}).stream()
+                .filter(key -> copy.durableValue(key) == null)
+                .forEach(leftOut::delete);
+        volume.open((store, snapshots) -> {
+            store.write(leftOut, true);
+            return null;
+        });
+        volume.close();
+        keys.files().writeTable();
+        log = null;
     }
 
     /** Runs a tool on the files of the stopped host. Throws as {@link #open} does. */

@@ -37,8 +37,6 @@ final class SimHost implements Node {
     /** Null while the machine is down. */
     HostProcess process;
 
-    boolean hadReadError;
-
     private final World world;
     private final HostCluster cluster;
 
@@ -141,12 +139,20 @@ final class SimHost implements Node {
             joining.begin();
             return;
         }
+        if (disk.hasMetDamagedBlock()) {
+            rebuildLog();
+        }
         if (starts > 0 && draws.percent(INTERRUPTED_START_PERCENT)) {
             interruptStart();
         }
         HostProcess started = new HostProcess(cluster, this, ++starts);
         try {
             started.open();
+            if (disk.hasMetDamagedBlock()) {
+                hardware.endProcess();
+                rebuildLog();
+                started.open();
+            }
         } catch (AmnesiaException | DamagedStoreException refusal) {
             hardware.endProcess();
             if (!refusal.getMessage().contains(LevelDbModel.BLOCK_DAMAGE)) {
@@ -160,6 +166,16 @@ final class SimHost implements Node {
         world.disturbances().endSilently(id);
         process = started;
         started.start();
+    }
+
+    /** If that fails, the host runs on its damaged store, as in production. */
+    private void rebuildLog() {
+        try {
+            disk.rebuild(cluster.spec, lifeCycle::onDamage);
+            trace("rebuilds its log");
+        } catch (StoreException e) {
+            trace("cannot rebuild its log: " + e.getMessage());
+        }
     }
 
     private void interruptStart() {
@@ -236,7 +252,6 @@ final class SimHost implements Node {
     public void onErrorArmed(FaultKind kind) {
         if (kind == FaultKind.READ_ERROR) {
             process.expectsReadError = true;
-            hadReadError = true;
             disk.volume.failNextRead(true);
         } else {
             process.expectsWriteError = true;

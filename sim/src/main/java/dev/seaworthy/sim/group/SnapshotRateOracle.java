@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.core.Limits;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.wire.FrameException;
@@ -72,7 +73,7 @@ final class SnapshotRateOracle {
             frame.body().get(body);
             ExtensionMessage type = ExtensionMessage.of(body[0]);
             if (type == ExtensionMessage.BLOCK_REPLY) {
-                onSent(body.length - BLOCK_HEADER_BYTES);
+                onSent(group, frame.to(), body.length - BLOCK_HEADER_BYTES);
             } else if (type == ExtensionMessage.MANIFEST_REPLY) {
                 Manifest manifest =
                         Manifest.read(new DataInputStream(new ByteArrayInputStream(body, 1, body.length - 1)));
@@ -100,8 +101,11 @@ final class SnapshotRateOracle {
         return world.now() < heldUntilNanos ? heldNanos : 0;
     }
 
-    void onSent(int bytes) {
-        chunks += bytes > 0 ? 1 : 0;
+    void onSent(GroupGhost group, Member to, int bytes) {
+        if (bytes > 0) {
+            chunks++;
+            group.chunks[(int) to.nodeId()]++;
+        }
         excessBytes -= bytesPerNano * (double) (world.now() - sentNanos);
         // The limit applies when a chunk is read. A pause or a slow disk holds the reads up, and they then end
         // together.

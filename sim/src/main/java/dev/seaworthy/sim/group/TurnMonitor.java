@@ -43,6 +43,11 @@ final class TurnMonitor implements TurnObserver {
     /** The size of the snapshot that the replica was opened with. */
     private long restoredBytes;
 
+    private long trailingEntries;
+
+    /** The last index of the newest snapshot that is saved or being saved; 0 if it was cancelled. */
+    private long capturedIndex;
+
     TurnMonitor(ReplicaMonitor owner) {
         this.owner = owner;
         process = owner.process;
@@ -55,7 +60,8 @@ final class TurnMonitor implements TurnObserver {
         process.machine.disk.blobs.lackDescriptorAfter(-1);
         replica = opened;
         conformance = new ProtocolConformanceOracles(group.oracles, options.core(), process.localNanos());
-        snapshotSchedule = new SnapshotScheduleOracle(options, node, Integer.MAX_VALUE, group);
+        snapshotSchedule = new SnapshotScheduleOracle(options, node, () -> group.snapshotRequests[node], group);
+        trailingEntries = options.core().limits().trailingEntries();
         snapshotSchedule.restored(restoredBytes);
     }
 
@@ -97,6 +103,7 @@ final class TurnMonitor implements TurnObserver {
             snapshotSchedule.saved(saved.snapshot().bytes());
         } else if (result instanceof StorageResult.SnapshotCancelled) {
             snapshotSchedule.cancelled();
+            capturedIndex = 0;
         } else if (result instanceof StorageResult.EntriesRead) {
             reads.ended();
         }
@@ -171,7 +178,13 @@ final class TurnMonitor implements TurnObserver {
         snapshotSchedule.applied(entry);
     }
 
-    void onSnapshotCaptured() {
+    void onSnapshotCaptured(long index) {
         snapshotSchedule.captured();
+        capturedIndex = index;
+    }
+
+    /** The last entry that the replica does not have to keep. The schedule's oracle checks that this advances. */
+    long compactableIndex() {
+        return capturedIndex - trailingEntries;
     }
 }

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.health.ProcessHealth;
@@ -8,6 +9,7 @@ import dev.seaworthy.engine.host.ReplicaControl;
 import dev.seaworthy.sim.oracle.Oracles;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.FaultKind;
+import dev.seaworthy.sim.scenario.MachineSpec;
 import dev.seaworthy.sim.service.Processes;
 import dev.seaworthy.sim.service.ReplicaSet;
 import dev.seaworthy.sim.service.ServiceModel;
@@ -34,6 +36,17 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     @Override
     public boolean runsNewestRelease(int node) {
         return cluster.node(node).isNewest();
+    }
+
+    @Override
+    public boolean runsUsableRelease(int node) {
+        int capabilities = cluster.node(node).capabilities();
+        return runsNewestRelease(node)
+                || MachineSpec.canServe(capabilities)
+                        && cluster.nodes().stream()
+                                .filter(SimNode::isUp)
+                                .allMatch(it -> Capabilities.have(
+                                        capabilities, it.process().requiredCapabilities()));
     }
 
     @Override

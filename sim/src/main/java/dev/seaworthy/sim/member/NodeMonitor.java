@@ -89,7 +89,7 @@ final class NodeMonitor implements ReplicaObserver {
         boolean serves = cluster.served() != null;
         snapshotDemand = takesSnapshots && serves ? new SnapshotDemandOracle(cluster.served(), node.id()) : null;
         snapshotSchedule = takesSnapshots && cluster.judgesCauses()
-                ? new SnapshotScheduleOracle(replica, node.id(), snapshotRequestsMax(), world)
+                ? new SnapshotScheduleOracle(replica, node.id(), this::snapshotRequestsMax, world)
                 : null;
         if (InitialMembersDigest.differ(
                 InitialMembersDigest.of(restored), InitialMembersDigest.of(world.initialConfiguration()))) {

@@ -15,6 +15,9 @@ public record MachineSpec(long offsetNanos, int driftPpm, int electionPriority, 
     /** An accurate clock, the newest release, and the highest election priority. */
     public static final MachineSpec PLAIN = new MachineSpec(0, 0, 0, Capabilities.ALL);
 
+    /** What a release needs to serve at every member. All published releases have it; some simulated ones do not. */
+    private static final int SERVING = Capabilities.TRANSFER | Capabilities.SNAPSHOT | Capabilities.READ_INDEX;
+
     private static final int DRIFT_BOUND_PPM = 1_000_000;
 
     public MachineSpec {
@@ -28,5 +31,15 @@ public record MachineSpec(long offsetNanos, int driftPpm, int electionPriority, 
         if (capabilities < 0 || capabilities > 0xffff) {
             throw new IllegalArgumentException("capabilities are 16 bits, not " + capabilities);
         }
+    }
+
+    /** Whether a release with these capabilities can serve reads at followers, and hand over its leadership. */
+    public static boolean canServe(int capabilities) {
+        return Capabilities.have(capabilities, SERVING);
+    }
+
+    /** This machine with a release that can serve, which every server has had. */
+    MachineSpec serving() {
+        return new MachineSpec(offsetNanos, driftPpm, electionPriority, capabilities | SERVING);
     }
 }

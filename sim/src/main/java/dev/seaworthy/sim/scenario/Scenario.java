@@ -279,7 +279,7 @@ public record Scenario(
                 replica,
                 network,
                 disk,
-                machines,
+                machines.stream().map(MachineSpec::serving).toList(),
                 sessions,
                 calls,
                 plan.actions(),

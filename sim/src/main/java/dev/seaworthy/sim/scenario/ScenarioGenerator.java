@@ -22,7 +22,7 @@ import java.util.Locale;
  *       {@link Template} and {@link ServerTemplate}.
  * </ul>
  *
- * <p>A fifth of all seeds are <b>degraded</b> instead: after a few faults, a minority stays broken.
+ * <p>A quarter of all seeds are <b>degraded</b> instead: after a few faults, a minority stays broken.
  *
  * <p>More than half of the seeds take their profile from a random {@link Recipe} instead, which adds four to twelve
  * templates. Rare bugs need several faults at once, and such a run has many.
@@ -39,7 +39,7 @@ public final class ScenarioGenerator {
     private static final int SLOW_PERCENT = 2;
 
     /** Of the mixture's seeds that have no recipe and are not slow. */
-    private static final int DEGRADED_PERCENT = 45;
+    private static final int DEGRADED_PERCENT = 55;
 
     /** The storm before the lasting faults takes this part of a run. */
     private static final int STORM_PART = 6;
@@ -158,7 +158,8 @@ public final class ScenarioGenerator {
                 ? (scenario.healNanos() + CALM_WORKLOAD_UNITS * scenario.progressUnitNanos()) / operations
                 : drawn.thinkMeanNanos() * 100 / percent;
         // A call whose timeout is below its bound proves nothing about availability.
-        int patience = profile == Profile.DEGRADED && random.chance(PATIENT_PERCENT) ? PATIENCE_FACTOR : 1;
+        int patientPercent = profile == Profile.DEGRADED ? PATIENT_PERCENT : PATIENT_PERCENT / 2;
+        int patience = profile != Profile.SLOW && random.chance(patientPercent) ? PATIENCE_FACTOR : 1;
         WorkloadSpec workload = new WorkloadSpec(
                 drawn.clients(),
                 operations,

@@ -19,6 +19,9 @@ public interface ReplicaSet {
 
     boolean runsNewestRelease(int node);
 
+    /** Whether its release can serve as a follower, and can apply the state of the others. */
+    boolean runsUsableRelease(int node);
+
     /** Whether its state machine is on disk. */
     boolean hasDatabase(int node);
 

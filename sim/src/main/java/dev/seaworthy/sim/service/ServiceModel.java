@@ -17,9 +17,10 @@ import java.util.function.IntPredicate;
 /**
  * Which members must serve, and since when. Every bound on time before the end of a run refers to this.
  *
- * <p>A member is <em>healthy</em> if it runs the newest release and no fault affects it. It <em>serves</em> if it also
- * has all its data and follows the leader closely, as a majority does, and neither the leader nor the configuration
- * changes. The other members do not matter. Other oracles check that a healthy majority gets there.
+ * <p>A member is <em>healthy</em> if no fault affects it, and its release is {@linkplain ReplicaSet#runsUsableRelease
+ * usable}. It <em>serves</em> if it also has all its data and follows the leader closely, as a majority does, and
+ * neither the leader nor the configuration changes. The other members do not matter. Other oracles check that a healthy
+ * majority gets there.
  */
 public final class ServiceModel {
     private static final long NEVER = Long.MAX_VALUE;
@@ -70,7 +71,7 @@ public final class ServiceModel {
 
     public boolean isHealthy(int node) {
         return replicas.replica(node) != null
-                && replicas.runsNewestRelease(node)
+                && replicas.runsUsableRelease(node)
                 && world.disturbances().healthyNanos(node) > 0;
     }
 
@@ -172,13 +173,10 @@ public final class ServiceModel {
                 && leading.configurationIndex() == replicas.oracles().committedConfigurationIndex();
     }
 
-    /**
-     * The others commit without the leader's disk while it has their entries in memory, which a host does not ensure.
-     */
+    /** The others commit without the leader's disk. A database on that disk, however, must apply each command. */
     private boolean leadsInSpiteOfItsDisk() {
-        return replicas.runsNewestRelease(leader)
+        return replicas.runsUsableRelease(leader)
                 && !replicas.hasDatabase(leader)
-                && world.scenario().hosts() == null
                 && world.faults()
                         .hasSufferedOnly(
                                 leader,

@@ -5,6 +5,7 @@ import static dev.seaworthy.sim.event.Sentence.node;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import java.util.function.IntSupplier;
 
 /**
  * Checks that a process takes its snapshots when {@link ReplicaOptions} says: none is left out, and none comes earlier.
@@ -18,7 +19,7 @@ public final class SnapshotScheduleOracle {
 
     private final ReplicaOptions options;
     private final int node;
-
+    private final IntSupplier requests;
     private final ViolationSink sink;
 
     // Applied since the last snapshot.
@@ -29,7 +30,7 @@ public final class SnapshotScheduleOracle {
     private long snapshotBytesMin;
     private long snapshotBytesMax;
 
-    private int requestsLeft;
+    private int requestsUsed;
     private boolean saving;
 
     /** From a capture until the end of the turn in which the replica learns that it is saved. */
@@ -38,12 +39,12 @@ public final class SnapshotScheduleOracle {
     /**
      * Creates the oracle of a process that starts, and whose release takes snapshots.
      *
-     * @param requestsMax how many snapshots a server may ask for at any time
+     * @param requests how many snapshots may have been requested so far
      */
-    public SnapshotScheduleOracle(ReplicaOptions options, int node, int requestsMax, ViolationSink sink) {
+    public SnapshotScheduleOracle(ReplicaOptions options, int node, IntSupplier requests, ViolationSink sink) {
         this.options = options;
         this.node = node;
-        requestsLeft = requestsMax;
+        this.requests = requests;
         this.sink = sink;
     }
 
@@ -65,7 +66,7 @@ public final class SnapshotScheduleOracle {
 
     /** The process has captured all that it has applied. */
     public void captured() {
-        if (!isDue(snapshotBytesMin) && requestsLeft-- <= 0) {
+        if (!isDue(snapshotBytesMin) && ++requestsUsed > requests.getAsInt()) {
             report("TOO_EARLY", " takes a snapshot after only ", snapshotBytesMin);
         }
         entries = 0;

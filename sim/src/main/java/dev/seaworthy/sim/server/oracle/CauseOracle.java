@@ -152,7 +152,8 @@ final class CauseOracle {
             case TTL_TOO_LARGE, PASSWORD_TOO_LONG, NO_STATE_MACHINE, BAD_MEMBER_URLS, BAD_MEMBER_NAME ->
                 invalidity(request) == cause;
             case MEMBER_RUNS_OLDER_RELEASE, MEMBER_LACKS_STATE_MACHINE, CAPABILITY_MISSING ->
-                beganWithOldRelease(rejected.nodeId()) && isBroken(rejected.nodeId(), call);
+                runsOldRelease(rejected.nodeId())
+                        || beganWithOldRelease(rejected.nodeId()) && isBroken(rejected.nodeId(), call);
             case MEMBER_UNHEARD -> mayRunEarlierRelease(call, rejected.nodeId()) && isBroken(rejected.nodeId(), call);
             case EVENTS_DISCARDED, FUTURE_SEQUENCE ->
                 request instanceof ApplicationRequest.AwaitEvents await
@@ -217,6 +218,13 @@ final class CauseOracle {
         return call.request() instanceof LockRequest
                 ? bytesMax < Limits.DEFAULT.entryBytesMax()
                 : call.call.bytes() + COMMAND_OVERHEAD_BYTES > bytesMax;
+    }
+
+    /** @param nodeId 0 for any member */
+    private boolean runsOldRelease(long nodeId) {
+        return IntStream.rangeClosed(1, cluster.scenario().nodes())
+                .anyMatch(node ->
+                        (nodeId == 0 || nodeId == node) && cluster.isMember(node) && !cluster.runsNewestRelease(node));
     }
 
     /** @param nodeId 0 for any node */
