@@ -68,7 +68,8 @@ public record GroupRecover(
         }
         GroupResults results = new GroupResults(options);
         for (Step step : plan) {
-            results.attempt(step.target().groupId(), groups.one().isEmpty(), () -> recover(step, hosts, results));
+            results.attempt(
+                    step.target().groupId(), groups.one().isEmpty(), hosts, () -> recover(step, hosts, results));
         }
         lost.forEach(id -> results.addFailure(id, "lost", "; restore a backup with --replace, or delete it"));
         if (plan.isEmpty() && lost.isEmpty() && !options.json()) {
@@ -150,9 +151,13 @@ public record GroupRecover(
         Path file = provisionalFile(groupId, hosts);
         if (step.source().isPresent()) {
             Path part = AtomicFileCreator.partOf(file);
-            hosts.source(id -> new Survivors(List.of(step.source().get())), /* allowStale= */ true)
-                    .save(groupId, part, progress);
-            renameKeepingOld(part, file);
+            try {
+                hosts.source(id -> new Survivors(List.of(step.source().get())), /* allowStale= */ true)
+                        .save(groupId, part, progress);
+                renameKeepingOld(part, file);
+            } finally {
+                Files.deleteIfExists(part);
+            }
         }
         GroupBackup head = BackupFiles.verifyFile(file, progress).head();
         if (!head.stale()) {

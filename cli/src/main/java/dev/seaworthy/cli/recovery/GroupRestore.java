@@ -63,7 +63,7 @@ public final class GroupRestore {
         List<Long> done = new ArrayList<>();
         for (Map.Entry<BackupFiles.Item, BackupCalls.Target> step : plan.entrySet()) {
             BackupCalls.Target target = step.getValue();
-            results.attempt(target.groupId(), isFolder, () -> {
+            results.attempt(target.groupId(), isFolder, hosts, () -> {
                 hosts.restore(step.getKey().file(), target, progress);
                 if (isFolder && replace) {
                     marker.add(step.getKey().head(), hosts.restoredReplicaId(target), options.err());

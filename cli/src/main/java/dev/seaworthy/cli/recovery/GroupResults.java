@@ -18,6 +18,9 @@ final class GroupResults {
 
     private int exitCode = ExitCode.CLEAN;
 
+    /** Each of thousands of groups would then wait for the timeout. */
+    private boolean hasLostAHost;
+
     /** Changes one group. */
     interface Change {
         void run() throws IOException;
@@ -47,7 +50,11 @@ final class GroupResults {
     }
 
     /** @param isOneOfMany whether a failure is only reported, so that it does not hold up the other groups */
-    void attempt(long groupId, boolean isOneOfMany, Change change) throws IOException {
+    void attempt(long groupId, boolean isOneOfMany, RunningHosts hosts, Change change) throws IOException {
+        if (hasLostAHost) {
+            addFailure(groupId, "skipped", ", because a host has stopped answering");
+            return;
+        }
         try {
             change.run();
         } catch (IOException | KvClientException e) {
@@ -58,6 +65,7 @@ final class GroupResults {
                     .println("group " + groupId + ": "
                             + TerminalEscaper.inMessages().text(String.valueOf(e.getMessage())));
             addFailure(groupId, "failed", "; correct the cause, and repeat the command");
+            hasLostAHost = !hosts.allStillAnswer();
         }
     }
 

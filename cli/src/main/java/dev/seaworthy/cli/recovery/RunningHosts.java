@@ -126,6 +126,15 @@ final class RunningHosts {
         requireAnswers(heard(), "they run, so list them in --endpoints");
     }
 
+    boolean allStillAnswer() {
+        try {
+            endpoints.values().forEach(this::statusAt);
+            return true;
+        } catch (KvClientException silent) {
+            return false;
+        }
+    }
+
     /** The hosts of the cluster that any of these hears from. */
     private List<Long> heard() {
         return endpoints.values().stream()

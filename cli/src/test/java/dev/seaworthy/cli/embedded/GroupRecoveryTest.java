@@ -217,6 +217,26 @@ class GroupRecoveryTest {
     }
 
     @Test
+    void remainingGroupsAreSkippedWhenAHostStops() throws Exception {
+        AtomicBoolean armed = new AtomicBoolean();
+        cluster = new GroupCluster(
+                home,
+                3,
+                (id, server) -> server.durableStateMachines(group -> directory -> {
+                    if (armed.getAndSet(false)) {
+                        cluster.stop(2);
+                    }
+                    return new LevelDbCounter(directory);
+                }));
+        createWithOneCommand(7, 1L);
+        createWithOneCommand(8, 2L);
+        createWithOneCommand(9, 2L);
+        run("snapshot save ~/all --all-groups").expect(0);
+        armed.set(true);
+        assertEquals("skipped", results(1, "snapshot restore ~/all --replace").get(2));
+    }
+
+    @Test
     void recoveryThatFailsAfterTheOldReplicasAreGoneContinuesFromItsFile() throws Exception {
         start("own", 3, true);
         createWithOneCommand(7, 1L, 3L);
