@@ -34,7 +34,7 @@ record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, 
         StoreIdentity identity = HostDirectory.identityOf(directory);
         try {
             return HostDirectory.read(directory, files -> {
-                StoppedHost host = StoppedHost.of(files, identity.member());
+                StoppedHost host = StoppedHost.view(files, identity.member());
                 SortedMap<Long, Inspection> replicas = new TreeMap<>();
                 for (long id : groupId == null ? host.groupIds() : List.of(groupId)) {
                     Inspection found = host.inspect(id, identity.clusterId(), contents);

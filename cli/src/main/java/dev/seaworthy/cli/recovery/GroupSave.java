@@ -52,7 +52,7 @@ public record GroupSave(GroupSelection groups, boolean allowStale, ByteProgress 
         try {
             HostDirectory.read(data, files -> {
                 try {
-                    StoppedHost host = StoppedHost.of(files, identity.member());
+                    StoppedHost host = StoppedHost.view(files, identity.member());
                     write(new StoppedHostSource(data, identity.clusterId(), host, warnings), target);
                     return target;
                 } catch (IOException e) {

@@ -2,6 +2,7 @@ package dev.seaworthy.cli.embedded;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -252,8 +254,8 @@ class GroupRecoveryTest {
 
     /** With enough tables, LevelDB begins a compaction as soon as it is opened. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 3})
-    void startRebuildsALogWithADamagedTable(int tables) throws Exception {
+    @ValueSource(ints = {1, 2})
+    void startRebuildsALogWithADamagedTable(int restarts) throws Exception {
         start("own", 1, false);
         createWithOneCommand(7, 1L);
         createWithOneCommand(8, 1L);
@@ -262,7 +264,7 @@ class GroupRecoveryTest {
             cluster.execute(7, i == 4 ? "tomorrow" : "add" + " ".repeat(70_000));
         }
         // A start writes LevelDB's log to a table.
-        for (int i = 0; i < tables; i++) {
+        for (int i = 0; i < restarts; i++) {
             cluster.restart(1);
         }
         cluster.stop(1);
@@ -313,6 +315,33 @@ class GroupRecoveryTest {
         cluster.restart(1);
         run("snapshot restore ~/rest --replace").expect(0);
         assertEquals(durable ? 2 : 1, cluster.read(7));
+    }
+
+    @Test
+    void intactGroupCanBeSavedFromAHostWhoseLogCannotBeRebuilt() throws Exception {
+        start("own", 1, false);
+        createWithOneCommand(7, 1L);
+        createWithOneCommand(8, 1L);
+        for (int i = 0; i < 9; i++) {
+            cluster.execute(7, i == 4 ? "tomorrow" : "add" + " ".repeat(70_000));
+        }
+        cluster.restart(1);
+        // The scan of the catalog's keys now runs on through the deleted ones.
+        cluster.client.deleteGroup(7).join();
+        CounterLogic.await(() -> cluster.server(1).status(7).join().state() == GroupStatus.State.DELETED);
+        cluster.restart(1);
+        cluster.stop(1);
+        flipMarkedEntry(".sst");
+        assertThrows(CompletionException.class, () -> cluster.restart(1));
+
+        assertEquals(
+                List.of("amnesia", "clean"),
+                inspect().expect(1).json().get("groups").findValuesAsText("verdict"));
+        run("snapshot save ~/rest --group 8 --allow-stale --data ~/own/host-1").expect(0);
+        cluster.close();
+        start("new", 1, false);
+        run("snapshot restore ~/rest").expect(0);
+        assertEquals(1, cluster.read(8));
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.MarkSync;
+import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
@@ -44,8 +45,17 @@ public final class StoppedHost {
 
     /** The same for the files of this host. */
     public static StoppedHost of(HostDirectory files, Member self) {
+        return open(files, files.store(), self);
+    }
+
+    /** The same for reading only, which works even if the store takes no writes. The slots are still written. */
+    public static StoppedHost view(HostDirectory copy, Member self) {
+        return open(copy, new OverlayStore(copy.store()), self);
+    }
+
+    private static StoppedHost open(HostDirectory files, OrderedStore store, Member self) {
         return new StoppedHost(
-                SharedLog.open(files.store(), files.slots(), self, files.verdict(), MarkSync.BEFORE_ACKNOWLEDGING)
+                SharedLog.open(store, files.slots(), self, files.verdict(), MarkSync.BEFORE_ACKNOWLEDGING)
                         .withPacks(files.packBytesMax()),
                 files.blobs());
     }
