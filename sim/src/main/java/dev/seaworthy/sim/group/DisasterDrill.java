@@ -10,6 +10,7 @@ import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.recovery.Survivors;
 import dev.seaworthy.sim.client.StoreSubject;
+import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.world.Disturbances;
@@ -24,8 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * The last phase of some runs, with a new cluster on the same machines. Under load, an operator takes backups, and
- * hosts are lost. The operator recovers the catalog and the groups, or restores them, while survivors lose power. Then
- * the lost hosts return.
+ * hosts are lost. The operator recovers the catalog and the groups, or restores them, while survivors lose power or run
+ * out of file descriptors. Then the lost hosts return.
  */
 final class DisasterDrill {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
@@ -230,6 +231,11 @@ final class DisasterDrill {
     }
 
     private void restore(BackupCalls.Target target, List<Long> values) {
+        if (draws.percent(20)) {
+            SimBlobs files = cluster.host(target.nodeIds().get(0)).disk.blobs;
+            files.setLacksDescriptors(true);
+            world.after(world.timeoutNanos(), () -> files.setLacksDescriptors(false));
+        }
         operator.restore(target, oracle.load(backups.get(target.groupId()), values));
         if (mayFailPower()) {
             SimHost host = draws.percent(70) ? cluster.host(target.nodeIds().get(0)) : draws.oneOf(survivors);

@@ -86,15 +86,23 @@ final class DrillOperator {
         });
     }
 
+    /** First sends the backup to each host that is not to get it, which must refuse it. */
     void restore(BackupCalls.Target target, ReplicaImage image) {
-        SimHost host = cluster.host(target.nodeIds().get(0));
+        hosts.stream()
+                .filter(it -> !target.nodeIds().contains((long) it.id))
+                .forEach(it -> restoreAt(it, target, image));
+        restoreAt(cluster.host(target.nodeIds().get(0)), target, image);
+    }
+
+    private void restoreAt(SimHost host, BackupCalls.Target target, ReplicaImage image) {
         host.trace("is asked to restore group " + target.groupId() + " on " + target.nodeIds());
-        host.process.execute(thread -> backups(host)
-                .restore(
-                        target,
-                        image,
-                        reply -> host.trace("ends the restore"
-                                + (reply instanceof GroupReply.Failed<Void> failed ? ": " + failed.message() : ""))));
+        host.process.execute(thread -> backups(host).restore(target, image, reply -> {
+            host.trace("ends the restore"
+                    + (reply instanceof GroupReply.Failed<Void> failed ? ": " + failed.message() : ""));
+            if (reply instanceof GroupReply.Done) {
+                cluster.drill.oracle.onRestored(host, target);
+            }
+        }));
     }
 
     /** @param writesMax after how many writes the power fails; -1 for never */

@@ -19,6 +19,7 @@ import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
+import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.recovery.BackupLoader;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -193,6 +194,21 @@ final class DrillOracle {
                 image.timeNanos(),
                 image.state(),
                 id -> generation(id.member().diskId()).restored.addAll(loaded.byIndex.values()));
+    }
+
+    /** A host reports that it has restored a group. */
+    void onRestored(SimHost host, BackupCalls.Target target) {
+        boolean isStored = host.disk.registered().stream()
+                .anyMatch(it ->
+                        it.id.groupId() == target.groupId() && it.id.member().diskId() > target.replacedVersion());
+        if (!isStored || !target.nodeIds().contains((long) host.id)) {
+            world.report(
+                    DISASTER,
+                    "NOT_RESTORED",
+                    Sentence.node(host.id),
+                    " reports that group " + target.groupId() + " is restored on " + target.nodeIds(),
+                    ", which it is not");
+        }
     }
 
     /** Checks the replicas of a group that is at rest. */

@@ -17,6 +17,7 @@ import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
@@ -60,9 +61,27 @@ public final class InvalidCalls {
                 groupId,
                 "a transfer to no host",
                 "has no replica|is not a voter",
-                (port, done) -> port.core().replicas().transfer(groupId, UNUSED, done)));
+                (port, done) -> transferToNoHost(port, groupId, done)));
         calls.repeatable(
                 via, hasSessions && draws.percent(40) ? ofSession(groupId, draws.percent(50)) : draws.oneOf(all));
+    }
+
+    /** A host that knows the placement does not redirect this, because the group may have no leader. */
+    private void transferToNoHost(ClientPort port, long groupId, Consumer<GroupReply<Long>> done) {
+        boolean knowsPlacement = port.host().status(groupId).placement() != null;
+        long arrivedNanos = world.now();
+        port.core().replicas().transfer(groupId, UNUSED, done.andThen(reply -> {
+            if (knowsPlacement
+                    && world.now() == arrivedNanos
+                    && reply instanceof GroupReply.Failed<Long> failed
+                    && failed.failure() == GroupReply.Failure.NOT_LEADER) {
+                world.report(
+                        ServedHosts.REPLY,
+                        "INVALID_CALL_REDIRECTED",
+                        Sentence.node(port.node()),
+                        " redirects a transfer to no host");
+            }
+        }));
     }
 
     /** Makes one call that concerns the hosts. */
