@@ -26,6 +26,8 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +53,30 @@ class BackupTest {
 
     @TempDir
     Path home;
+
+    @Test
+    void restartedSurvivorNamesTheRemedyToEtcdsTools() throws Exception {
+        try (Servers servers = new Servers(home.resolve("c"), 3, Duration.ofSeconds(2))) {
+            servers.awaitLeader();
+            for (long node = 1; node <= 3; node++) {
+                servers.stop(node);
+            }
+            servers.start(1);
+            ManagedChannel channel = ManagedChannelBuilder.forTarget(
+                            servers.channel(1).authority())
+                    .usePlaintext()
+                    .userAgent("tool")
+                    .build();
+            try {
+                Status status = assertThrows(StatusRuntimeException.class, () -> snapshot(channel, false))
+                        .getStatus();
+                assertEquals(Status.Code.FAILED_PRECONDITION, status.getCode(), status::toString);
+                assertTrue(status.getDescription().contains("--allow-stale --data"), status::toString);
+            } finally {
+                channel.shutdownNow();
+            }
+        }
+    }
 
     @ParameterizedTest
     // The last client is one of release 0.2.0, which sets no user agent.

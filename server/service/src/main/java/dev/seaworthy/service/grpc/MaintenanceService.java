@@ -27,11 +27,13 @@ import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.kv.HashAt;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.StoreView;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.port.QuotaUsage;
 import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.call.GrpcCall;
 import dev.seaworthy.service.call.UnaryCalls;
 import dev.seaworthy.service.ops.DiskUsage;
 import dev.seaworthy.service.ops.QuotaMessages;
@@ -69,11 +71,17 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> client) {
         BackupStream sending = new BackupStream(
                 (ServerCallStreamObserver<SnapshotResponse>) client, version, request.getNativeFormat(), latest);
-        calls.submit(
-                request,
-                client,
-                () -> new MaintenanceRequest.Capture(request.getAllowStale() || sending.isForEtcdClient()),
-                done -> sending.start(done.value(), calls.headers().at(done.revision())));
+        MaintenanceRequest.Capture capture =
+                new MaintenanceRequest.Capture(request.getAllowStale() || sending.isForEtcdClient());
+        GrpcCall.current().submit(capture, request.getSerializedSize(), (outcome, reserved) -> {
+            if (outcome instanceof Outcome.Done<MaintenanceRequest.Captured> done) {
+                sending.start(done.value(), calls.headers().at(done.revision()));
+            } else if (sending.isForEtcdClient() && outcome.cause() == Cause.NO_LEADER) {
+                client.onError(EtcdErrors.NO_STATE_FOR_BACKUP.asRuntimeException());
+            } else {
+                client.onError(EtcdErrors.failure(outcome));
+            }
+        });
     }
 
     @Override

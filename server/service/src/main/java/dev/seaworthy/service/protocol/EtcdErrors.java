@@ -41,6 +41,11 @@ public final class EtcdErrors {
             Status.OUT_OF_RANGE.withDescription(PREFIX + "mvcc: required revision is a future revision");
     public static final Status NO_LEADER = Status.UNAVAILABLE.withDescription(PREFIX + "no leader");
     public static final Status NOT_LEADER = Status.FAILED_PRECONDITION.withDescription(PREFIX + "not leader");
+    /** In place of {@link #NO_LEADER}, which etcdctl would retry without end. */
+    public static final Status NO_STATE_FOR_BACKUP = Status.FAILED_PRECONDITION.withDescription(
+            "this member has not caught up with a leader since its start. If the quorum is lost, stop the member, and"
+                    + " run 'seaworthy snapshot save FILE --allow-stale --data DIR'");
+
     public static final Status STOPPED = Status.UNAVAILABLE.withDescription(PREFIX + "server stopped");
     public static final Status BAD_TRANSFEREE =
             Status.FAILED_PRECONDITION.withDescription(PREFIX + "bad leader transferee");
