@@ -115,6 +115,13 @@ final class SharedDisk {
         log = null;
     }
 
+    /** Whether the disk has no space for a copy, or the damaged block has keys that are needed to find the replicas. */
+    boolean mayFailRebuild() {
+        return volume.usableBytes() == 0
+                || keys.files().isUnreadable(new byte[] {StoredReplica.LOG + 1}, new byte[] {StoredReplica.SLOTS})
+                || keys.files().isUnreadable(HOST_RECORD, new byte[] {-1});
+    }
+
     /** Runs a tool on the files of the stopped host. Throws as {@link #open} does. */
     <T> T openStopped(HostSettings spec, Function<StoppedHost, T> tool) {
         return volume.open((store, snapshots) -> tool.apply(new StoppedHost(

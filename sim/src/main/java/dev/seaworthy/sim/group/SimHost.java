@@ -175,6 +175,9 @@ final class SimHost implements Node {
             trace("rebuilds its log");
         } catch (StoreException e) {
             trace("cannot rebuild its log: " + e.getMessage());
+            if (!disk.mayFailRebuild()) {
+                lifeCycle.onCatalogUnusable(e.getMessage());
+            }
         }
     }
 

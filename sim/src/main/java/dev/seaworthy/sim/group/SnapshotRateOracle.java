@@ -102,10 +102,12 @@ final class SnapshotRateOracle {
     }
 
     void onSent(GroupGhost group, Member to, int bytes) {
-        if (bytes > 0) {
-            chunks++;
-            group.chunks[(int) to.nodeId()]++;
-        }
+        group.chunks[(int) to.nodeId()] += bytes > 0 ? 1 : 0;
+        onSent(bytes);
+    }
+
+    void onSent(int bytes) {
+        chunks += bytes > 0 ? 1 : 0;
         excessBytes -= bytesPerNano * (double) (world.now() - sentNanos);
         // The limit applies when a chunk is read. A pause or a slow disk holds the reads up, and they then end
         // together.
