@@ -54,7 +54,9 @@ final class CheckpointSender implements CheckpointListener {
     private boolean creating;
     private long damagedUntilNanos = Long.MIN_VALUE;
     private long retryNanos;
-    private long checkNanos = Long.MAX_VALUE;
+
+    /** When the receivers were last checked, or the first one has asked; {@link Long#MAX_VALUE} without any. */
+    private long checkedNanos = Long.MAX_VALUE;
 
     CheckpointSender(
             ExtensionHost host,
@@ -89,7 +91,7 @@ final class CheckpointSender implements CheckpointListener {
         receiver.wantedIndex = wantedIndex;
         receiver.idleChecks = 0;
         receiver.smallestLag = Long.MAX_VALUE;
-        checkNanos = Math.min(checkNanos, host.now() + host.core().quorumTimeoutNanos());
+        checkedNanos = Math.min(checkedNanos, host.now());
         if (manifest != null && manifest.coveredIndex() < wantedIndex) {
             discard();
         }
@@ -170,8 +172,8 @@ final class CheckpointSender implements CheckpointListener {
         }
         if (!isLeader()) {
             receivers.clear();
-        } else if (host.now() >= checkNanos) {
-            checkNanos = host.now() + host.core().quorumTimeoutNanos();
+        } else if (host.now() >= checkNanos()) {
+            checkedNanos = host.now();
             List<PeerStatus> peers = host.core().status().peers();
             receivers
                     .entrySet()
@@ -180,7 +182,7 @@ final class CheckpointSender implements CheckpointListener {
                                     peer.member().equals(entry.getKey()) && isCatchingUp(entry.getValue(), peer)));
         }
         if (receivers.isEmpty()) {
-            checkNanos = Long.MAX_VALUE;
+            checkedNanos = Long.MAX_VALUE;
             discard();
         }
     }
@@ -202,8 +204,15 @@ final class CheckpointSender implements CheckpointListener {
 
     long nextDeadlineNanos() {
         return throttled.isEmpty()
-                ? checkNanos
-                : Math.min(checkNanos, host.now() + host.limits().heartbeatNanos());
+                ? checkNanos()
+                : Math.min(checkNanos(), host.now() + host.limits().heartbeatNanos());
+    }
+
+    /** Follows the current timeout, which is long for a moment after one slow commit. */
+    private long checkNanos() {
+        return checkedNanos == Long.MAX_VALUE
+                ? checkedNanos
+                : checkedNanos + host.core().quorumTimeoutNanos();
     }
 
     private void discard() {
