@@ -6,6 +6,7 @@ import dev.seaworthy.kv.Identity;
 import dev.seaworthy.server.access.Tokens;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.RetryPolicy;
 import dev.seaworthy.server.call.Scope;
@@ -139,6 +140,10 @@ final class WriteOperation<R> {
         Cause objection = user != null && auth.user(user.user()) == null
                 ? Cause.PERMISSION_DENIED
                 : write.task().rejectionCause(auth);
+        if (auth.enabled() && user == null && write.request() instanceof LeaseRequest.Renew) {
+            // It began before authentication was enabled. The leader would take it for one of release 0.2.0.
+            objection = Cause.NOT_AUTHENTICATED;
+        }
         if (objection != null) {
             complete(new Outcome.Rejected<>(objection));
             return;
