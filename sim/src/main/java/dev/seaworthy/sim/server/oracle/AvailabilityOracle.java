@@ -21,6 +21,7 @@ import dev.seaworthy.sim.scenario.ServerSpec;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks that every call to a member that must serve succeeds in time, or is rejected for a cause of its own. A
@@ -149,7 +150,7 @@ final class AvailabilityOracle {
             // Checkpoints are written one at a time.
             nanos += 2 * cluster.scenario().progressUnitNanos();
         }
-        nanos += capabilityWaitNanos(call) + backlogNanos(call);
+        nanos += capabilityWaitNanos(call) + backlogNanos(call) + forwardingNanos(call);
         return call.request() instanceof MaintenanceRequest.TakeSnapshot
                 ? nanos + JOB_MEANS * cluster.scenario().disk().snapshotMeanNanos()
                 : nanos;
@@ -163,6 +164,26 @@ final class AvailabilityOracle {
                         && call.uncommittedEntries > LAG_MAX
                 ? call.uncommittedEntries * (disk.syncMinNanos() + disk.syncMeanNanos())
                 : 0;
+    }
+
+    /** Each window before the call takes a commit, of which a progress unit has at least eight. */
+    private long forwardingNanos(CallRecord<?> call) {
+        return call.windowsAhead > LAG_MAX
+                ? call.windowsAhead * cluster.scenario().progressUnitNanos() / 8
+                : 0;
+    }
+
+    /** How many times the writes among these calls fill the window through which a follower forwards a new one. */
+    long windowsAhead(CallRecord<?> call, Stream<CallRecord<?>> before) {
+        long windowBytes = cluster.spec().limits().forwarding().windowBytes();
+        if (windowBytes >= ServerSpec.AMPLE || call.atLeader || call.request() instanceof KvRequest.Read) {
+            return 0;
+        }
+        return before.filter(it -> it.request() instanceof KvRequest.Write
+                                || it.request() instanceof ApplicationRequest.Submit)
+                        .mapToLong(it -> Math.min(windowBytes, it.call.bytes() + FORWARDING_OVERHEAD_BYTES))
+                        .sum()
+                / windowBytes;
     }
 
     private long capabilityWaitNanos(CallRecord<?> call) {

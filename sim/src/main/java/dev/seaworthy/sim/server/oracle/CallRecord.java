@@ -75,6 +75,10 @@ public final class CallRecord<R> {
 
     /** Whether a queue or a budget of its member may have been exhausted while it was open. */
     boolean metLimit;
+
+    /** How many times the writes before it fill the forwarding window of its member. */
+    long windowsAhead;
+
     /** Null while the call is open. */
     Outcome<R> outcome;
 

@@ -62,6 +62,7 @@ public final class ProcessOracle {
     public void arrived(CallRecord<?> call) {
         call.localIndex = localIndex;
         call.metLimit = !(call.request() instanceof KvRequest.Read) && oracles.mayBlockForwarding(open);
+        call.windowsAhead = oracles.windowsAhead(call, open, arrived);
         arrived.add(call);
         noteLimits();
         if (!call.call.relayed()) {

@@ -64,7 +64,7 @@ public final class RemovalOracle {
     void ran(int node) {
         long appliedIndex = cluster.appliedIndex(node);
         if (appliedIndex < removedIndex[node]) {
-            hasBeenMember[node] |= appliedIndex >= addedIndex[node];
+            hasBeenMember[node] |= appliedIndex >= Math.max(1, addedIndex[node]);
         } else if (hasBeenMember[node]
                 && !hasReported[node]
                 && !MemberOracle.has(cluster.configurationKnownTo(node).members(), node)) {

@@ -13,6 +13,7 @@ import dev.seaworthy.sim.oracle.FencingOracle;
 import dev.seaworthy.sim.oracle.HeldLeaseOracle;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The entry point to the oracles of a served run. Not thread safe. */
 public final class ServerOracles {
@@ -217,6 +218,10 @@ public final class ServerOracles {
 
     boolean mayBlockForwarding(List<CallRecord<?>> open) {
         return availability.mayBlockForwarding(open);
+    }
+
+    long windowsAhead(CallRecord<?> call, List<CallRecord<?>> open, List<CallRecord<?>> arrived) {
+        return availability.windowsAhead(call, Stream.concat(open.stream(), arrived.stream()));
     }
 
     /** A call that a member relays meets the limits of the leader, too. */
