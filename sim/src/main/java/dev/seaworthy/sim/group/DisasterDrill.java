@@ -5,12 +5,12 @@ import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.HostOptions;
+import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.recovery.Survivors;
 import dev.seaworthy.sim.client.StoreSubject;
-import dev.seaworthy.sim.disk.SimBlobs;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.world.Disturbances;
@@ -36,6 +36,7 @@ final class DisasterDrill {
     private static final int RETRY_TIMEOUTS = 3;
 
     final DrillOracle oracle;
+    final RecoveryLimitsOracle limits;
 
     private final World world;
     private final HostCluster cluster;
@@ -54,12 +55,15 @@ final class DisasterDrill {
     private boolean begun;
     private boolean writing;
     private boolean fenced;
+    private boolean hasSentRestore;
+    private boolean isDiskFull;
     private int powerFailuresLeft = 2;
 
     DisasterDrill(HostCluster cluster) {
         this.cluster = cluster;
         world = cluster.world();
         oracle = new DrillOracle(cluster);
+        limits = new RecoveryLimitsOracle(world);
         operator = new DrillOperator(cluster, survivors);
         groupIds = cluster.spec.options().groupsPerHostMax() > 1 ? List.of(1L, 2L) : List.of(1L);
     }
@@ -141,6 +145,7 @@ final class DisasterDrill {
 
     /** A survivor that was down meanwhile lags behind the others. */
     private void loseHosts(Runnable done) {
+        limits.exceedBackups(draws.oneOf(survivors), groupIds.get(0));
         SimHost lagging = draws.oneOf(survivors);
         lagging.crash();
         later(() -> {
@@ -231,17 +236,37 @@ final class DisasterDrill {
     }
 
     private void restore(BackupCalls.Target target, List<Long> values) {
-        if (draws.percent(20)) {
-            SimBlobs files = cluster.host(target.nodeIds().get(0)).disk.blobs;
-            files.setLacksDescriptors(true);
-            world.after(world.timeoutNanos(), () -> files.setLacksDescriptors(false));
+        if (isDiskFull) {
+            return;
         }
-        operator.restore(target, oracle.load(backups.get(target.groupId()), values));
+        ReplicaImage image = oracle.load(backups.get(target.groupId()), values);
+        SimHost host = cluster.host(target.nodeIds().get(0));
+        isDiskFull = !hasSentRestore && draws.percent(20);
+        hasSentRestore = true;
+        if (isDiskFull) {
+            limits.restoreOnFullDisk(
+                    host,
+                    () -> operator.restore(target, image),
+                    () -> operator.placement(target.groupId())
+                            .filter(it -> it.version() > target.replacedVersion())
+                            .isPresent(),
+                    () -> isDiskFull = false);
+        } else {
+            operator.restore(target, image);
+            disturbRestore(host);
+        }
+    }
+
+    private void disturbRestore(SimHost host) {
+        if (draws.percent(20)) {
+            host.disk.blobs.setLacksDescriptors(true);
+            world.after(world.timeoutNanos(), () -> host.disk.blobs.setLacksDescriptors(false));
+        }
         if (mayFailPower()) {
-            SimHost host = draws.percent(70) ? cluster.host(target.nodeIds().get(0)) : draws.oneOf(survivors);
+            SimHost victim = draws.percent(70) ? host : draws.oneOf(survivors);
             world.after(
                     draws.logUniform(1 + cluster.spec.hosts().jobNanos() / 8, world.timeoutNanos()),
-                    () -> failPower(host));
+                    () -> failPower(victim));
         }
     }
 

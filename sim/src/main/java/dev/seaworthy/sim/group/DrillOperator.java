@@ -96,13 +96,24 @@ final class DrillOperator {
 
     private void restoreAt(SimHost host, BackupCalls.Target target, ReplicaImage image) {
         host.trace("is asked to restore group " + target.groupId() + " on " + target.nodeIds());
-        host.process.execute(thread -> backups(host).restore(target, image, reply -> {
-            host.trace("ends the restore"
-                    + (reply instanceof GroupReply.Failed<Void> failed ? ": " + failed.message() : ""));
-            if (reply instanceof GroupReply.Done) {
-                cluster.drill.oracle.onRestored(host, target);
+        host.process.execute(thread -> {
+            boolean[] ended = {false};
+            backups(host).restore(target, image, reply -> {
+                ended[0] = true;
+                onRestoreEnded(host, target, reply);
+            });
+            if (!ended[0]) {
+                cluster.drill.limits.repeatRestore(host, target, image);
             }
-        }));
+        });
+    }
+
+    private void onRestoreEnded(SimHost host, BackupCalls.Target target, GroupReply<Void> reply) {
+        host.trace(
+                "ends the restore" + (reply instanceof GroupReply.Failed<Void> failed ? ": " + failed.message() : ""));
+        if (reply instanceof GroupReply.Done) {
+            cluster.drill.oracle.onRestored(host, target);
+        }
     }
 
     /** @param writesMax after how many writes the power fails; -1 for never */

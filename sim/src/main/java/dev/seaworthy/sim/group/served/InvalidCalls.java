@@ -72,7 +72,7 @@ public final class InvalidCalls {
         long arrivedNanos = world.now();
         port.core().replicas().transfer(groupId, UNUSED, done.andThen(reply -> {
             if (knowsPlacement
-                    && world.now() == arrivedNanos
+                    && (world.now() == arrivedNanos || cluster.excuse(CATALOG, port.node(), arrivedNanos) == null)
                     && reply instanceof GroupReply.Failed<Long> failed
                     && failed.failure() == GroupReply.Failure.NOT_LEADER) {
                 world.report(

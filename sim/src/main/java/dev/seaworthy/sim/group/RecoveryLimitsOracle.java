@@ -1,0 +1,85 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.group.ReplicaImage;
+import dev.seaworthy.server.group.BackupCalls;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.world.World;
+import dev.seaworthy.storage.thread.StorageLimits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** Makes the calls of a {@link DisasterDrill} that exceed a host's limits, and checks that they are refused. */
+final class RecoveryLimitsOracle {
+    private static final int BACKUPS_MAX = 4;
+
+    /** How often an idle host measures its space. */
+    private static final long IDLE_CHECK_NANOS = 1_000_000_000;
+
+    private final World world;
+
+    RecoveryLimitsOracle(World world) {
+        this.world = world;
+    }
+
+    /** Asks for one backup too many, and releases them when all calls have ended. */
+    void exceedBackups(SimHost host, long groupId) {
+        BackupCalls calls = host.process.port.core().backups();
+        List<GroupReply<BackupCalls.Captured>> replies = new ArrayList<>();
+        for (int i = 0; i <= BACKUPS_MAX; i++) {
+            host.process.execute(thread -> calls.capture(
+                    groupId,
+                    /* allowStale= */ true,
+                    reply -> {
+                        replies.add(reply);
+                        if (replies.size() > BACKUPS_MAX) {
+                            release(host, replies);
+                        }
+                    }));
+        }
+    }
+
+    private void release(SimHost host, List<GroupReply<BackupCalls.Captured>> replies) {
+        if (replies.stream().allMatch(GroupReply.Done.class::isInstance)) {
+            report(host, " holds more backups than its limit");
+        }
+        for (GroupReply<BackupCalls.Captured> reply : replies) {
+            if (reply instanceof GroupReply.Done<BackupCalls.Captured> done) {
+                done.value().release().run();
+            }
+        }
+    }
+
+    /** Repeats a restore that is under way. Called on the host's thread. */
+    void repeatRestore(SimHost host, BackupCalls.Target target, ReplicaImage image) {
+        host.process.port.core().backups().restore(target, image, reply -> {
+            if (!(reply instanceof GroupReply.Failed<Void> failed
+                    && failed.failure() == GroupReply.Failure.OVERLOADED)) {
+                report(host, " begins a restore while another one is under way");
+            }
+        });
+    }
+
+    /**
+     * Fills a disk, sends a restore when its host must have noticed that, and frees the disk again.
+     *
+     * @param isReplaced whether the catalog has retired the group's replicas, which would leave it without data
+     */
+    void restoreOnFullDisk(SimHost host, Runnable restore, BooleanSupplier isReplaced, Runnable then) {
+        host.disk.volume.setUsableBytes(StorageLimits.DEFAULT.fullBytes() - 1);
+        long noticedNanos = IDLE_CHECK_NANOS + world.timeoutNanos();
+        world.after(noticedNanos, restore);
+        world.after(noticedNanos + world.timeoutNanos(), () -> {
+            if (isReplaced.getAsBoolean()) {
+                report(host, " begins a restore although its disk is full");
+            }
+            host.disk.volume.setUsableBytes(Long.MAX_VALUE);
+            then.run();
+        });
+    }
+
+    private void report(SimHost host, String what) {
+        world.report(DrillOracle.DISASTER, "LIMIT_NOT_ENFORCED", Sentence.node(host.id), what);
+    }
+}
