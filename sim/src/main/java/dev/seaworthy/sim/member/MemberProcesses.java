@@ -14,6 +14,7 @@ import dev.seaworthy.sim.service.Processes;
 import dev.seaworthy.sim.service.ReplicaSet;
 import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.World;
+import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.List;
 
 /** The members as the oracles of service see them. Each process is one replica. */
@@ -53,6 +54,11 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     public boolean hasDatabase(int node) {
         return cluster.node(node).hasDatabase()
                 || cluster.served() != null && cluster.served().databases() != null;
+    }
+
+    @Override
+    public boolean hasHadFullQueue(long sinceNanos) {
+        return cluster.logLoad().queueFullNanos() >= sinceNanos;
     }
 
     @Override
@@ -114,7 +120,9 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
 
     @Override
     public boolean mustServe(int node) {
-        return cluster.service().excuse(node, world.now()) == null;
+        // Under a load that saturates it, a sound disk is rightly reported as stalled.
+        return cluster.service().excuse(node, world.now()) == null
+                && cluster.node(node).storage().waitedNanos() <= StorageLimits.DEFAULT.stalledNanos();
     }
 
     @Override

@@ -16,6 +16,11 @@ interface NodeLog extends LogStore {
         return 0;
     }
 
+    /** For how long its oldest pending write has waited, by the node's clock. */
+    default long waitedNanos() {
+        return 0;
+    }
+
     /** The condition for health checks; null if the replica knows it. */
     default DiskCondition health() {
         return null;

@@ -94,6 +94,10 @@ final class NodeStorage {
         return log.pendingWrites();
     }
 
+    long waitedNanos() {
+        return log.waitedNanos();
+    }
+
     DiskCondition health() {
         return log.health();
     }

@@ -41,6 +41,10 @@ final class QueuedLog implements NodeLog {
     private FaultKind errorKind;
     private boolean running;
     private int syncingWrites;
+
+    /** When the first of those was submitted. */
+    private long syncingSinceNanos;
+
     private long timerNanos = Long.MAX_VALUE;
 
     QueuedLog(SimNode node, MemberCluster cluster, LogDevice device, DurableLogStore store) {
@@ -79,6 +83,14 @@ final class QueuedLog implements NodeLog {
     @Override
     public int pendingWrites() {
         return submittedNanos.size() + syncingWrites;
+    }
+
+    @Override
+    public long waitedNanos() {
+        if (syncingWrites > 0) {
+            return node.localNow() - syncingSinceNanos;
+        }
+        return submittedNanos.isEmpty() ? 0 : node.localNow() - submittedNanos.element();
     }
 
     @Override
@@ -210,11 +222,11 @@ final class QueuedLog implements NodeLog {
                 throw e;
             }
             syncingWrites = batches;
-            long oldestNanos = submittedNanos.element();
+            syncingSinceNanos = submittedNanos.element();
             for (int i = 0; i < batches; i++) {
                 submittedNanos.remove();
             }
-            latency = end -> device.sync(merged, oldestNanos, end);
+            latency = end -> device.sync(merged, syncingSinceNanos, end);
         }
 
         @Override

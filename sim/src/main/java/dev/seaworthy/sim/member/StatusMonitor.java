@@ -38,7 +38,7 @@ final class StatusMonitor {
                         node.appliedIndex() - logEntriesMax,
                         sendsCheckpoint(node));
                 if (cacheBytesMax < ReplicaSpec.PLAIN.logCacheBytesMax()
-                        && cluster.processes().mustServe(node.id())) {
+                        && cluster.service().excuse(node.id(), world.now()) == null) {
                     LogCacheOracle.check(cluster.processes(), node.id(), cacheBytesMax);
                 }
             }

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -43,6 +44,7 @@ final class LockOracle {
 
     private final ClusterFacts cluster;
     private final CommittedLog log;
+    private final LongSupplier relayLimitNanos;
 
     /** By their value, the calls that have ended without the lock. */
     private final TreeMap<ByteBuffer, Abandoned> abandoned = new TreeMap<>();
@@ -55,7 +57,9 @@ final class LockOracle {
 
     private record Abandoned(CallRecord<?> call, byte[] name, long sinceNanos) {}
 
-    LockOracle(ClusterFacts cluster, CommittedLog log) {
+    /** @param relayLimitNanos when a leader has last rejected a relayed call because of a limit */
+    LockOracle(ClusterFacts cluster, CommittedLog log, LongSupplier relayLimitNanos) {
+        this.relayLimitNanos = relayLimitNanos;
         this.cluster = cluster;
         this.log = log;
     }
@@ -189,7 +193,7 @@ final class LockOracle {
         int node = owner.call().node;
         return owner.call().rejection() != null
                 || cluster.now() - removalNanos > Math.max(owner.sinceNanos(), cluster.servingSinceNanos(node))
-                        && cluster.now() - removalNanos > cluster.logFullNanos()
+                        && cluster.now() - removalNanos > Math.max(cluster.logFullNanos(), relayLimitNanos.getAsLong())
                         && (!joining.containsKey(value)
                                 || cluster.restoredNanos(node) < owner.call().arrivedNanos
                                         && cluster.now() - removalNanos > writtenNanos.get(value))

@@ -62,7 +62,7 @@ public final class ServerOracles {
         reads = new ReadOracle(cluster, log, logins);
         leases = new HeldLeaseOracle(cluster.scenario(), cluster.spec().limits(), cluster);
         keepAlives = new KeepAliveOracle(cluster, log, leases);
-        locks = new LockOracle(cluster, log);
+        locks = new LockOracle(cluster, log, () -> relayLimitNanos);
         handovers = new LockHandoverOracle(cluster, log);
         standby = new StandbyOracle(cluster);
         retention = new RetentionOracle(cluster, log);
