@@ -109,6 +109,7 @@ final class TimingOracle {
         world.after(boundNanos, () -> {
             if (leaderless.remove(group.id, lostNanos)
                     && disturbances == world.disturbances().count()
+                    && othersWereHealthy(node, lostNanos)
                     && canElectWithout(group, node)) {
                 group.report(
                         "Failover",
@@ -119,6 +120,13 @@ final class TimingOracle {
                         Sentence.node(node));
             }
         });
+    }
+
+    /** Another fault may have begun at the very moment of the loss. */
+    private boolean othersWereHealthy(int lost, long sinceNanos) {
+        return cluster.hosts.stream()
+                .filter(it -> it.id != lost && it.isInService())
+                .allMatch(it -> world.disturbances().healthyNanos(it.id) >= world.now() - sinceNanos);
     }
 
     void onCandidate(GroupGhost group) {

@@ -113,15 +113,25 @@ final class FileLossInjector {
 
     private void loseSnapshots(boolean hasCopy) {
         String what = trace("snapshots", hasCopy);
+        LogStart start = node.storage().durable().start();
+        int neededBytes = durableBytes(start);
         if (hasCopy) {
             restoreSnapshots.run();
         } else {
             node.storage().blobs().loseAll();
         }
-        LogStart start = node.storage().durable().start();
-        if (start != null && !node.storage().blobs().isDurable(SnapshotArchive.nameOf(start.snapshot()))) {
+        // The copy may have a torn file of the same name.
+        if (start != null && (durableBytes(start) < 0 || durableBytes(start) < neededBytes)) {
             damage.requireRefusal(what, () -> {});
         }
+    }
+
+    /** The size of the snapshot that the log begins after; -1 if there is none. */
+    private int durableBytes(LogStart start) {
+        String name = start == null ? null : SnapshotArchive.nameOf(start.snapshot());
+        return name != null && node.storage().blobs().isDurable(name)
+                ? node.storage().blobs().size(name)
+                : -1;
     }
 
     private void loseDatabase(DrawSequence draws) {

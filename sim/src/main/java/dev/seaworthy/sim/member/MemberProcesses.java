@@ -7,6 +7,7 @@ import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaControl;
 import dev.seaworthy.sim.oracle.Oracles;
+import dev.seaworthy.sim.oracle.OutcomeOracle;
 import dev.seaworthy.sim.scenario.FailureSignature;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.MachineSpec;
@@ -84,7 +85,9 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     /** The read of the readiness probe. */
     @Override
     public void confirmReadiness(int node, Runnable passed) {
+        OutcomeOracle.Request read = world.outcomes().read(node, world.now());
         new ReplicaControl(replica(node)).readBarrier(outcome -> {
+            read.answered();
             if (Health.read(outcome).isPassed()) {
                 passed.run();
             }

@@ -96,7 +96,7 @@ public final class ElectionMonitor {
 
     /**
      * A leader whose disk hangs may stay if another member is broken too, as long as it applies what the others commit.
-     * An older release may be unable to hand over.
+     * Behind a slow link, the other disks seem slow, too. An older release may be unable to hand over.
      */
     private boolean canLead(int node, Replica leading) {
         boolean lags = leading.appliedIndex() < lastIndex;
@@ -105,6 +105,7 @@ public final class ElectionMonitor {
         boolean hangs = (lags || othersWork)
                         && leading.core().durableIndex() < lastIndex
                         && world.faults().suffers(node, FaultKind.STALL_DISK::equals)
+                        && !world.faults().suffers(node, FaultKind.BANDWIDTH::equals)
                 || lags && replicas.hasDatabase(node) && world.faults().suffers(node, FaultKind.STALL_DATABASE::equals);
         return !replicas.isPaused(node)
                 && !world.faults().isCutOff(node)
