@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.server.oracle;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Transaction;
@@ -86,7 +87,7 @@ final class AvailabilityOracle {
                 && call.rejection() == Cause.NO_LEADER
                 && call.arrivedNanos < retryNanos
                 && call.excuse(cluster) != null
-                && cluster.spec().relayNodes().isEmpty()
+                && !mayBeRelayed(call)
                 && cluster.excuse(call.node, retryNanos) == null
                 && !mayBeFirstUse(call)) {
             call.report(
@@ -105,6 +106,17 @@ final class AvailabilityOracle {
                     "has an unknown outcome that no fault or timeout explains: ",
                     cause);
         }
+    }
+
+    /** A write at the client port of a former leader cannot be retried until that has answered. */
+    private boolean mayBeRelayed(CallRecord<?> call) {
+        return !cluster.spec().relayNodes().isEmpty()
+                || call.leader != 0
+                        && cluster.scenario()
+                                        .machines()
+                                        .get((int) call.leader - 1)
+                                        .capabilities()
+                                != Capabilities.ALL;
     }
 
     private String excuse(CallRecord<?> call) {

@@ -79,7 +79,8 @@ final class MemberRecordOracle {
                 sinceNanos[node] = cluster.now();
             }
             if (cluster.isMember(node)
-                    && cluster.now() - dueNanos > Math.max(sinceNanos[node], cluster.servingSinceNanos(node))) {
+                    && cluster.now() - dueNanos > Math.max(sinceNanos[node], cluster.servingSinceNanos(node))
+                    && cluster.now() - dueNanos > cluster.logFullNanos()) {
                 checkSettled(node, record);
             }
         }
