@@ -56,6 +56,18 @@ class EtcdConfigFileTest {
     }
 
     @Test
+    void exampleOfTheManualDescribesAMember() throws IOException {
+        String page = Files.readString(Path.of(System.getProperty("seaworthy.home"), "docs/operators/etcd-flags.md"));
+        String yaml = page.split("```text EtcdConfigFileTest", -1)[1].split("```", -1)[0];
+
+        ServiceOptions options = settings(yaml.replaceAll("/etc/seaworthy/\\S+", "HOME/etcd.yml"), Map.of())
+                .options();
+
+        assertEquals("a", options.name());
+        assertEquals(List.of("member"), options.peerPort().allowedNames().commonNames());
+    }
+
+    @Test
     void fileDescribesAMemberAndReplacesVariables() throws IOException {
         for (String yaml : List.of(YAML, "\uFEFF" + YAML.replace("\n", "\r\n"))) {
             NodeSettings settings = settings(yaml, Map.of("ETCD_NAME", "other", "ETCD_MAX_TXN_OPS", "1"));
