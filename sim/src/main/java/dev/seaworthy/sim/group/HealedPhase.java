@@ -8,7 +8,7 @@ import java.util.TreeSet;
 
 /**
  * What hosts must do after the heal: come to rest without any request, answer a client in every group, come to rest
- * again, and ignore the removed hosts.
+ * again, give a backup of a database, and ignore the removed hosts.
  */
 final class HealedPhase {
     /** A transfer that has failed keeps the leader of its group for 30 of these. */
@@ -51,7 +51,11 @@ final class HealedPhase {
                 () -> new RemovedHostOracle(cluster).check(1, () -> cluster.drill.runIfPlanned(() -> finished = true));
         awaitRest(world.now(), () -> {
             callEveryGroup();
-            awaitRest(world.now(), () -> world.after(world.scenario().hosts().restNanos(), last));
+            awaitRest(
+                    world.now(),
+                    () -> new GroupBackupOracle(cluster)
+                            .checkDatabase(
+                                    () -> world.after(world.scenario().hosts().restNanos(), last)));
         });
     }
 

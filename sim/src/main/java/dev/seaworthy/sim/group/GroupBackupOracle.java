@@ -1,0 +1,103 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.durable.StateFiles;
+import dev.seaworthy.engine.entry.Encodable;
+import dev.seaworthy.engine.group.ReplicaImage;
+import dev.seaworthy.server.group.BackupCalls;
+import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.server.recovery.BackupLoader;
+import dev.seaworthy.sim.client.StoreSubject;
+import dev.seaworthy.sim.durable.RestoreOracle;
+import dev.seaworthy.sim.world.World;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.List;
+
+/** Checks that the backup of a group on disk restores its database, and that a wrong or damaged backup is rejected. */
+final class GroupBackupOracle {
+    private static final String BACKUP = "Backup";
+
+    /** Loads a backup in some way. */
+    interface Loader {
+        void load(InputStream backup) throws IOException;
+    }
+
+    private final World world;
+    private final HostCluster cluster;
+    private final BackupLoader loader = new BackupLoader(ApplicationLimits.OF_GROUPS, 0);
+
+    GroupBackupOracle(HostCluster cluster) {
+        this.cluster = cluster;
+        world = cluster.world();
+    }
+
+    /** Takes a backup of the store on disk, if there is one. The cluster must be at rest. */
+    void checkDatabase(Runnable then) {
+        GroupGhost group = cluster.groups.get(1L);
+        if (group == null || group.isDeleted() || group.durable == null || !(cluster.subject instanceof StoreSubject)) {
+            then.run();
+            return;
+        }
+        HostProcess process = cluster.host(group.oracles.leader()).process;
+        long acknowledged = group.oracles.committedIndex();
+        group.onActivity();
+        process.execute(thread -> process.port
+                .core()
+                .backups()
+                .capture(
+                        group.id,
+                        /* allowStale= */ false,
+                        reply -> {
+                            if (reply instanceof GroupReply.Done<BackupCalls.Captured> done) {
+                                restore(group, done.value(), acknowledged);
+                                done.value().release().run();
+                            } else {
+                                group.report(BACKUP, "REFUSED", "a cluster at rest gives no backup: ", reply);
+                            }
+                            world.after(0, then);
+                        }));
+    }
+
+    private void restore(GroupGhost group, BackupCalls.Captured captured, long acknowledged) {
+        RestoreOracle oracle = new RestoreOracle(group.durable.reference);
+        StateFiles files = oracle.newFiles();
+        byte[] backup =
+                Encodable.toBytes(out -> captured.head().write(captured.content(), files, first -> List.of(), out));
+        try {
+            loadOnDisk(new ByteArrayInputStream(backup), files, oracle);
+            oracle.check(files, acknowledged);
+        } catch (IOException e) {
+            group.report(BACKUP, "UNUSABLE", "its backup cannot be restored");
+        }
+        checkDamaged(backup, damaged -> loadOnDisk(damaged, oracle.newFiles(), oracle));
+        requireRejection(
+                "of a database, for a state in memory", backup, it -> loader.inMemory(it, new DrillOracle.Values()));
+    }
+
+    private void loadOnDisk(InputStream backup, StateFiles files, RestoreOracle oracle) throws IOException {
+        loader.onDisk(backup, files, oracle.factory(), ReplicaImage.DatabaseInstaller.NONE);
+    }
+
+    /** Checks that copies of a valid backup with various damage are rejected. */
+    void checkDamaged(byte[] backup, Loader valid) {
+        requireRejection("that is cut off", Arrays.copyOf(backup, backup.length / 2), valid);
+        requireRejection("with a byte too many", Arrays.copyOf(backup, backup.length + 1), valid);
+        for (int position : new int[] {0, Long.BYTES, backup.length - 1}) {
+            byte[] flipped = backup.clone();
+            flipped[position] ^= 1;
+            requireRejection("with a wrong bit in byte " + position, flipped, valid);
+        }
+    }
+
+    private void requireRejection(String what, byte[] backup, Loader loading) {
+        try {
+            loading.load(new ByteArrayInputStream(backup));
+        } catch (IOException rejection) {
+            return;
+        }
+        world.report(BACKUP, "INVALID_ACCEPTED", "a backup ", what, " is accepted");
+    }
+}
