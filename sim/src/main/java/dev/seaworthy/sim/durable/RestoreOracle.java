@@ -25,6 +25,11 @@ public final class RestoreOracle {
         return workspace.code().current();
     }
 
+    /** Whether the group has executed any command up to this index. */
+    public boolean hasCommandUpTo(long index) {
+        return reference.log().lastCommandUpTo(index) > 0;
+    }
+
     /** Checks that the closed database in these files has all commands up to an index. */
     public void check(StateFiles files, long index) throws IOException {
         ScratchDatabase.Content content;

@@ -301,6 +301,8 @@ final class DisasterDrill {
     }
 
     private void finish(Runnable done) {
+        limits.restoreInvalid(
+                survivors.get(0), operator.placement(1).orElseThrow(), oracle.load(backups.get(1L), List.of()));
         world.after(2 * RETRY_TIMEOUTS * world.timeoutNanos(), () -> {
             writing = false;
             untilAll("NOT_AT_REST", this::isAtRest, groupId -> {}, () -> {

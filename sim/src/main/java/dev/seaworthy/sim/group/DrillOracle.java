@@ -183,9 +183,7 @@ final class DrillOracle {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        new GroupBackupOracle(cluster)
-                .checkDamaged(
-                        backup, it -> new BackupLoader(ApplicationLimits.OF_GROUPS, 0).inMemory(it, new Values()));
+        new GroupBackupOracle(cluster).checkInMemory(backup);
         if (!loaded.byIndex.values().containsAll(required)) {
             world.report(
                     DISASTER,

@@ -1,12 +1,15 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.application.ApplicationLimits;
+import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.group.ReplicaImage;
+import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.recovery.BackupLoader;
+import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.durable.RestoreOracle;
 import dev.seaworthy.sim.world.World;
@@ -15,13 +18,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** Checks that the backup of a group on disk restores its database, and that a wrong or damaged backup is rejected. */
 final class GroupBackupOracle {
     private static final String BACKUP = "Backup";
 
     /** Loads a backup in some way. */
-    interface Loader {
+    private interface Loader {
         void load(InputStream backup) throws IOException;
     }
 
@@ -63,26 +67,62 @@ final class GroupBackupOracle {
 
     private void restore(GroupGhost group, BackupCalls.Captured captured, long acknowledged) {
         RestoreOracle oracle = new RestoreOracle(group.durable.reference);
-        StateFiles files = oracle.newFiles();
-        byte[] backup =
-                Encodable.toBytes(out -> captured.head().write(captured.content(), files, first -> List.of(), out));
-        try {
-            loadOnDisk(new ByteArrayInputStream(backup), files, oracle);
-            oracle.check(files, acknowledged);
-        } catch (IOException e) {
-            group.report(BACKUP, "UNUSABLE", "its backup cannot be restored");
+        GroupBackup.Content content = captured.content();
+        byte[] backup = write(group, captured.head(), content, oracle);
+        // What a stopped replica without a snapshot yields.
+        byte[] ofLog =
+                write(group, captured.head(), new GroupBackup.Content(Optional.empty(), 0, Optional.empty()), oracle);
+        for (byte[] valid : List.of(backup, ofLog)) {
+            try {
+                StateFiles files = oracle.newFiles();
+                loadOnDisk(new ByteArrayInputStream(valid), files, oracle);
+                oracle.check(files, acknowledged);
+            } catch (IOException e) {
+                group.report(BACKUP, "UNUSABLE", "its backup cannot be restored");
+            }
         }
-        checkDamaged(backup, damaged -> loadOnDisk(damaged, oracle.newFiles(), oracle));
+        Loader onDisk = invalid -> loadOnDisk(invalid, oracle.newFiles(), oracle);
+        checkDamaged(backup, onDisk);
+        requireRejection("of a database, as a state in memory", backup, this::loadInMemory);
+        SnapshotView inMemory =
+                new ApplicationStateMachine(new DrillOracle.Values(), ApplicationLimits.OF_GROUPS).snapshot();
         requireRejection(
-                "of a database, for a state in memory", backup, it -> loader.inMemory(it, new DrillOracle.Values()));
+                "of a state in memory, as a database",
+                write(group, captured.head(), withoutDatabase(inMemory, content), oracle),
+                onDisk);
+        if (oracle.hasCommandUpTo(content.stateIndex())) {
+            SnapshotView state = content.state().orElseThrow();
+            requireRejection(
+                    "without its database",
+                    write(group, captured.head(), withoutDatabase(state, content), oracle),
+                    onDisk);
+        }
+    }
+
+    private static GroupBackup.Content withoutDatabase(SnapshotView state, GroupBackup.Content original) {
+        return new GroupBackup.Content(Optional.of(state), original.stateIndex(), Optional.empty());
+    }
+
+    private static byte[] write(GroupGhost group, GroupBackup head, GroupBackup.Content content, RestoreOracle oracle) {
+        return Encodable.toBytes(out ->
+                head.write(content, oracle.newFiles(), first -> List.of(group.oracles.committedEntry(first)), out));
+    }
+
+    private void loadInMemory(InputStream backup) throws IOException {
+        loader.inMemory(backup, new DrillOracle.Values());
+    }
+
+    /** Checks that the backup of a group in memory is rejected if it is damaged, and as that of a catalog. */
+    void checkInMemory(byte[] backup) {
+        checkDamaged(backup, this::loadInMemory);
+        requireRejection("of a group, as that of the catalog", backup, BackupLoader::catalog);
     }
 
     private void loadOnDisk(InputStream backup, StateFiles files, RestoreOracle oracle) throws IOException {
         loader.onDisk(backup, files, oracle.factory(), ReplicaImage.DatabaseInstaller.NONE);
     }
 
-    /** Checks that copies of a valid backup with various damage are rejected. */
-    void checkDamaged(byte[] backup, Loader valid) {
+    private void checkDamaged(byte[] backup, Loader valid) {
         requireRejection("that is cut off", Arrays.copyOf(backup, backup.length / 2), valid);
         requireRejection("with a byte too many", Arrays.copyOf(backup, backup.length + 1), valid);
         for (int position : new int[] {0, Long.BYTES, backup.length - 1}) {

@@ -1,5 +1,7 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
@@ -7,12 +9,17 @@ import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.thread.StorageLimits;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Makes the calls of a {@link DisasterDrill} that exceed a host's limits, and checks that they are refused. */
+/**
+ * Makes the calls of a {@link DisasterDrill} that are invalid or exceed a host's limits, and checks that they are
+ * refused.
+ */
 final class RecoveryLimitsOracle {
     private static final int BACKUPS_MAX = 4;
+    private static final long NO_HOST = 1_000_000;
 
     /** How often an idle host measures its space. */
     private static final long IDLE_CHECK_NANOS = 1_000_000_000;
@@ -48,6 +55,33 @@ final class RecoveryLimitsOracle {
             if (reply instanceof GroupReply.Done<BackupCalls.Captured> done) {
                 done.value().release().run();
             }
+        }
+    }
+
+    /** Sends restores that no host may execute, one after the other. */
+    void restoreInvalid(SimHost host, GroupPlacement placement, ReplicaImage image) {
+        List<Long> self = List.of((long) host.id);
+        restoreEach(
+                host,
+                List.of(
+                                new BackupCalls.Target(GroupCatalog.GROUP_ID, self, 0),
+                                new BackupCalls.Target(
+                                        placement.groupId(), List.of(self.get(0), NO_HOST), placement.version()),
+                                new BackupCalls.Target(placement.groupId(), self, placement.version() - 1))
+                        .iterator(),
+                image);
+    }
+
+    private void restoreEach(SimHost host, Iterator<BackupCalls.Target> targets, ReplicaImage image) {
+        if (targets.hasNext() && host.isUp()) {
+            BackupCalls.Target target = targets.next();
+            BackupCalls calls = host.process.port.core().backups();
+            host.process.execute(thread -> calls.restore(target, image, reply -> {
+                if (reply instanceof GroupReply.Done) {
+                    report(host, " executes the invalid restore " + target);
+                }
+                restoreEach(host, targets, image);
+            }));
         }
     }
 
