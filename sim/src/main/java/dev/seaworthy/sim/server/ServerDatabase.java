@@ -68,6 +68,8 @@ final class ServerDatabase implements DurableObserver {
     }
 
     private void submit(StateWorkers.Lane lane, Runnable work, Runnable done) {
+        int queries = lane == StateWorkers.Lane.QUERY ? 1 : 0;
+        server.oracle().countDatabaseQueries(queries);
         later(lane, () -> {
             work.run();
             if (lane == StateWorkers.Lane.WRITE
@@ -75,7 +77,10 @@ final class ServerDatabase implements DurableObserver {
                     && !world.databases().isCorrect(application.database())) {
                 report("DurableState", "WRONG_STATE", "has a database that does not follow from the log");
             }
-            later(lane, () -> server.input(() -> server.core().execute(done)));
+            later(lane, () -> {
+                server.input(() -> server.core().execute(done));
+                server.oracle().countDatabaseQueries(-queries);
+            });
         });
     }
 

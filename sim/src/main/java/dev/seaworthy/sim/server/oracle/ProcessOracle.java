@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server.oracle;
 import dev.seaworthy.server.ServerUsage;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.AuthRequest;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LeaseRequest;
@@ -48,6 +49,9 @@ public final class ProcessOracle {
 
     private long lastStepNanos;
 
+    /** How many queries its database runs. Their calls may have ended. */
+    private int databaseQueries;
+
     ProcessOracle(ClusterFacts cluster, ServerOracles oracles, int node) {
         this.cluster = cluster;
         this.oracles = oracles;
@@ -77,6 +81,11 @@ public final class ProcessOracle {
         }
     }
 
+    /** @param change 1 when the database begins a query, and -1 when it has ended one */
+    public void countDatabaseQueries(int change) {
+        databaseQueries += change;
+    }
+
     /** The core admits a stream. */
     public void opened(CallRecord<?> call, Credentials.Verified caller) {
         call.opened = true;
@@ -92,6 +101,10 @@ public final class ProcessOracle {
         }
         call.outcome = outcome;
         noteLimits();
+        call.metLimit |= call.request() instanceof ApplicationRequest.Query
+                && outcome.cause() == Cause.TOO_MANY_REQUESTS
+                && databaseQueries > 0
+                && !cluster.spec().hasAmpleCapacity();
         oracles.shareLimits(call);
         open.remove(call);
         admission.ended(call);
