@@ -20,7 +20,7 @@ class CaseFloorsTest {
     /** How many of its cases a check must judge. */
     private static int floorPercent(Check check) {
         return switch (check) {
-            case CALL_SUCCEEDS -> 31;
+            case CALL_SUCCEEDS -> 34;
             case LEADER_ELECTED -> 46;
             case REPLICATION_PROGRESSES -> 37;
             case HEALTH_IS_TRUE -> 44;
