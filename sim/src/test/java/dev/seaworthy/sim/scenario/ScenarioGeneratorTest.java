@@ -187,10 +187,10 @@ class ScenarioGeneratorTest {
         assertEquals(EnumSet.allOf(ActionKind.class), actions);
         assertEquals(EnumSet.allOf(Manner.class), manners);
         assertEquals(24, features.size(), features::toString);
-        assertEquals(seeds * 0.20, profiles.get("degraded"), seeds * 0.03);
-        assertEquals(seeds * 0.20, profiles.get("everything"), seeds * 0.03);
-        assertEquals(seeds * 0.22, profiles.get("swarm"), seeds * 0.03);
-        assertEquals(seeds * 0.37, profiles.get("triggered"), seeds * 0.03);
+        assertEquals(seeds * 0.25, profiles.get("degraded"), seeds * 0.03);
+        assertEquals(seeds * 0.19, profiles.get("everything"), seeds * 0.03);
+        assertEquals(seeds * 0.21, profiles.get("swarm"), seeds * 0.03);
+        assertEquals(seeds * 0.35, profiles.get("triggered"), seeds * 0.03);
         assertEquals("[1, 2, 3, 4, 5]", voters.keySet().toString());
         assertTrue(voters.get(3) + voters.get(5) > seeds * 0.70, voters::toString);
     }
@@ -241,6 +241,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("31c0f7d1ed97ab7c7a6ecb98981381e5", digest.hex());
+        assertEquals("38e0d22c339e3eb52a6d9439e34e418c", digest.hex());
     }
 }
