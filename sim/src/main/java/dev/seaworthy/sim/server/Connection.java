@@ -73,6 +73,9 @@ public final class Connection {
 
     void register(RemoteCall<?> call) {
         calls.add(call);
+        if (broken) {
+            disturbRelay();
+        }
     }
 
     void unregister(RemoteCall<?> call) {
@@ -107,16 +110,20 @@ public final class Connection {
         broken = true;
         world.schedule(noticedNanos(), 0, () -> {
             closed = true;
-            if (toServer.from <= world.scenario().nodes() && !calls.isEmpty()) {
-                // A fault that may be long over has broken a relay's connection, and only now has an effect.
-                world.disturb(toServer.from);
-            }
+            disturbRelay();
             List.copyOf(calls).forEach(call -> call.onConnectionLost(server != null));
         });
         if (server != null) {
             server.detach(this);
             server.schedule(
                     noticedNanos(), () -> server.input(() -> List.copyOf(calls).forEach(RemoteCall::closeAtServer)));
+        }
+    }
+
+    /** A fault that may be long over has broken a relay's connection, and only now has an effect. */
+    private void disturbRelay() {
+        if (toServer.from <= world.scenario().nodes() && !calls.isEmpty()) {
+            world.disturb(toServer.from);
         }
     }
 
