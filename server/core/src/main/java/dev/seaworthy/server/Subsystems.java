@@ -51,7 +51,6 @@ final class Subsystems {
     private final Writer writer;
     private final QueryExecutor queries;
     private final KeepAliveBatcher keepAlives;
-    private final LeaseExpiry expiry;
     /** Null if automatic compaction is off. */
     private final AutoCompactor compactor;
 
@@ -74,7 +73,7 @@ final class Subsystems {
         writer = new Writer(server, this::execute, forwarding);
         queries = new QueryExecutor(server);
         keepAlives = new KeepAliveBatcher(server, writer);
-        expiry = new LeaseExpiry(server, this::execute);
+        LeaseExpiry expiry = new LeaseExpiry(server, this::execute);
         CompactionPolicy compaction = server.options().compaction();
         compactor = compaction == null ? null : new AutoCompactor(server, this::execute, compaction);
         quota = new QuotaMonitor(server);
@@ -108,7 +107,6 @@ final class Subsystems {
 
     private void execute(LeaderTask task, long term, Consumer<Outcome<byte[]>> listener) {
         if (task instanceof LeaderTask.Command command) {
-            expiry.retry();
             new CommandExecution(server, proposer, command, term, listener).start();
         } else {
             new MemberChangeExecution(server, proposer, (LeaderTask.MemberChange) task, term, listener).start(ids);

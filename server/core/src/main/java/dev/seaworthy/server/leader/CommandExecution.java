@@ -143,7 +143,12 @@ public final class CommandExecution {
     }
 
     private void propose() {
-        proposer.propose(command.bytes(), term, has(Trait.LEASE_COMMAND) ? this::onLeaseOutcome : listener);
+        Consumer<Outcome<byte[]>> ended = has(Trait.LEASE_COMMAND) ? this::onLeaseOutcome : listener;
+        if (MaintenanceCommands.includes(command)) {
+            proposer.proposeWithPriority(command.bytes(), term, ended);
+        } else {
+            proposer.propose(command.bytes(), term, ended);
+        }
     }
 
     private void onLeaseOutcome(Outcome<byte[]> outcome) {

@@ -1,5 +1,6 @@
 package dev.seaworthy.server.leader;
 
+import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Outcome;
@@ -11,6 +12,7 @@ import java.util.function.Consumer;
 public final class Proposer {
     private final ServerContext server;
     private final QuotaReservations reservations;
+    private final PriorityProposals priority;
     private int pending;
     private int pendingBytesMax;
 
@@ -18,6 +20,7 @@ public final class Proposer {
     public Proposer(ServerContext server) {
         this.server = server;
         reservations = new QuotaReservations(server);
+        priority = new PriorityProposals(server);
     }
 
     QuotaReservations reservations() {
@@ -39,19 +42,39 @@ public final class Proposer {
      * that needs a sync.
      */
     public void propose(byte[] command, long term, Consumer<Outcome<byte[]>> listener) {
+        propose(command, term, false, listener);
+    }
+
+    /** The same for the cluster's own maintenance, which waits out backpressure ahead of other commands. */
+    public void proposeWithPriority(byte[] command, long term, Consumer<Outcome<byte[]>> listener) {
+        propose(command, term, true, listener);
+    }
+
+    /** Changes the membership in a term that this member leads, with the priority of maintenance. */
+    public void changeMembership(MembershipChange change, long term, ProposalOutcome.Listener listener) {
+        priority.submit(term, attempt -> server.replica().changeMembership(change, attempt), listener);
+    }
+
+    private void propose(byte[] command, long term, boolean hasPriority, Consumer<Outcome<byte[]>> listener) {
         if (!server.leads(term)) {
             listener.accept(new Outcome.Rejected<>(Cause.NO_LEADER));
             return;
         }
+        priority.retry();
         long begunNanos = server.timers().now();
         pendingBytesMax = Math.max(pendingBytesMax(), command.length);
         pending++;
         server.observer().onProposing(command);
-        server.replica().propose(command, outcome -> {
+        ProposalOutcome.Listener ended = outcome -> {
             pending--;
             server.observer().onProposalOutcome(outcome, server.timers().now() - begunNanos);
             listener.accept(convert(outcome));
-        });
+        };
+        if (hasPriority) {
+            priority.submit(term, attempt -> server.replica().propose(command, attempt), ended);
+        } else {
+            server.replica().propose(command, ended);
+        }
     }
 
     /** Converts the outcome of a proposal or of a membership change. */

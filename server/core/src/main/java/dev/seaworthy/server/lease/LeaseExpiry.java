@@ -19,9 +19,6 @@ public final class LeaseExpiry {
     private final TaskExecutor executor;
     private boolean proposing;
 
-    /** Whether the last command has failed, and has not been retried. */
-    private boolean failed;
-
     /** How many large commands had begun when the expiry became due; -1 if none is due. */
     private long awaitedCommands = -1;
 
@@ -56,7 +53,6 @@ public final class LeaseExpiry {
                         check();
                     } else {
                         server.observer().onProbe(ServerProbe.LEASE_EXPIRY_FAILED);
-                        failed = true;
                     }
                 });
     }
@@ -75,14 +71,6 @@ public final class LeaseExpiry {
             proposeAtNanos = Math.min(proposeAtNanos, clock.graceEndNanos());
         }
         return server.timers().now() < proposeAtNanos;
-    }
-
-    /** Called before any other command is proposed, or clients could use up all capacity that the log regains. */
-    public void retry() {
-        if (failed && !proposing) {
-            failed = false;
-            check();
-        }
     }
 
     /**

@@ -166,7 +166,7 @@ public final class MemberChangeExecution {
             reject(Cause.BAD_MEMBER_URLS);
             return;
         }
-        proposer.propose(bytes, term, outcome -> {
+        proposer.proposeWithPriority(bytes, term, outcome -> {
             MemberRecord record =
                     outcome instanceof Outcome.Done<byte[]> done ? MemberCodec.decodeAnswer(done.value()) : null;
             if (record != null) {
@@ -183,14 +183,14 @@ public final class MemberChangeExecution {
     private void configure(Configuration target, MemberCommand undo, Runnable next) {
         MembershipChange change = new MembershipChange(rules.replica().configurationIndex(), target);
         server.observer().onChangingMembership(change);
-        server.replica().changeMembership(change, outcome -> {
+        proposer.changeMembership(change, term, outcome -> {
             server.observer().onMembershipOutcome(change, outcome);
             if (outcome instanceof ProposalOutcome.Committed) {
                 next.run();
                 return;
             }
             if (undo != null && outcome instanceof ProposalOutcome.Refused) {
-                proposer.propose(MemberCodec.encode(undo), term, ignored -> {});
+                proposer.proposeWithPriority(MemberCodec.encode(undo), term, ignored -> {});
             }
             listener.accept(proposer.convert(outcome));
         });
@@ -198,7 +198,8 @@ public final class MemberChangeExecution {
 
     /** The outcome does not matter, because a record without a member is never shown. */
     private void removeRecord(Member removed) {
-        proposer.propose(MemberCodec.encode(new MemberCommand.Forget(removed.nodeId())), term, ignored -> succeed(0));
+        proposer.proposeWithPriority(
+                MemberCodec.encode(new MemberCommand.Forget(removed.nodeId())), term, ignored -> succeed(0));
     }
 
     private void succeed(long addedNodeId) {

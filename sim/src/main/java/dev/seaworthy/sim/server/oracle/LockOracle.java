@@ -11,6 +11,7 @@ import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.nio.ByteBuffer;
@@ -20,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -44,7 +44,6 @@ final class LockOracle {
 
     private final ClusterFacts cluster;
     private final CommittedLog log;
-    private final LongSupplier relayLimitNanos;
 
     /** By their value, the calls that have ended without the lock. */
     private final TreeMap<ByteBuffer, Abandoned> abandoned = new TreeMap<>();
@@ -55,11 +54,12 @@ final class LockOracle {
     /** By their value, when the entries were first seen in a queue. */
     private final TreeMap<ByteBuffer, Long> writtenNanos = new TreeMap<>();
 
+    /** By the key of an entry, when a leader has last rejected its relayed deletion because of a limit. */
+    private final TreeMap<ByteBuffer, Long> limitedNanos = new TreeMap<>();
+
     private record Abandoned(CallRecord<?> call, byte[] name, long sinceNanos) {}
 
-    /** @param relayLimitNanos when a leader has last rejected a relayed call because of a limit */
-    LockOracle(ClusterFacts cluster, CommittedLog log, LongSupplier relayLimitNanos) {
-        this.relayLimitNanos = relayLimitNanos;
+    LockOracle(ClusterFacts cluster, CommittedLog log) {
         this.cluster = cluster;
         this.log = log;
     }
@@ -111,6 +111,15 @@ final class LockOracle {
         }
     }
 
+    /** A leader has rejected a relayed call because of a limit, as it would a client's. */
+    void relayMetLimit(CallRecord<?> call) {
+        if (call.request() instanceof KvRequest.Write write && isDeletion(write.command())) {
+            byte[] key =
+                    ((Transaction) write.command()).conditions().get(0).keys().first();
+            limitedNanos.put(ByteBuffer.wrap(key), cluster.now());
+        }
+    }
+
     private void checkHead(CallRecord<?> call, long sinceIndex, byte[] name, Predicate<KeyValue> isReported) {
         if (log.since(sinceIndex).stream().noneMatch(state -> isReported.test(head(state, name)))) {
             call.report(
@@ -151,7 +160,7 @@ final class LockOracle {
             joining.computeIfPresent(value, (same, call) -> hasJoined(call) ? null : call);
             writtenNanos.putIfAbsent(value, cluster.now());
             Abandoned owner = abandoned.get(value);
-            if (owner != null && isOverdue(owner, value) && !mayStay(owner, pair)) {
+            if (owner != null && isOverdue(owner, pair) && !mayStay(owner, pair)) {
                 owner.call()
                         .report(
                                 cluster,
@@ -183,7 +192,8 @@ final class LockOracle {
                 && ((LockRequest.Acquire) call.request()).lease() == 0;
     }
 
-    private boolean isOverdue(Abandoned owner, ByteBuffer value) {
+    private boolean isOverdue(Abandoned owner, KeyValue pair) {
+        ByteBuffer value = ByteBuffer.wrap(pair.value());
         long removalNanos = REMOVAL_UNITS * cluster.scenario().progressUnitNanos()
                 + REMOVAL_PAUSES * cluster.spec().limits().calls().pauseNanos();
         if (cluster.servingSinceNanos(owner.call().node) > owner.sinceNanos()) {
@@ -193,7 +203,7 @@ final class LockOracle {
         int node = owner.call().node;
         return owner.call().rejection() != null
                 || cluster.now() - removalNanos > Math.max(owner.sinceNanos(), cluster.servingSinceNanos(node))
-                        && cluster.now() - removalNanos > Math.max(cluster.logFullNanos(), relayLimitNanos.getAsLong())
+                        && cluster.now() - removalNanos > limitedNanos.getOrDefault(ByteBuffer.wrap(pair.key()), 0L)
                         && (!joining.containsKey(value)
                                 || cluster.restoredNanos(node) < owner.call().arrivedNanos
                                         && cluster.now() - removalNanos > writtenNanos.get(value))

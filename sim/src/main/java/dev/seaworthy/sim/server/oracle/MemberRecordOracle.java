@@ -79,8 +79,7 @@ final class MemberRecordOracle {
                 sinceNanos[node] = cluster.now();
             }
             if (cluster.isMember(node)
-                    && cluster.now() - dueNanos > Math.max(sinceNanos[node], cluster.servingSinceNanos(node))
-                    && cluster.now() - dueNanos > cluster.logFullNanos()) {
+                    && cluster.now() - dueNanos > Math.max(sinceNanos[node], cluster.servingSinceNanos(node))) {
                 checkSettled(node, record);
             }
         }

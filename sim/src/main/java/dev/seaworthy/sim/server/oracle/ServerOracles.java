@@ -62,7 +62,7 @@ public final class ServerOracles {
         reads = new ReadOracle(cluster, log, logins);
         leases = new HeldLeaseOracle(cluster.scenario(), cluster.spec().limits(), cluster);
         keepAlives = new KeepAliveOracle(cluster, log, leases);
-        locks = new LockOracle(cluster, log, () -> relayLimitNanos);
+        locks = new LockOracle(cluster, log);
         handovers = new LockHandoverOracle(cluster, log);
         standby = new StandbyOracle(cluster);
         retention = new RetentionOracle(cluster, log);
@@ -228,6 +228,7 @@ public final class ServerOracles {
     void shareLimits(CallRecord<?> ended) {
         if (ended.call.relayed() && ended.outcome.cause() != null && ended.metLimit) {
             relayLimitNanos = cluster.now();
+            locks.relayMetLimit(ended);
         }
         ended.metLimit |= relayLimitNanos >= ended.arrivedNanos;
     }
