@@ -70,6 +70,7 @@ public final class ClocklessCore {
         } else if (timer == Timer.QUORUM) {
             core.onTimer(NOW + state.limits().electionTimeoutMaxNanos() * state.backoff.electionFactor());
             state.nowNanos = NOW;
+            leader.diskLagNanos = 0;
         } else if (timer == Timer.TRANSFER && transfer != null) {
             leader.transfer(new Transfer(transfer.target(), NOW, transfer.asked()));
             core.onTimer(NOW);

@@ -22,8 +22,8 @@ final class CoreState {
      */
     private static final int SYNC_ALLOWANCE_TIMEOUTS = 4;
 
-    /** A disk counts as hung when it has been silent for this many times {@code diskStallNanos}. */
-    static final int HUNG_STALLS = 10;
+    /** {@link #roundMaxNanos} in multiples of {@code diskStallNanos}. */
+    private static final int ROUND_STALLS = 10;
 
     /** A transfer takes a round for the last entries, perhaps behind an earlier write, and one for the election. */
     private static final int QUORUM_ALLOWANCE_ROUNDS = 3;
@@ -149,7 +149,12 @@ final class CoreState {
      */
     long quorumAllowanceNanos() {
         long nanos = role instanceof Leader leader ? leader.commitLatency.lastNanos() : 0;
-        return isSlow(nanos) ? QUORUM_ALLOWANCE_ROUNDS * Math.min(nanos, HUNG_STALLS * limits().diskStallNanos()) : 0;
+        return isSlow(nanos) ? QUORUM_ALLOWANCE_ROUNDS * Math.min(nanos, roundMaxNanos()) : 0;
+    }
+
+    /** The longest round of replies that timeouts allow for. */
+    long roundMaxNanos() {
+        return ROUND_STALLS * limits().diskStallNanos();
     }
 
     /**

@@ -10,6 +10,9 @@ import java.util.function.Consumer;
  * step-downs keep stickiness from protecting a leader that is of no use.
  */
 final class Elections {
+    /** A disk counts as hung when it has been silent for this many times {@code diskStallNanos}. */
+    private static final int HUNG_STALLS = 4;
+
     /** A disk that is known to be slow may take this many times as long as its last sync before it counts as hung. */
     private static final int HUNG_SYNCS = 4;
 
@@ -33,6 +36,16 @@ final class Elections {
         return state.role instanceof Leader || state.nowNanos < state.promisedUntilNanos;
     }
 
+    /**
+     * Whether leader stickiness applies to the message: to all vote requests, unless the leader itself wants the
+     * election.
+     */
+    boolean asksForVote(Message message) {
+        boolean knowsTransfers = Capabilities.have(state.options.capabilities(), Capabilities.TRANSFER);
+        return message instanceof Message.PreVote
+                || message instanceof Message.RequestVote request && !(request.transfer() && knowsTransfers);
+    }
+
     void onTimer() {
         if (state.role instanceof Leader leader) {
             state.backoff.onLeaderActive(state.nowNanos);
@@ -41,6 +54,7 @@ final class Elections {
                 stepDownWithStalledDisk(leader);
             } else {
                 transfers.leaveFullDisk(leader);
+                transfers.leaveSlowDisk(leader);
                 stepDownWithoutQuorum(leader);
             }
         } else if (state.nowNanos >= state.electionDeadlineNanos) {
@@ -212,8 +226,8 @@ final class Elections {
      * showing that theirs are fast, because old entries are read from it; hence the fixed bound.
      */
     private boolean isDiskWorseThanOthers(Leader leader) {
-        long hungNanos = CoreState.HUNG_STALLS * state.limits().diskStallNanos()
-                + HUNG_SYNCS * state.durability.syncLatency.lastNanos();
+        long hungNanos =
+                HUNG_STALLS * state.limits().diskStallNanos() + HUNG_SYNCS * state.durability.syncLatency.lastNanos();
         for (Progress peer : leader.peers()) {
             if (state.configuration().isVoter(peer.member())
                     && peer.matchIndex() > state.durability.durableIndex()

@@ -16,6 +16,9 @@ final class Leader implements Role {
     /** From the append of an entry to its commit. */
     final LatencySampler commitLatency = new LatencySampler();
 
+    /** See {@link Transfers#leaveSlowDisk}. */
+    long diskLagNanos;
+
     long heartbeatDeadlineNanos;
     /** When members must be notified of the newest commit; {@link Long#MAX_VALUE} if heartbeats do that. */
     long commitDeadlineNanos = Long.MAX_VALUE;
@@ -99,7 +102,8 @@ final class Leader implements Role {
         }
         reads.encode(out);
         commitLatency.encode(out);
-        out.writeLong(heartbeatDeadlineNanos)
+        out.writeLong(diskLagNanos)
+                .writeLong(heartbeatDeadlineNanos)
                 .writeLong(commitDeadlineNanos)
                 .writeBoolean(leaseVoid)
                 .writeBoolean(transfer != null);
@@ -118,6 +122,7 @@ final class Leader implements Role {
         }
         Leader leader = new Leader(self, firstIndex, peers, Reads.decode(in));
         leader.commitLatency.decode(in);
+        leader.diskLagNanos = in.readLong();
         leader.heartbeatDeadlineNanos = in.readLong();
         leader.commitDeadlineNanos = in.readLong();
         leader.leaseVoid = in.readBoolean();

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * @param trailingEntries how many of the newest entries that a snapshot covers stay in the log, for followers that lag
  *     slightly; fewer if their payloads take more than 32 MiB
  * @param diskStallNanos how long the replica's own disk may acknowledge nothing, although writes are pending, before
- *     the replica does not campaign and, if another voter's disk is fast, does not lead. After ten times as long, it
+ *     the replica does not campaign and, if another voter's disk is fast, does not lead. After four times as long, it
  *     does not lead in any case
  * @param commitDelayNanos how long after a commit the followers learn of it at the latest, even if there are no further
  *     entries to send; 0 if they learn of it with the next heartbeat. Short delays cost a message per follower and

@@ -100,6 +100,18 @@ final class Membership {
         });
     }
 
+    /**
+     * How long the answers to a roll call may take beyond the usual allowance; 0 if that is enough. A sole voter's
+     * commits cross no link, so it waits while enough of the new voters keep replying to earlier messages.
+     */
+    long slowAnswersNanos(Configuration target) {
+        return state.role instanceof Leader leader
+                        && state.configuration().isQuorum(state.self()::equals)
+                        && couldElect(leader, target, 0)
+                ? state.roundMaxNanos()
+                : 0;
+    }
+
     private boolean isResponsive(Progress peer) {
         return state.nowNanos - peer.contactNanos() < state.limits().electionTimeoutMaxNanos();
     }

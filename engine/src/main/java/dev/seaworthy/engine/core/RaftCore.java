@@ -97,7 +97,7 @@ public final class RaftCore {
         state.learnCapabilities(message.from(), capabilities);
         // Thesis §4.2.3: checked before the term is adopted; otherwise, a node that was partitioned could depose a
         // working leader.
-        if (asksForVote(message) && message.term() >= state.term() && elections.leaderIsAlive()) {
+        if (elections.asksForVote(message) && message.term() >= state.term() && elections.leaderIsAlive()) {
             state.ignore(message, Reason.LEADER_ALIVE);
             return;
         }
@@ -425,6 +425,11 @@ public final class RaftCore {
         return state.limits().electionTimeoutMaxNanos() + state.quorumAllowanceNanos();
     }
 
+    /** How long a change to this configuration should wait for its roll call, in nanoseconds. */
+    public long rollCallTimeoutNanos(Configuration target) {
+        return Math.max(quorumTimeoutNanos(), membership.slowAnswersNanos(target));
+    }
+
     /** The status of the replica as of the last event. */
     public Status status() {
         return Status.of(state);
@@ -469,16 +474,6 @@ public final class RaftCore {
         }
         state.nowNanos = nowNanos;
         return state.halted;
-    }
-
-    /**
-     * Whether leader stickiness applies to the message: to all vote requests, unless the leader itself wants the
-     * election.
-     */
-    private boolean asksForVote(Message message) {
-        boolean knowsTransfers = Capabilities.have(state.options.capabilities(), Capabilities.TRANSFER);
-        return message instanceof Message.PreVote
-                || message instanceof Message.RequestVote request && !(request.transfer() && knowsTransfers);
     }
 
     /** Advances commitIndex if the event has made that possible, and checks the invariants. */

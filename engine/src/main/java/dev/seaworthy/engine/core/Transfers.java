@@ -12,6 +12,9 @@ import java.util.List;
  * Leases are therefore void for the rest of the term.
  */
 final class Transfers {
+    /** How many times as long as a commit the leader's own sync must take. Less could be the load of leading. */
+    private static final int SLOWER_FACTOR = 4;
+
     private final CoreState state;
 
     Transfers(CoreState state) {
@@ -57,6 +60,32 @@ final class Transfers {
                     leader,
                     others.get(state.drawBelow(others.size())),
                     state.limits().diskStallNanos());
+        }
+    }
+
+    /**
+     * Hands over if this leader's disk is slow while the other voters commit quickly: after it has lagged behind them
+     * for {@code diskStallNanos} more than it has kept up, or at once if its queue is full. Such a leader takes no more
+     * writes than its disk does, and one with a database answers only when its own copy is durable.
+     */
+    void leaveSlowDisk(Leader leader) {
+        if (state.nowNanos < leader.heartbeatDeadlineNanos) {
+            return;
+        }
+        long syncNanos =
+                Math.max(state.durability.syncLatency.lastNanos(), state.durability.silenceNanos(state.nowNanos));
+        long commitNanos = leader.commitLatency.lastNanos();
+        boolean lags = state.durability.durableIndex() < state.commitIndex
+                && state.isSlow(syncNanos)
+                && !state.isSlow(commitNanos)
+                && syncNanos > SLOWER_FACTOR * commitNanos;
+        long stepNanos = state.limits().heartbeatNanos();
+        leader.diskLagNanos = Math.max(0, leader.diskLagNanos + (lags ? stepNanos : -stepNanos));
+        if (lags && (leader.diskLagNanos > state.limits().diskStallNanos() || state.disk == DiskCondition.BUSY)) {
+            leader.diskLagNanos = 0;
+            if (begin(HardState.NOBODY).isAccepted()) {
+                state.probes.hit(ReplicaProbe.TRANSFER_FOR_SLOW_DISK);
+            }
         }
     }
 

@@ -8,12 +8,12 @@ import java.util.ArrayDeque;
 
 /**
  * Membership changes that the core has not accepted yet. A change waits until enough of its voters have answered a roll
- * call, for at most {@link RaftCore#quorumTimeoutNanos}: if one of them had failed a moment ago, the new configuration
- * might never elect a leader. Not thread safe.
+ * call, for at most {@link RaftCore#rollCallTimeoutNanos}: if one of them had failed a moment ago, the new
+ * configuration might never elect a leader. Not thread safe.
  */
 final class RequestedChanges {
     private record Requested(
-            MembershipChange change, long rollCall, long deadlineNanos, ProposalOutcome.Listener listener) {}
+            MembershipChange change, long rollCall, long askedNanos, ProposalOutcome.Listener listener) {}
 
     private final RaftCore core;
     private final ReplicaObserver observer;
@@ -28,8 +28,7 @@ final class RequestedChanges {
     }
 
     void add(long nowNanos, MembershipChange change, ProposalOutcome.Listener listener) {
-        Requested next =
-                new Requested(change, core.onRollCall(nowNanos), nowNanos + core.quorumTimeoutNanos(), listener);
+        Requested next = new Requested(change, core.onRollCall(nowNanos), nowNanos, listener);
         if (!isDecided(nowNanos, next)) {
             requested.add(next);
         }
@@ -48,7 +47,9 @@ final class RequestedChanges {
         Admission admission = core.onChangeMembership(nowNanos, next.change(), next.rollCall());
         if (admission.isAccepted()) {
             accepted.add(admission.number(), next.change().target(), next.listener());
-        } else if (admission.refusal() == Reason.VOTERS_MISSING && nowNanos < next.deadlineNanos()) {
+        } else if (admission.refusal() == Reason.VOTERS_MISSING
+                && nowNanos - next.askedNanos()
+                        < core.rollCallTimeoutNanos(next.change().target())) {
             return false;
         } else {
             Reason reason = admission.refusal();

@@ -4,6 +4,8 @@ import static dev.seaworthy.engine.core.CoreHarness.LIMITS;
 import static dev.seaworthy.engine.core.CoreHarness.member;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -131,7 +133,7 @@ class SlowClusterTest {
     @Test
     void leaderWithAHungDiskStepsDownEvenWithoutAFasterVoter() {
         CoreHarness leader = CoreHarness.leader(1);
-        leader.pass(10 * STALL);
+        leader.pass(4 * STALL);
         leader.timer();
         assertEquals(RoleName.LEADER, leader.core.role());
 
@@ -139,6 +141,33 @@ class SlowClusterTest {
         leader.timer();
 
         assertEquals(RoleName.FOLLOWER, leader.core.role());
+    }
+
+    @Test
+    void leaderHandsOverOnceItsDiskHasLaggedBehindFastVotersForLong() {
+        CoreHarness leader = CoreHarness.leader(3);
+        long since = leader.now;
+        while (leader.core.status().transferTarget() == null && leader.now - since < 3 * STALL) {
+            syncSlowly(leader);
+        }
+
+        assertTrue(leader.now - since > STALL, "one slow sync is no reason");
+        assertNotNull(leader.core.status().transferTarget());
+    }
+
+    @Test
+    void slowLeaderHandsOverAtOnceIfItsQueueIsFull() {
+        CoreHarness leader = CoreHarness.leader(3);
+        commitWithoutLeader(leader);
+        leader.disk(DiskCondition.BUSY);
+        leader.timer();
+        assertNull(leader.core.status().transferTarget());
+
+        leader.pass(2 * LIMITS.heartbeatNanos());
+        commitWithoutLeader(leader);
+        leader.timer();
+
+        assertNotNull(leader.core.status().transferTarget());
     }
 
     @Test
@@ -203,6 +232,24 @@ class SlowClusterTest {
         follower.pass(nanos);
         follower.receive(append(1, 1));
         follower.timer();
+    }
+
+    /** The others commit an entry at once, and the leader's own sync takes five heartbeats. */
+    private static void syncSlowly(CoreHarness leader) {
+        leader.propose(1);
+        for (int beat = 0; beat < 5; beat++) {
+            commitWithoutLeader(leader);
+            leader.pass(LIMITS.heartbeatNanos());
+            leader.timer();
+            leader.flush();
+        }
+        leader.persistAll();
+    }
+
+    private static void commitWithoutLeader(CoreHarness leader) {
+        long index = leader.core.lastEntry().index();
+        acknowledge(leader, index);
+        leader.receive(new Message.AppendEntriesReply(member(3), member(1), 1, true, index, EntryId.ZERO, 0, 0));
     }
 
     private static void becomeCandidate(CoreHarness node) {

@@ -8,7 +8,6 @@ final class LogLoad {
     private final World world;
     private final MemberCluster cluster;
     private long fullNanos = -1;
-    private long queueFullNanos = Long.MIN_VALUE;
 
     LogLoad(MemberCluster cluster) {
         this.cluster = cluster;
@@ -21,16 +20,10 @@ final class LogLoad {
         return fullNanos;
     }
 
-    /** The same for the queue of its disk alone; {@link Long#MIN_VALUE} if none ever was full. */
-    long queueFullNanos() {
-        return queueFullNanos;
-    }
-
     /** Called before and after each turn of a process. */
     void check(SimNode node) {
         if (node.isLeader() && (isQueueFull(node) || isWindowFull(node) || isBacklogFull(node))) {
             fullNanos = world.now();
-            queueFullNanos = isQueueFull(node) ? fullNanos : queueFullNanos;
         }
     }
 

@@ -58,11 +58,6 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     }
 
     @Override
-    public boolean hasHadFullQueue(long sinceNanos) {
-        return cluster.logLoad().queueFullNanos() >= sinceNanos;
-    }
-
-    @Override
     public boolean suffersFromFullDisk(int node) {
         return cluster.node(node).storage().usableBytes() < Long.MAX_VALUE;
     }

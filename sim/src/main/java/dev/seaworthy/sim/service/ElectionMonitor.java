@@ -1,7 +1,9 @@
 package dev.seaworthy.sim.service;
 
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.host.Replica;
+import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ServiceBounds;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.scenario.FailureSignature;
@@ -15,6 +17,8 @@ import java.util.BitSet;
 public final class ElectionMonitor {
     private static final FailureSignature NO_LEADER =
             new FailureSignature(ServiceBounds.AVAILABILITY, "NO_WORKING_LEADER");
+
+    private static final FailureSignature SLOW_LEADER = new FailureSignature(ServiceBounds.AVAILABILITY, "SLOW_LEADER");
 
     private final World world;
     private final ServiceModel service;
@@ -30,6 +34,9 @@ public final class ElectionMonitor {
 
     /** The leader's last index at the last check. */
     private long lastIndex;
+
+    /** At how many more checks the leader's slow disk has lagged behind a quorum than it has kept up. */
+    private int laggingChecks;
 
     public ElectionMonitor(World world, ServiceModel service) {
         this.world = world;
@@ -52,6 +59,7 @@ public final class ElectionMonitor {
     public void onEvent(TriggerEvent event) {
         if (event == TriggerEvent.BECAME_LEADER) {
             electedNanos = world.now();
+            laggingChecks = 0;
         } else if (event == TriggerEvent.TRANSFER_STARTED || event == TriggerEvent.CONFIGURATION_APPENDED) {
             ledNanos = world.now();
         }
@@ -65,7 +73,8 @@ public final class ElectionMonitor {
         int leader = replicas.oracles().leader();
         Replica leading = leader == 0 ? null : replicas.replica(leader);
         if (!world.judges(Check.LEADER_ELECTED, canElect() ? null : "no majority is healthy")
-                || leading != null && hasLasted() && canLead(leader, leading)) {
+                || leading != null && hasLasted() && canLead(leader, leading)
+                || leading == null && hearsFormerLeader()) {
             ledNanos = world.now();
         } else if (world.now() - ledNanos > service.bounds().electionNanos()) {
             replicas.report(
@@ -74,7 +83,29 @@ public final class ElectionMonitor {
                     (world.now() - ledNanos) / 1_000_000,
                     " ms");
         }
-        lastIndex = leading == null ? lastIndex : leading.core().lastEntry().index();
+        if (leading != null) {
+            checkSlowDisk(leader, leading.core());
+            lastIndex = leading.core().lastEntry().index();
+        }
+    }
+
+    /** A leader whose disk alone is slow has as long to hand over as one whose disk hangs. */
+    private void checkSlowDisk(int node, RaftCore leading) {
+        boolean lags = leading.durableIndex() < lastIndex
+                && lastIndex <= leading.commitIndex()
+                && world.faults().suffers(node, FaultKind.SLOW_DISK::equals)
+                && othersWork(node, leading)
+                && leading.configuration().members().stream()
+                        .allMatch(it -> replicas.runsNewestRelease((int) it.nodeId()));
+        laggingChecks = Math.max(0, laggingChecks + (lags ? 1 : -1));
+        if (laggingChecks * world.timeoutNanos() / 2 > service.bounds().electionNanos()) {
+            replicas.report(SLOW_LEADER, Sentence.node(node), " stays leader, although only its own disk is slow");
+        }
+    }
+
+    private boolean othersWork(int node, RaftCore leading) {
+        return leading.configuration().members().stream()
+                .allMatch(it -> it.nodeId() == node || service.runs(it) && healthy.get((int) it.nodeId()));
     }
 
     /** A member uses the newest configuration in its log, whether or not that is committed. */
@@ -88,6 +119,13 @@ public final class ElectionMonitor {
                                 own.equals(committed) || own.voters().isEmpty() || service.hasHealthyQuorum(own));
     }
 
+    /** The heartbeats that a leader has queued on a slow link still arrive after it has stepped down. */
+    private boolean hearsFormerLeader() {
+        return healthy.stream()
+                .map(node -> (int) replicas.replica(node).core().leaderId())
+                .anyMatch(former -> former != 0 && world.faults().suffers(former, FaultKind.BANDWIDTH::equals));
+    }
+
     /** Leaders that follow each other too quickly never have to serve. */
     private boolean hasLasted() {
         return world.now() - electedNanos >= 2 * service.bounds().settleNanos()
@@ -96,16 +134,13 @@ public final class ElectionMonitor {
 
     /**
      * A leader whose disk hangs may stay if another member is broken too, as long as it applies what the others commit.
-     * Behind a slow link, the other disks seem slow, too. An older release may be unable to hand over.
+     * An older release may be unable to hand over.
      */
     private boolean canLead(int node, Replica leading) {
         boolean lags = leading.appliedIndex() < lastIndex;
-        boolean othersWork = leading.core().configuration().members().stream()
-                .allMatch(it -> it.nodeId() == node || service.runs(it) && healthy.get((int) it.nodeId()));
-        boolean hangs = (lags || othersWork)
+        boolean hangs = (lags || othersWork(node, leading.core()))
                         && leading.core().durableIndex() < lastIndex
                         && world.faults().suffers(node, FaultKind.STALL_DISK::equals)
-                        && !world.faults().suffers(node, FaultKind.BANDWIDTH::equals)
                 || lags && replicas.hasDatabase(node) && world.faults().suffers(node, FaultKind.STALL_DATABASE::equals);
         return !replicas.isPaused(node)
                 && !world.faults().isCutOff(node)

@@ -25,11 +25,6 @@ public interface ReplicaSet {
     /** Whether its state machine is on disk. */
     boolean hasDatabase(int node);
 
-    /** Whether a leader's queue of writes has been full since this time. */
-    default boolean hasHadFullQueue(long sinceNanos) {
-        return false;
-    }
-
     /** Whether it must have noticed that its disk is full. */
     boolean suffersFromFullDisk(int node);
 

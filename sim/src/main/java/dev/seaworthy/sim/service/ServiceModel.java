@@ -173,14 +173,10 @@ public final class ServiceModel {
                 && leading.configurationIndex() == replicas.oracles().committedConfigurationIndex();
     }
 
-    /**
-     * The others commit without the leader's disk. But a database on that disk must apply each command, and a full
-     * queue takes entries only as fast as the disk does.
-     */
+    /** The others commit without the leader's disk. But a database on that disk must apply each command. */
     private boolean leadsInSpiteOfItsDisk() {
         return replicas.runsUsableRelease(leader)
                 && !replicas.hasDatabase(leader)
-                && !replicas.hasHadFullQueue(world.now() - bounds.settleNanos())
                 && world.faults()
                         .hasSufferedOnly(
                                 leader,

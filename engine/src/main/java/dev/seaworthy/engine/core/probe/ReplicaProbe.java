@@ -30,6 +30,8 @@ public enum ReplicaProbe {
     READ_CONFIRMED_AFTER_TIMEOUT,
     /** A leader begins a transfer because its disk is full. */
     TRANSFER_FOR_FULL_DISK,
+    /** A leader begins a transfer because its disk is slower than those of a quorum. */
+    TRANSFER_FOR_SLOW_DISK,
     /** The target of a transfer has not taken over in time. */
     TRANSFER_TIMED_OUT,
     /** A leader commits a configuration in which it is no voter. */
