@@ -7,6 +7,7 @@ import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.RetryPolicy;
+import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.group.served.CatalogChange;
 import dev.seaworthy.sim.group.served.CatalogChange.Verb;
@@ -31,6 +32,9 @@ import java.util.stream.LongStream;
  * Creates, moves and deletes groups, and adds and removes hosts. It also makes the manual's repairs, going by what the
  * hosts report: it replaces a lost disk in the catalog, and moves a group away from a replica whose data is damaged.
  * After the heal it restarts the hosts on which a replica has halted, and moves the group if that does not help.
+ *
+ * <p>It knows its machines, their {@linkplain OperatorReports status}, and the answers to its calls. When the status
+ * shows work to do, it lists the groups and hosts, and acts on that list.
  */
 final class GroupOperator {
     /** A placement on the fragile host has so many replicas that the loss of one is survived. */
@@ -49,6 +53,7 @@ final class GroupOperator {
     private final World world;
     private final HostCluster cluster;
     private final DrawSequence repairs;
+    private final OperatorReports reports;
     private final HostOperator hosts;
     private final OperatorCalls calls;
 
@@ -61,11 +66,17 @@ final class GroupOperator {
     /** The halted replicas whose hosts it has restarted. */
     private final Set<ReplicaId> restarted = new LinkedHashSet<>();
 
+    private boolean listing;
+
+    /** Whether the last list showed work to do, or the wanted hosts have changed since. */
+    private boolean unfinished;
+
     GroupOperator(HostCluster cluster) {
         this.cluster = cluster;
         world = cluster.world();
         repairs = world.draws(RandomStream.OPERATOR, 0, 0);
-        hosts = new HostOperator(cluster, wanted);
+        reports = new OperatorReports(cluster, wanted);
+        hosts = new HostOperator(cluster, wanted, reports);
         calls = new OperatorCalls(cluster.clients);
         LongStream.rangeClosed(1, world.scenario().voters()).forEach(wanted::add);
     }
@@ -89,9 +100,8 @@ final class GroupOperator {
     }
 
     void move(long groupId, SimHost via, DrawSequence draws) {
-        GroupGhost group = cluster.groups.get(groupId);
-        boolean avoidsCurrent = group != null && !group.isDeleted() && draws.percent(40);
-        List<Long> nodeIds = drawHosts(draws, avoidsCurrent ? group.placement().hosts() : List.of());
+        List<Long> current = reports.hostsOf(groupId, via);
+        List<Long> nodeIds = drawHosts(draws, !current.isEmpty() && draws.percent(40) ? current : List.of());
         submit(new CatalogChange(Verb.MOVE, groupId, nodeIds), via, DEADLINE_TIMEOUTS, outcome -> {});
     }
 
@@ -150,7 +160,7 @@ final class GroupOperator {
      * Mostly asks the leader first, for a transfer to this host; if that is the leader, mostly for one to any other.
      */
     void transfer(GroupGhost group, SimHost successor, DrawSequence draws) {
-        int leader = group.oracles.leader();
+        int leader = reports.leader(group.id);
         int via = leader == 0 || draws.percent(20) ? successor.id : leader;
         long target = successor.id == leader && draws.percent(90) ? 0 : successor.id;
         boolean direct = draws.percent(DIRECT_PERCENT);
@@ -193,7 +203,7 @@ final class GroupOperator {
 
     void removeHost(SimHost host) {
         if (wanted.size() > SAFE_REPLICAS && host.id != world.scenario().hosts().fragileHost()) {
-            wanted.remove((long) host.id);
+            unfinished |= wanted.remove((long) host.id);
         }
     }
 
@@ -202,20 +212,39 @@ final class GroupOperator {
         if (world.now() >= world.scenario().healNanos()) {
             cluster.hosts.forEach(this::restartIfHalted);
         }
-        boolean done = hosts.inspect();
-        for (GroupGhost group : cluster.groups.values()) {
-            if (group.placement() != null) {
-                done &= repair(group);
-            }
+        boolean hasWork = listing
+                || unfinished
+                || hosts.mayHaveWork()
+                || reports.hasDegradedGroup()
+                || cluster.hosts.stream().anyMatch(host -> !lostReplicas(host).isEmpty());
+        if (hasWork && !listing) {
+            listing = true;
+            long askedNanos = world.now();
+            calls.listAll(reports.leader(GroupCatalog.GROUP_ID), list -> {
+                listing = false;
+                list.ifPresent(it -> onListed(it, askedNanos));
+            });
         }
-        return done;
+        return !hasWork;
+    }
+
+    private void onListed(Placements list, long askedNanos) {
+        if (cluster.drill.hasBegun()) {
+            return;
+        }
+        unfinished = !hosts.onListed(list, askedNanos);
+        List<ReplicaId> lost = cluster.hosts.stream()
+                .flatMap(host -> lostReplicas(host).stream())
+                .toList();
+        for (GroupPlacement group : list.groups()) {
+            unfinished |= !repair(group, lost);
+        }
     }
 
     private void restartIfHalted(SimHost host) {
         boolean restarts = false;
-        for (GroupGhost group : cluster.groups.values()) {
-            GroupStatus halted = haltedStatus(host, group.id);
-            restarts |= halted != null && !namesDamage(halted) && restarted.add(replicaOf(halted, host));
+        for (GroupStatus halted : reports.halted(host)) {
+            restarts |= !namesDamage(halted) && restarted.add(replicaOf(halted, host));
         }
         if (restarts) {
             host.process.stop();
@@ -223,15 +252,12 @@ final class GroupOperator {
         }
     }
 
-    /** Null unless the host reports a halted replica of a group that is placed on it. */
-    private static GroupStatus haltedStatus(SimHost host, long groupId) {
-        GroupStatus status = host.process == null ? null : host.process.host().status(groupId);
-        return status != null
-                        && status.state() == GroupStatus.State.HALTED
-                        && status.placement() != null
-                        && status.placement().replicaOn(host.member()) != null
-                ? status
-                : null;
+    /** The halted replicas of a host that a restart cannot help. */
+    private List<ReplicaId> lostReplicas(SimHost host) {
+        return reports.halted(host).stream()
+                .filter(halted -> namesDamage(halted) || restarted.contains(replicaOf(halted, host)))
+                .map(halted -> replicaOf(halted, host))
+                .toList();
     }
 
     private static ReplicaId replicaOf(GroupStatus status, SimHost host) {
@@ -244,14 +270,15 @@ final class GroupOperator {
         return status.detail().startsWith(new Verdict.Amnesia("").word());
     }
 
-    private boolean repair(GroupGhost group) {
-        TreeSet<Long> target = new TreeSet<>(group.placement().hosts());
-        for (GroupPlacement.Assignment replica : group.placement().replicas()) {
-            if (replica.wanted() && !isUsable(group, replica)) {
+    private boolean repair(GroupPlacement group, List<ReplicaId> lost) {
+        TreeSet<Long> target = new TreeSet<>(group.hosts());
+        for (GroupPlacement.Assignment replica : group.replicas()) {
+            if (replica.wanted()
+                    && (!isOnWantedDisk(replica) || lost.contains(new ReplicaId(group.groupId(), replica.member())))) {
                 target.remove(replica.host().nodeId());
             }
         }
-        if (target.size() == group.placement().hosts().size()) {
+        if (target.size() == group.hosts().size()) {
             return true;
         }
         if (target.isEmpty() || !survivesLoss(target)) {
@@ -260,10 +287,10 @@ final class GroupOperator {
                     .filter(node -> node != world.scenario().hosts().fragileHost())
                     .toList()));
         }
-        if (world.now() >= nextRepairNanos.getOrDefault(group.id, 0L)) {
-            nextRepairNanos.put(group.id, Long.MAX_VALUE);
+        if (world.now() >= nextRepairNanos.getOrDefault(group.groupId(), 0L)) {
+            nextRepairNanos.put(group.groupId(), Long.MAX_VALUE);
             submit(
-                    new CatalogChange(Verb.MOVE, group.id, List.copyOf(target)),
+                    new CatalogChange(Verb.MOVE, group.groupId(), List.copyOf(target)),
                     anyHost(),
                     REPAIR_DEADLINE_TIMEOUTS,
                     outcome -> onRepairEnded(group, outcome));
@@ -272,24 +299,20 @@ final class GroupOperator {
     }
 
     /** If the other hosts have no room for its groups, a host stays. */
-    private void onRepairEnded(GroupGhost group, RequestOutcome outcome) {
-        nextRepairNanos.put(group.id, world.now() + world.timeoutNanos() / 2);
+    private void onRepairEnded(GroupPlacement group, RequestOutcome outcome) {
+        nextRepairNanos.put(group.groupId(), world.now() + world.timeoutNanos() / 2);
         if (outcome instanceof RequestOutcome.Refused refused
                 && refused.reason()
-                        .equals(new GroupOutcome.Refused(group.id, GroupOutcome.Cause.TOO_MANY_GROUPS).sentence())
-                && !group.isDeleted()) {
-            group.placement().hosts().stream()
+                        .equals(new GroupOutcome.Refused(group.groupId(), GroupOutcome.Cause.TOO_MANY_GROUPS)
+                                .sentence())) {
+            group.hosts().stream()
                     .filter(node -> cluster.host(node).isInService())
                     .forEach(wanted::add);
         }
     }
 
-    private boolean isUsable(GroupGhost group, GroupPlacement.Assignment replica) {
-        SimHost host = cluster.host(replica.host().nodeId());
-        ReplicaId id = new ReplicaId(group.id, replica.member());
-        GroupStatus halted = haltedStatus(host, group.id);
-        boolean lost =
-                halted != null && replicaOf(halted, host).equals(id) && (namesDamage(halted) || restarted.contains(id));
-        return wanted.contains((long) host.id) && host.member().equals(replica.host()) && !lost;
+    private boolean isOnWantedDisk(GroupPlacement.Assignment replica) {
+        long node = replica.host().nodeId();
+        return wanted.contains(node) && cluster.host(node).member().equals(replica.host());
     }
 }

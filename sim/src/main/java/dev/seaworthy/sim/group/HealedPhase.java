@@ -42,6 +42,7 @@ final class HealedPhase {
         if (cluster.drill.hasBegun()) {
             return;
         }
+        new RemovedHostOracle(cluster).checkRemovalRule();
         repaired = operator.inspect();
         world.after(world.timeoutNanos() / INSPECTIONS_PER_TIMEOUT, this::inspect);
     }

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.group;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.group.served.HostCall;
 import dev.seaworthy.sim.group.served.InvalidCalls;
@@ -22,7 +23,7 @@ final class HostOperator {
 
     private final World world;
     private final HostCluster cluster;
-    private final GroupGhost catalog;
+    private final OperatorReports reports;
     private final OperatorCalls calls;
     private final DrawSequence draws;
     private final SortedSet<Long> wanted;
@@ -32,45 +33,76 @@ final class HostOperator {
      */
     private final int[] undecided;
 
-    private boolean calling;
+    /** By node, when that number last changed. */
+    private final long[] placedNanos;
+
+    /** When its last change of hosts ended; {@link Long#MAX_VALUE} while one is under way. */
+    private long changedNanos = -1;
+
+    /** The hosts as they were last listed. */
+    private Configuration listed;
 
     /** @param wanted a view of the hosts that the cluster is to have */
-    HostOperator(HostCluster cluster, SortedSet<Long> wanted) {
+    HostOperator(HostCluster cluster, SortedSet<Long> wanted, OperatorReports reports) {
         this.cluster = cluster;
         world = cluster.world();
         this.wanted = wanted;
-        catalog = cluster.groups.get(GroupCatalog.GROUP_ID);
+        this.reports = reports;
+        listed = world.initialConfiguration();
         calls = new OperatorCalls(cluster.clients);
         draws = world.draws(RandomStream.OPERATOR, 1, 0);
         undecided = new int[cluster.hosts.size() + 1];
+        placedNanos = new long[undecided.length];
     }
 
     /** @param change 1 when a placement on these hosts is requested, and -1 when its outcome is known */
     void countUndecided(List<Long> nodeIds, int change) {
-        nodeIds.forEach(node -> undecided[node.intValue()] += change);
+        for (long node : nodeIds) {
+            undecided[(int) node] += change;
+            placedNanos[(int) node] = world.now();
+        }
     }
 
-    /** Takes the next step. Returns whether the catalog's members are as they should be. */
-    boolean inspect() {
-        Configuration current = catalog.oracles.committedConfiguration();
-        new RemovedHostOracle(cluster).checkRemovalRule();
-        boolean done = !calling && !current.isJoint() && !changeNext(current);
+    /** Whether the machines, or their reports, differ from the last list of hosts. */
+    boolean mayHaveWork() {
+        return wanted.stream()
+                        .anyMatch(node -> !listed.isVoter(cluster.host(node).member()))
+                || cluster.hosts.stream()
+                        .anyMatch(host -> isUnwanted(host) && (undecided[host.id] == 0 || hasWaitedInVain(host)))
+                || reports.contradict(listed);
+    }
+
+    /**
+     * Takes the next step. Returns whether the catalog's members are as they should be.
+     *
+     * @param askedNanos when the list was requested; it may lack what has happened since
+     */
+    boolean onListed(Placements list, long askedNanos) {
+        listed = list.hosts();
+        if (changedNanos >= askedNanos) {
+            return false;
+        }
+        Predicate<SimHost> isUnused = host -> undecided[host.id] == 0
+                && placedNanos[host.id] < askedNanos
+                && list.groups().stream().allMatch(group -> group.replicaOn(host.member()) == null);
+        boolean done = !listed.isJoint() && !changeNext(listed, isUnused);
         for (SimHost host : cluster.hosts) {
-            if (host.isInService()
-                    && !wanted.contains((long) host.id)
-                    && !current.contains(host.member())
-                    && (isUnused(host) || hasWaitedInVain(host))) {
+            if (isUnwanted(host) && !listed.contains(host.member()) && (isUnused.test(host) || hasWaitedInVain(host))) {
                 host.decommission();
             }
         }
         return done;
     }
 
+    private boolean isUnwanted(SimHost host) {
+        return host.isInService() && !wanted.contains((long) host.id);
+    }
+
     /**
      * Adds hosts before it removes any that work, so that the catalog always survives the loss of one. Returns whether
      * a change is needed.
      */
-    private boolean changeNext(Configuration current) {
+    private boolean changeNext(Configuration current, Predicate<SimHost> isUnused) {
         for (Member member : current.members()) {
             if (!member.equals(cluster.host(member.nodeId()).member())) {
                 remove(member.nodeId(), /* isLost= */ true);
@@ -86,7 +118,7 @@ final class HostOperator {
         }
         for (Member member : current.members()) {
             SimHost host = cluster.host(member.nodeId());
-            if (!wanted.contains(member.nodeId()) && isUnused(host)) {
+            if (!wanted.contains(member.nodeId()) && isUnused.test(host)) {
                 remove(member.nodeId(), /* isLost= */ false);
                 return true;
             } else if (!wanted.contains(member.nodeId()) && undecided[host.id] == 0 && draws.percent(30)) {
@@ -133,18 +165,19 @@ final class HostOperator {
     }
 
     private void change(String name, HostCall.Start<Configuration> start, Predicate<Configuration> effect) {
-        calling = true;
+        changedNanos = Long.MAX_VALUE;
         HostCall.Start<Configuration> noted = (port, done) -> {
-            catalog.onChange();
+            cluster.groups.get(GroupCatalog.GROUP_ID).onChange();
             start.at(port, done);
         };
-        calls.changeHosts(name, draws.percent(60) ? catalog.oracles.leader() : 0, noted, effect, () -> calling = false);
+        int leader = reports.leader(GroupCatalog.GROUP_ID);
+        calls.changeHosts(name, draws.percent(60) ? leader : 0, noted, effect, () -> changedNanos = world.now());
         // Other operators' calls meet the change.
         world.after(draws.logUniform(1, 8 * cluster.spec.frameNanos()), () -> calls.listHosts(0));
         if (draws.percent(30)) {
             world.after(
                     draws.logUniform(1, 8 * cluster.spec.frameNanos()),
-                    () -> new InvalidCalls(cluster.clients).makeAboutHosts(catalog.oracles.leader(), draws));
+                    () -> new InvalidCalls(cluster.clients).makeAboutHosts(leader, draws));
         }
     }
 
@@ -157,10 +190,7 @@ final class HostOperator {
         return !host.hasRun() && world.now() > world.scenario().healNanos() + JOIN_TIMEOUTS_MAX * world.timeoutNanos();
     }
 
-    private boolean isUnused(SimHost host) {
-        return undecided[host.id] == 0 && hasNoGroups(host);
-    }
-
+    /** For the oracle of the call. The operator does not know this. */
     private boolean hasNoGroups(SimHost host) {
         return cluster.groups.values().stream()
                 .allMatch(

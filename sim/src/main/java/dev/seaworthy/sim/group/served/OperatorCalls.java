@@ -5,7 +5,9 @@ import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostHealth;
+import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.RetryPolicy;
+import dev.seaworthy.server.group.CatalogCalls;
 import dev.seaworthy.server.group.CatalogCalls.Placements;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.event.Sentence;
@@ -13,6 +15,7 @@ import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -79,20 +82,34 @@ public final class OperatorCalls {
     }
 
     private void list(long afterGroupId, int limit, int via) {
-        read(
+        read(CATALOG, via, listCall(afterGroupId, limit));
+    }
+
+    /** Lists all groups and hosts. The listener gets nothing if the call fails. */
+    public void listAll(int via, Consumer<Optional<Placements>> listener) {
+        call(
                 CATALOG,
                 via,
-                this.<Placements>checked(
-                        CATALOG,
-                        "a list of groups",
-                        (port, done) -> port.core().catalog().list(afterGroupId, limit, done),
-                        (page, period, node) -> checkPage(
-                                page,
-                                period,
-                                all -> all.stream()
-                                        .filter(it -> it.groupId() > afterGroupId)
-                                        .limit(limit)
-                                        .toList())));
+                mustSucceed(CATALOG, listCall(CATALOG, CatalogCalls.PAGE_MAX)),
+                RetryPolicy.READ,
+                outcome -> listener.accept(
+                        outcome instanceof RequestOutcome.Returned returned
+                                ? Optional.of((Placements) returned.value())
+                                : Optional.empty()));
+    }
+
+    private HostCall<Placements> listCall(long afterGroupId, int limit) {
+        return checked(
+                CATALOG,
+                "a list of groups",
+                (port, done) -> port.core().catalog().list(afterGroupId, limit, done),
+                (page, period, node) -> checkPage(
+                        page,
+                        period,
+                        all -> all.stream()
+                                .filter(it -> it.groupId() > afterGroupId)
+                                .limit(limit)
+                                .toList()));
     }
 
     private void placement(long groupId, int via) {
@@ -150,16 +167,21 @@ public final class OperatorCalls {
                 start,
                 (hosts, period, node) ->
                         checkHosts(hosts, period).or(() -> unless(effect.test(hosts), "HOSTS_NOT_CHANGED")));
-        call(CATALOG, via, new HostCall<>(CATALOG, true, name, call.start()), RetryPolicy.WRITE, ended);
+        call(
+                CATALOG,
+                via,
+                new HostCall<>(CATALOG, true, name, call.start()),
+                RetryPolicy.WRITE,
+                outcome -> ended.run());
     }
 
     /** Makes a call to a group that may be repeated, such as a transfer. */
     public void repeatable(int via, HostCall<?> call) {
-        call(call.groupId(), via, call, RetryPolicy.IDEMPOTENT_WRITE, () -> {});
+        call(call.groupId(), via, call, RetryPolicy.IDEMPOTENT_WRITE, outcome -> {});
     }
 
     private <T> void read(long loopId, int via, HostCall<T> call) {
-        call(loopId, via, mustSucceed(loopId, call), RetryPolicy.READ, () -> {});
+        call(loopId, via, mustSucceed(loopId, call), RetryPolicy.READ, outcome -> {});
     }
 
     /** The same call, which has no reason to fail at a host that serves this group. */
@@ -170,10 +192,9 @@ public final class OperatorCalls {
         });
     }
 
-    private void call(long loopId, int via, HostCall<?> call, RetryPolicy policy, Runnable ended) {
+    private void call(long loopId, int via, HostCall<?> call, RetryPolicy policy, Consumer<RequestOutcome> ended) {
         long deadlineNanos = world.now() + DEADLINE_TIMEOUTS * world.timeoutNanos();
-        new SimGroupClient(network, via)
-                .call(loopId, call, policy, new SimGroupClient.Caller(deadlineNanos, outcome -> ended.run()));
+        new SimGroupClient(network, via).call(loopId, call, policy, new SimGroupClient.Caller(deadlineNanos, ended));
     }
 
     private <T> HostCall<T> checked(long groupId, String name, HostCall.Start<T> start, Check<T> check) {
