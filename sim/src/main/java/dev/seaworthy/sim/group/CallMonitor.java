@@ -36,7 +36,6 @@ final class CallMonitor implements AttemptMonitor {
     private Proposal proposal;
     private long committedIndex;
     private ReadOutcome.Answered answered;
-    private Reason refusal;
     private boolean timed;
 
     CallMonitor(HostCluster cluster, int node, GroupGhost group, Invocation invocation, long minIndex) {
@@ -92,7 +91,6 @@ final class CallMonitor implements AttemptMonitor {
     }
 
     private void onRefused(Reason reason) {
-        refusal = reason;
         if (reason == Reason.GROUP_DELETED) {
             process.machine.lifeCycle.onReportedDeleted(group.id);
         }
@@ -120,7 +118,7 @@ final class CallMonitor implements AttemptMonitor {
         if (!timed) {
             timed = true;
             if (!waitsForCatalog) {
-                cluster.timing.onRequestEnded(group, node, arrivedNanos, refusal);
+                cluster.timing.onRequestEnded(group, node, arrivedNanos);
                 group.service.onCallEnded(node, arrivedNanos, reply);
             } else if (reply == null && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN) {
                 cluster.groups.get(GroupCatalog.GROUP_ID).service.onCallEnded(node, arrivedNanos, null);

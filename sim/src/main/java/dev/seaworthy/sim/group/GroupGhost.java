@@ -244,13 +244,6 @@ final class GroupGhost implements DurableView, ViolationSink {
         return replica != null && replica.id.member().equals(member) ? replica : null;
     }
 
-    /** Whether it is neither moving nor deleted, and all its members are running with all their data. */
-    boolean isIntact() {
-        Configuration committed = oracles.committedConfiguration();
-        boolean settled = isCatalog() ? committed.learners().isEmpty() : placement != null && !placement.moving();
-        return settled && committed.members().stream().allMatch(this::isSound);
-    }
-
     boolean isSound(Member member) {
         return running(member) != null && !oracles.isRecovering((int) member.nodeId());
     }

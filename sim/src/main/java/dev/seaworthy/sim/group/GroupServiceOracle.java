@@ -28,8 +28,12 @@ final class GroupServiceOracle implements ReplicaSet {
      */
     private static final int MOVE_STEP_TIMEOUTS = 12;
 
+    /** A replica is settled when it has served for so many election timeouts. */
+    private static final int SETTLE_TIMEOUTS = 2;
+
     final ServiceModel model;
     final ElectionMonitor elections;
+    final FailoverOracle failover;
 
     private final World world;
     private final HostCluster cluster;
@@ -42,12 +46,16 @@ final class GroupServiceOracle implements ReplicaSet {
     /** When the group last had an excuse for not ending a move, or none to end. */
     private long moveExcusedNanos;
 
+    /** Since when the group must have raised its version, because all members had served. It never falls. */
+    private long negotiatedNanos = Long.MAX_VALUE;
+
     GroupServiceOracle(HostCluster cluster, GroupGhost group) {
         this.cluster = cluster;
         this.group = group;
         world = cluster.world();
         model = new ServiceModel(world, this);
         elections = new ElectionMonitor(world, model);
+        failover = new FailoverOracle(cluster, group);
         logs = new LogLengthOracle(world, model);
     }
 
@@ -57,11 +65,27 @@ final class GroupServiceOracle implements ReplicaSet {
         calledWhileFull = leader == calledWhileFull && isFull(leader) ? leader : 0;
         model.check();
         elections.check();
+        failover.check();
+        if (negotiatedNanos == Long.MAX_VALUE && isWhollySettled(world.now())) {
+            negotiatedNanos = world.now();
+        }
         checkMove();
         checkLogs();
         if (leader != 0 && replica(leader) != null) {
             LogCacheOracle.check(this, leader, cluster.spec.options().memoryPartBytes());
         }
+    }
+
+    /** Whether a replica had served for a while at this time, as part of a majority, and has done so since. */
+    boolean isSettled(int node, long nanos) {
+        return model.servingSinceNanos(node) <= nanos - SETTLE_TIMEOUTS * world.timeoutNanos();
+    }
+
+    /** The same for all members, and without a flood. */
+    boolean isWhollySettled(long nanos) {
+        return group.flooders == 0
+                && group.oracles.committedConfiguration().members().stream()
+                        .allMatch(it -> isSettled((int) it.nodeId(), nanos) && model.runs(it));
     }
 
     private void checkLogs() {
@@ -129,6 +153,7 @@ final class GroupServiceOracle implements ReplicaSet {
                 && failed.nextNodeId() != node;
         boolean awaitsVersions = reply instanceof GroupReply.Failed<?> failed
                 && failed.message().contains("runs version")
+                && arrivedNanos < negotiatedNanos
                 && !model.allServe(arrivedNanos - world.timeoutNanos());
         String excuse =
                 awaitsVersions ? "a broken member may run a release without the feature" : excuse(node, arrivedNanos);

@@ -160,8 +160,13 @@ public final class HostCluster implements Cluster, ServedHosts {
         if (shape == PartitionShape.ISOLATE
                 || shape == PartitionShape.ISOLATE_FROM_PEERS
                 || shape == PartitionShape.MUTE) {
-            timing.onHostLost(node);
+            onHostLost(node);
         }
+    }
+
+    /** The host has just crashed, been paused or been cut off from all others. */
+    void onHostLost(int node) {
+        groups.values().forEach(group -> group.service.failover.onLost(node));
     }
 
     private static String counterOf(Fault fault) {

@@ -1,12 +1,14 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.host.ShutdownSequence;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.world.SimShutdown;
 import dev.seaworthy.sim.world.World;
 import java.util.List;
 
-/** The orderly stop of a host's process. It also checks that a settled cluster needs no failover afterwards. */
+/** The orderly stop of a host's process. It also checks that a settled group needs no failover afterwards. */
 final class HostShutdown {
     private static final int PHASE_TIMEOUTS = 2;
 
@@ -18,6 +20,7 @@ final class HostShutdown {
     /** The settled groups that it leads at the beginning, and that have another voter to take over. */
     private List<GroupGhost> transferable;
 
+    private long begunNanos;
     private long disturbances;
 
     HostShutdown(HostCluster cluster, HostProcess process, long downNanos) {
@@ -29,17 +32,31 @@ final class HostShutdown {
 
     void begin() {
         process.draining = true;
+        begunNanos = world.now();
         transferable = cluster.groups.values().stream()
-                .filter(group -> cluster.timing.isSettled(group, world.now()) && isTransferable(group))
+                .filter(group -> group.service.isWhollySettled(world.now()) && isTransferable(group))
                 .toList();
         world.disturbances().begin(process.machine.id);
-        disturbances = world.disturbances().count();
+        disturbances = world.disturbances().count(process.machine.id);
         process.endListeners.add(() -> world.disturbances().end(process.machine.id));
         SimShutdown.begin(world, process.machine.id, PHASE_TIMEOUTS * world.timeoutNanos(), this::perform);
     }
 
     private boolean isTransferable(GroupGhost group) {
-        return group.oracles.leader() == process.machine.id && TimingOracle.canElectWithout(group, process.machine.id);
+        int node = process.machine.id;
+        Configuration members = group.oracles.committedConfiguration();
+        return group.oracles.leader() == node
+                && (group.isCatalog()
+                        || !group.isDeleted() && !group.placement().moving())
+                && !members.isJoint()
+                && members.isQuorum(voter -> voter.nodeId() != node)
+                && members.voters().stream().allMatch(voter -> voter.nodeId() == node || isAvailable(group, voter));
+    }
+
+    /** A transfer to a voter that fails meanwhile takes an election timeout. */
+    private boolean isAvailable(GroupGhost group, Member voter) {
+        return group.isSound(voter)
+                && world.disturbances().healthyNanos((int) voter.nodeId()) > world.now() - begunNanos;
     }
 
     private void perform(ShutdownSequence.Phase phase, Runnable done) {
@@ -58,9 +75,9 @@ final class HostShutdown {
 
     private void checkLeaderships() {
         for (GroupGhost group : transferable) {
-            if (disturbances == world.disturbances().count() && isTransferable(group)) {
+            if (disturbances == world.disturbances().count(process.machine.id) && isTransferable(group)) {
                 group.report(
-                        "Failover",
+                        FailoverOracle.FAILOVER,
                         "STOPPED_AS_LEADER",
                         Sentence.node(process.machine.id),
                         " stops in an orderly way without transferring its leadership");

@@ -154,7 +154,7 @@ final class ReplicaMonitor implements ReplicaObserver {
         if (running) {
             running = false;
             if (triggers.isLeading()) {
-                cluster.timing.onLeaderLost(group, node);
+                group.service.failover.onLost(node);
             }
             group.onChange(node);
             oracles.onCrashed(node);
@@ -235,10 +235,8 @@ final class ReplicaMonitor implements ReplicaObserver {
     }
 
     private void onRoleChanged(Effect.ChangeRole change) {
-        if (change.role() == RoleName.CANDIDATE) {
-            cluster.timing.onCandidate(group);
-        } else if (triggers.isLeading() && change.role() != RoleName.LEADER) {
-            cluster.timing.onLeaderLost(group, node);
+        if (triggers.isLeading() && change.role() != RoleName.LEADER) {
+            group.service.failover.onLost(node);
         }
         if (triggers.isLeading() || change.role() == RoleName.LEADER || change.role() == RoleName.CANDIDATE) {
             group.onChange();

@@ -219,7 +219,7 @@ final class SimHost implements Node {
 
     private void end(boolean powerFails) {
         world.disturbances().begin(id);
-        cluster.timing.onHostLost(id);
+        cluster.onHostLost(id);
         HostProcess ended = process;
         process = null;
         ended.end(powerFails);
@@ -234,7 +234,7 @@ final class SimHost implements Node {
     public void pause() {
         if (isUp()) {
             process.pause();
-            cluster.timing.onHostLost(id);
+            cluster.onHostLost(id);
         }
     }
 

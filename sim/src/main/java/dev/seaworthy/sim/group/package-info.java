@@ -16,8 +16,9 @@
  *       has reported its group deleted ({@code LifeCycleOracle})
  *   <li>Verdict: damage is concealed, or is reported for a replica that has none ({@code LifeCycleOracle})
  *   <li>Halt: a replica or a host halts without an injected cause ({@code HostProcess})
- *   <li>Failover, Quiescence, Isolation: a settled group elects too late, sends frames while it is idle, or suffers
- *       from another group ({@code TimingOracle})
+ *   <li>Failover: a settled majority elects too late ({@code FailoverOracle})
+ *   <li>Quiescence, Isolation: a settled group sends frames while it is idle, or suffers from another group
+ *       ({@code TimingOracle})
  *   <li>SnapshotRate: a host exceeds its rate limit ({@code SnapshotRateOracle})
  *   <li>Liveness: after the heal, a group does not serve, a move does not end, a replica lags, leaders are uneven, or
  *       data of a removed replica remains ({@code ConvergenceOracle})

@@ -171,7 +171,7 @@ final class Glossary {
             "Failover",
             "a group whose leader is lost or stops gets another one in time",
             "Isolation",
-            "without a fault, a group keeps its leader and serves, whatever other groups do",
+            "a healthy group keeps its leader and serves, whatever other groups do",
             "LifeCycle",
             "a replica exists exactly while the catalog has placed it",
             "Link",

@@ -6,7 +6,7 @@ import java.util.function.IntConsumer;
 
 /**
  * The faults that affect machines or links. A machine is <em>healthy</em> while none affects it, and the world is
- * <em>calm</em> while all are healthy. Bounds on time apply only after a while of that.
+ * <em>calm</em> while all are healthy.
  */
 public final class Disturbances {
     /** In place of a node: all machines. */
@@ -16,19 +16,26 @@ public final class Disturbances {
     private final List<IntConsumer> listeners = new ArrayList<>();
 
     /** By node, how many affect it; at {@link #ALL}, how many affect any. */
-    private final int[] active;
+    private final long[] active;
 
     /** Likewise, when the last one ended, or the last frame or work of a disk that it may have delayed. */
     private final long[] endedNanos;
 
-    private long count;
-    private long begunNanos = -1;
-    private long calmBeforeNanos;
+    /** Likewise, how many have begun or ended. */
+    private final long[] counts;
+
+    /** Likewise, when it last ceased to be healthy, and for how long it had been. */
+    private final long[] begunNanos;
+
+    private final long[] healthyBeforeNanos;
 
     Disturbances(World world) {
         this.world = world;
-        active = new int[world.scenario().nodes() + 1];
+        active = new long[world.scenario().nodes() + 1];
         endedNanos = new long[active.length];
+        counts = new long[active.length];
+        begunNanos = new long[active.length];
+        healthyBeforeNanos = new long[active.length];
     }
 
     /** Passes on the node of each one that begins. */
@@ -38,30 +45,32 @@ public final class Disturbances {
 
     /** One begins, which {@link #end} must end. */
     public void begin(int node) {
-        if (active[ALL] == 0) {
-            calmBeforeNanos = calmNanos();
-            begunNanos = world.now();
+        for (int i = 0; i < active.length; i++) {
+            if (active[i] == 0 && covers(node, i)) {
+                healthyBeforeNanos[i] = healthyNanos(i);
+                begunNanos[i] = world.now();
+            }
         }
-        add(node, 1);
-        count++;
+        add(active, node, 1);
+        add(counts, node, 1);
         listeners.forEach(listener -> listener.accept(node));
     }
 
     /** Ends one without counting that as another: the restart of a crashed host must not delay a failover. */
     public void endSilently(int node) {
         busyUntil(node, world.now());
-        add(node, -1);
+        add(active, node, -1);
     }
 
     /** Ends one. */
     public void end(int node) {
         endSilently(node);
-        count++;
+        add(counts, node, 1);
     }
 
-    private void add(int node, int change) {
-        for (int i = 0; i < active.length; i++) {
-            active[i] += covers(node, i) ? change : 0;
+    private static void add(long[] byNode, int node, int change) {
+        for (int i = 0; i < byNode.length; i++) {
+            byNode[i] += covers(node, i) ? change : 0;
         }
     }
 
@@ -92,7 +101,12 @@ public final class Disturbances {
 
     /** Changes whenever one begins or ends. */
     public long count() {
-        return count;
+        return count(ALL);
+    }
+
+    /** The same for those that affect a machine. */
+    public long count(int node) {
+        return counts[node];
     }
 
     /** How long none has affected a machine. */
@@ -100,13 +114,13 @@ public final class Disturbances {
         return active[node] > 0 ? 0 : Math.max(0, world.now() - endedNanos[node]);
     }
 
+    /** The same, but without those that begin at this very moment. */
+    public long healthyUntilNowNanos(int node) {
+        return active[node] > 0 && begunNanos[node] == world.now() ? healthyBeforeNanos[node] : healthyNanos(node);
+    }
+
     /** How long there has been none. */
     public long calmNanos() {
         return healthyNanos(ALL);
-    }
-
-    /** The same, but without those that begin at this very moment. */
-    public long calmUntilNowNanos() {
-        return active[ALL] > 0 && begunNanos == world.now() ? calmBeforeNanos : calmNanos();
     }
 }

@@ -1,0 +1,98 @@
+package dev.seaworthy.sim.group;
+
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.world.World;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Checks that the settled majority of a group begins an election soon after the loss of its leader, whatever happens to
+ * the other replicas and hosts.
+ */
+final class FailoverOracle {
+    static final String FAILOVER = "Failover";
+
+    /** One election timeout to notice the loss, and one in case the first pre-vote comes too early for the others. */
+    private static final int FAILOVER_TIMEOUTS = 2;
+
+    /**
+     * The group at a check. The loss of a leader resets the model of service, so this keeps what that said before.
+     *
+     * @param settled the voters that had served for a while, with the leader
+     */
+    private record Service(long nanos, int leader, long term, Configuration configuration, List<Member> settled) {}
+
+    private final World world;
+    private final HostCluster cluster;
+    private final GroupGhost group;
+
+    /** Null unless a settled member led at the last check, and has not been lost since. */
+    private Service last;
+
+    FailoverOracle(HostCluster cluster, GroupGhost group) {
+        this.cluster = cluster;
+        this.group = group;
+        world = cluster.world();
+    }
+
+    /** Called after each check of the model of service. */
+    void check() {
+        int leader = group.oracles.leader();
+        last = null;
+        if (leader != 0 && group.service.isSettled(leader, world.now())) {
+            RaftCore core = group.service.replica(leader).core();
+            List<Member> settled = core.configuration().voters().stream()
+                    .filter(voter -> group.service.isSettled((int) voter.nodeId(), world.now()))
+                    .toList();
+            last = new Service(world.now(), leader, core.term(), core.configuration(), settled);
+        }
+    }
+
+    /** The replica has just halted or stepped down, or its host has crashed, been paused or been cut off. */
+    void onLost(int node) {
+        if (last == null || last.leader() != node) {
+            return;
+        }
+        Service before = last;
+        last = null;
+        if (world.disturbances().healthyUntilNowNanos(node) < world.now() - before.nanos() + world.timeoutNanos()) {
+            // An earlier fault may have delayed its last frames, or the followers' answers.
+            return;
+        }
+        long disturbances = world.disturbances().count(node);
+        long boundNanos = FAILOVER_TIMEOUTS * world.timeoutNanos()
+                + 2 * cluster.spec.limits().heartbeatNanos();
+        world.after(boundNanos, () -> {
+            boolean mayHaveReturned = disturbances != world.disturbances().count(node);
+            if (!mayHaveReturned && !group.isDeleted() && !hasTermAfter(before.term()) && canElect(before)) {
+                group.report(
+                        FAILOVER,
+                        "NO_CANDIDATE",
+                        "no replica has won a pre-vote ",
+                        boundNanos / 1_000_000,
+                        " ms after the loss of the leader ",
+                        Sentence.node(node));
+            }
+        });
+    }
+
+    private boolean hasTermAfter(long term) {
+        return cluster.hosts.stream()
+                .map(host -> group.service.replica(host.id))
+                .filter(Objects::nonNull)
+                .anyMatch(replica -> replica.core().term() > term);
+    }
+
+    /** Whether the followers that have had no fault and no change of members since then are a quorum. */
+    private boolean canElect(Service before) {
+        return before.configuration()
+                .isQuorum(voter -> voter.nodeId() != before.leader()
+                        && before.settled().contains(voter)
+                        && group.isSound(voter)
+                        && group.running(voter).core().configuration().equals(before.configuration())
+                        && world.disturbances().healthyNanos((int) voter.nodeId()) > world.now() - before.nanos());
+    }
+}
