@@ -25,7 +25,7 @@ class CaseFloorsTest {
             case REPLICATION_PROGRESSES -> 37;
             case HEALTH_IS_TRUE -> 44;
             case DISK_IS_BOUNDED -> 40;
-            case UNKNOWN_IS_EXPLAINED -> 2;
+            case UNKNOWN_IS_EXPLAINED -> 15;
             case ACCESS_DENIED_RIGHTLY -> 2;
             case LEASE_LASTS -> 85;
             case LEASE_EXPIRES -> 70;

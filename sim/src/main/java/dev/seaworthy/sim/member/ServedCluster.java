@@ -191,6 +191,11 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public boolean leads(int node, long term) {
+        return cluster.node(node).isLeader() && termKnownTo(node) == term && !isStopping(node);
+    }
+
+    @Override
     public ServerUsage usage(int node) {
         return server(node).core().usage();
     }

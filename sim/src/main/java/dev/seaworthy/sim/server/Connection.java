@@ -6,6 +6,7 @@ import dev.seaworthy.sim.network.SimNetwork;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +37,9 @@ public final class Connection {
     private boolean broken;
     private boolean closed;
 
+    /** When the client notices that it is broken. */
+    private long closedNanos;
+
     /**
      * Connects a network endpoint to a node.
      *
@@ -53,6 +57,11 @@ public final class Connection {
     /** Whether the client has noticed that the connection is broken. */
     public boolean isClosed() {
         return closed;
+    }
+
+    /** When the client notices that the connection is broken; empty unless it is. */
+    OptionalLong closedNanos() {
+        return broken ? OptionalLong.of(closedNanos) : OptionalLong.empty();
     }
 
     public long id() {
@@ -73,9 +82,6 @@ public final class Connection {
 
     void register(RemoteCall<?> call) {
         calls.add(call);
-        if (broken) {
-            disturbRelay();
-        }
     }
 
     void unregister(RemoteCall<?> call) {
@@ -108,7 +114,8 @@ public final class Connection {
             return;
         }
         broken = true;
-        world.schedule(noticedNanos(), 0, () -> {
+        closedNanos = noticedNanos();
+        world.schedule(closedNanos, 0, () -> {
             closed = true;
             disturbRelay();
             List.copyOf(calls).forEach(call -> call.onConnectionLost(server != null));

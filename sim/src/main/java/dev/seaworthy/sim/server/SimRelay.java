@@ -38,6 +38,7 @@ final class SimRelay implements Relay {
             connections.put(leaderId, connection);
             server.attach(connection);
         }
+        connection.closedNanos().ifPresent(server.oracle()::relayedOnBrokenConnection);
         Credentials credentials = token == null ? Credentials.NONE : token;
         Call<R> call = new Call<>(request, credentials, connection.id(), 0, timeoutNanos, false, true);
         Response<R> response = new Response<>(listener);
@@ -51,6 +52,7 @@ final class SimRelay implements Relay {
     }
 
     private final class Response<R> implements ResponseListener<R> {
+        private final long sentNanos = world.now();
         private final Consumer<Outcome<R>> listener;
 
         Response(Consumer<Outcome<R>> listener) {
@@ -63,7 +65,10 @@ final class SimRelay implements Relay {
             Outcome<R> relayed = outcome instanceof Outcome.Done<R> done
                     ? new Outcome.Done<>(done.value(), done.revision(), 0)
                     : outcome;
-            server.input(() -> server.core().execute(() -> listener.accept(relayed)));
+            server.input(() -> server.core().execute(() -> {
+                server.oracle().relayEnded(sentNanos);
+                listener.accept(relayed);
+            }));
         }
 
         @Override

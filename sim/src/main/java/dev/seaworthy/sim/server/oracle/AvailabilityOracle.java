@@ -1,7 +1,5 @@
 package dev.seaworthy.sim.server.oracle;
 
-import dev.seaworthy.engine.core.Capabilities;
-import dev.seaworthy.kv.AuthCommand;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.Transaction;
 import dev.seaworthy.server.api.ApplicationRequest;
@@ -12,7 +10,6 @@ import dev.seaworthy.server.api.LeaseRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.MaintenanceRequest;
 import dev.seaworthy.server.api.MemberRequest;
-import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.api.Request;
 import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.oracle.ServiceBounds;
@@ -87,7 +84,7 @@ final class AvailabilityOracle {
                 && call.rejection() == Cause.NO_LEADER
                 && call.arrivedNanos < retryNanos
                 && call.excuse(cluster) != null
-                && !mayBeRelayed(call)
+                && call.relayHeldUntilNanos < retryNanos
                 && cluster.excuse(call.node, retryNanos) == null
                 && !mayBeFirstUse(call)) {
             call.report(
@@ -96,27 +93,6 @@ final class AvailabilityOracle {
                     "NOT_RESUMED",
                     "has waited for a leader that its member has long had");
         }
-        if (call.outcome instanceof Outcome.Unknown
-                && cluster.judges(Check.UNKNOWN_IS_EXPLAINED, call.excuse(cluster))
-                && !(call.cancelled || call.metLimit || call.hasTimedOut(cluster) || failsToLeaveQueue(call))) {
-            call.report(
-                    cluster,
-                    ServiceBounds.AVAILABILITY,
-                    "UNKNOWN_WITHOUT_FAULT",
-                    "has an unknown outcome that no fault or timeout explains: ",
-                    cause);
-        }
-    }
-
-    /** A write at the client port of a former leader cannot be retried until that has answered. */
-    private boolean mayBeRelayed(CallRecord<?> call) {
-        return !cluster.spec().relayNodes().isEmpty()
-                || call.leader != 0
-                        && cluster.scenario()
-                                        .machines()
-                                        .get((int) call.leader - 1)
-                                        .capabilities()
-                                != Capabilities.ALL;
     }
 
     private String excuse(CallRecord<?> call) {
@@ -126,7 +102,10 @@ final class AvailabilityOracle {
             return ofCluster;
         } else if (call.rejection() == Cause.MEMBER_UNHEARD && mayBeFirstUse(call)) {
             return "a broken member may run a release without the feature";
-        } else if (call.cancelled) {
+        } else if (call.metBrokenRelay) {
+            return "its member relays on a connection that has broken";
+        } else if (call.cancelled
+                && (call.waitsForOthers() || call.cancelledNanos - call.arrivedNanos <= boundNanos(call))) {
             return "the client has cancelled it";
         } else if (call.metLimit
                 || !(call.request() instanceof KvRequest.Read) && cluster.logFullNanos() >= call.arrivedNanos) {
@@ -137,16 +116,6 @@ final class AvailabilityOracle {
             return "its timeout is below the bound";
         }
         return call.waitsForOthers() && call.hasTimedOut(cluster) ? "it waits for other clients" : null;
-    }
-
-    /** The first attempt to delete its entry meets backpressure, or a change of root. The entry is then still there. */
-    private boolean failsToLeaveQueue(CallRecord<?> call) {
-        return call.request() instanceof LockRequest.Acquire
-                && (cluster.logFullNanos() >= call.arrivedNanos
-                        || log.after(call.appliedIndex).stream()
-                                .anyMatch(it -> it.refusal() != null && LockOracle.isDeletion(it.command())
-                                        || it.command() instanceof AuthCommand
-                                                && !cluster.spec().relayNodes().isEmpty()));
     }
 
     private long boundNanos(CallRecord<?> call) {
@@ -188,7 +157,7 @@ final class AvailabilityOracle {
     /** How many times the writes among these calls fill the window through which a follower forwards a new one. */
     long windowsAhead(CallRecord<?> call, Stream<CallRecord<?>> before) {
         long windowBytes = cluster.spec().limits().forwarding().windowBytes();
-        if (windowBytes >= ServerSpec.AMPLE || call.atLeader || call.request() instanceof KvRequest.Read) {
+        if (windowBytes >= ServerSpec.AMPLE || call.atLeader || call.onlyReads()) {
             return 0;
         }
         return before.filter(it -> it.request() instanceof KvRequest.Write

@@ -7,6 +7,7 @@ import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
+import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.server.api.LockRequest;
 import dev.seaworthy.server.api.OpenStream;
 import dev.seaworthy.server.api.Outcome;
@@ -52,6 +53,9 @@ public final class CallRecord<R> {
     /** The leader that it knew then; 0 for none. */
     final long leader;
 
+    /** Its term then. */
+    final long term;
+
     /** Whether the member had to serve then. */
     final boolean atServingMember;
 
@@ -68,7 +72,9 @@ public final class CallRecord<R> {
 
     boolean cancelled;
 
-    /** If so, the term of its member and the committed index at that time. */
+    /** If so, when, and the term of its member and the committed index at that time. */
+    long cancelledNanos;
+
     long cancelledTerm;
 
     long cancelledIndex;
@@ -78,6 +84,15 @@ public final class CallRecord<R> {
 
     /** How many times the writes before it fill the forwarding window of its member. */
     long windowsAhead;
+
+    /** Whether its member has relayed a write while it was open. */
+    boolean wasOpenDuringRelay;
+
+    /** Until when a former leader, or a fault, has held up such a write. It cannot be retried before. */
+    long relayHeldUntilNanos = Long.MIN_VALUE;
+
+    /** Whether it may have waited for a write on a connection that had broken unnoticed. */
+    boolean metBrokenRelay;
 
     /** Null while the call is open. */
     Outcome<R> outcome;
@@ -98,6 +113,7 @@ public final class CallRecord<R> {
         appliedIndex = cluster.appliedIndex(node);
         authenticatedIndex = stream == null ? appliedIndex : stream.appliedIndex;
         leader = cluster.leaderKnownTo(node);
+        term = cluster.termKnownTo(node);
         atLeader = leader == node;
         atServingMember = cluster.servingSinceNanos(node)
                 < arrivedNanos - cluster.scenario().progressUnitNanos();
@@ -107,6 +123,7 @@ public final class CallRecord<R> {
     /** The client has closed the call. */
     public void cancel(ClusterFacts cluster) {
         cancelled = true;
+        cancelledNanos = cluster.now();
         cancelledTerm = cluster.termKnownTo(node);
         cancelledIndex = cluster.committedIndex();
     }
@@ -123,6 +140,11 @@ public final class CallRecord<R> {
     /** The cause if the call was rejected; otherwise null. */
     Cause rejection() {
         return outcome instanceof Outcome.Rejected<R> rejected ? rejected.cause() : null;
+    }
+
+    /** Whether it is a read of keys or a query, which is neither forwarded nor relayed. */
+    boolean onlyReads() {
+        return request() instanceof KvRequest.Read || request() instanceof ApplicationRequest.Query;
     }
 
     /** Whether it may last indefinitely. */

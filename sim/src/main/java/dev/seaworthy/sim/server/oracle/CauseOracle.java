@@ -118,7 +118,7 @@ final class CauseOracle {
         Cause cause = rejected.cause();
         Request<?> request = call.request();
         return switch (cause) {
-            // AvailabilityOracle and LeaderLossOracle judge these.
+            // AvailabilityOracle, UnknownOutcomeOracle and LeaderLossOracle judge these.
             case NO_LEADER, TIMED_OUT -> true;
             // AuthorizationOracle judges these.
             case INVALID_TOKEN, NOT_AUTHENTICATED, PERMISSION_DENIED -> true;

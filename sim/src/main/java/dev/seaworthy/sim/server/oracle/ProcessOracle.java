@@ -52,6 +52,9 @@ public final class ProcessOracle {
     /** How many queries its database runs. Their calls may have ended. */
     private int databaseQueries;
 
+    /** When it notices that a connection on which it has relayed a write is broken. */
+    private long relayClosedNanos = Long.MIN_VALUE;
+
     ProcessOracle(ClusterFacts cluster, ServerOracles oracles, int node) {
         this.cluster = cluster;
         this.oracles = oracles;
@@ -86,6 +89,22 @@ public final class ProcessOracle {
         databaseQueries += change;
     }
 
+    /** It relays a write on a connection that has broken, which it will notice only at this time. */
+    public void relayedOnBrokenConnection(long closedNanos) {
+        relayClosedNanos = Math.max(relayClosedNanos, closedNanos);
+    }
+
+    /** A write that it has relayed at this time has an outcome. */
+    public void relayEnded(long sentNanos) {
+        boolean wasHeld = cluster.excuse(node, sentNanos) != null;
+        for (CallRecord<?> call : open) {
+            call.wasOpenDuringRelay = true;
+            if (wasHeld && call.arrivedNanos <= sentNanos) {
+                call.relayHeldUntilNanos = cluster.now();
+            }
+        }
+    }
+
     /** The core admits a stream. */
     public void opened(CallRecord<?> call, Credentials.Verified caller) {
         call.opened = true;
@@ -105,6 +124,7 @@ public final class ProcessOracle {
                 && outcome.cause() == Cause.TOO_MANY_REQUESTS
                 && databaseQueries > 0
                 && !cluster.spec().hasAmpleCapacity();
+        call.metBrokenRelay = call.arrivedNanos <= relayClosedNanos && !call.onlyReads();
         oracles.shareLimits(call);
         open.remove(call);
         admission.ended(call);

@@ -42,6 +42,7 @@ public final class ServerOracles {
     private final CauseOracle causes;
     private final FieldOracle fields;
     private final AvailabilityOracle availability;
+    private final UnknownOutcomeOracle unknown;
     private final WatchOracle watches;
     private final TimerOracle timers;
     private final EventOracle events;
@@ -80,6 +81,7 @@ public final class ServerOracles {
         causes = new CauseOracle(cluster, log, members, events);
         fields = new FieldOracle(cluster, log);
         availability = new AvailabilityOracle(cluster, log);
+        unknown = new UnknownOutcomeOracle(cluster, log);
         watches = new WatchOracle(log.reference(), cluster);
     }
 
@@ -230,7 +232,7 @@ public final class ServerOracles {
             relayLimitNanos = cluster.now();
             locks.relayMetLimit(ended);
         }
-        ended.metLimit |= relayLimitNanos >= ended.arrivedNanos;
+        ended.metLimit |= relayLimitNanos >= ended.arrivedNanos && !ended.onlyReads();
     }
 
     /** Judges an outcome. Returns the index of the write that it acknowledges; 0 if there is none. */
@@ -250,6 +252,7 @@ public final class ServerOracles {
         causes.ended(call);
         fields.ended(call);
         availability.ended(call);
+        unknown.ended(call);
         shutdowns.ended(call);
         return executed != null && call.request() instanceof KvRequest.Write ? executed.index() : 0;
     }

@@ -23,7 +23,8 @@
  *       starting member reports overload only if a queue is full.
  *   <li>{@code LeaderLoss}: without a leader, calls that require one end in time, and others wait for the election.
  *   <li>{@code FailureCause}: the cause of a failure is true, and etcd's clients recover from it.
- *   <li>{@code Availability}: while a majority serves, no call times out or fails for a transient cause.
+ *   <li>{@code Availability}: while a majority serves, no call times out or fails for a transient cause. Each unknown
+ *       outcome has a reason.
  *   <li>{@code SnapshotDemand}: a member takes a snapshot after the first lease or user, and when authentication is
  *       switched.
  *   <li>{@code ClientConduct}: the client core takes a renewal from a silent member to another in time, and ends its
