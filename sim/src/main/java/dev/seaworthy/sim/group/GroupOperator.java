@@ -66,6 +66,9 @@ final class GroupOperator {
     /** The halted replicas whose hosts it has restarted. */
     private final Set<ReplicaId> restarted = new LinkedHashSet<>();
 
+    /** The groups as they were last listed. */
+    private List<GroupPlacement> listed = List.of();
+
     private boolean listing;
 
     /** Whether the last list showed work to do, or the wanted hosts have changed since. */
@@ -232,11 +235,12 @@ final class GroupOperator {
         if (cluster.drill.hasBegun()) {
             return;
         }
+        listed = list.groups();
         unfinished = !hosts.onListed(list, askedNanos);
         List<ReplicaId> lost = cluster.hosts.stream()
                 .flatMap(host -> lostReplicas(host).stream())
                 .toList();
-        for (GroupPlacement group : list.groups()) {
+        for (GroupPlacement group : listed) {
             unfinished |= !repair(group, lost);
         }
     }
@@ -293,19 +297,20 @@ final class GroupOperator {
                     new CatalogChange(Verb.MOVE, group.groupId(), List.copyOf(target)),
                     anyHost(),
                     REPAIR_DEADLINE_TIMEOUTS,
-                    outcome -> onRepairEnded(group, outcome));
+                    outcome -> onRepairEnded(group.groupId(), outcome));
         }
         return false;
     }
 
     /** If the other hosts have no room for its groups, a host stays. */
-    private void onRepairEnded(GroupPlacement group, RequestOutcome outcome) {
-        nextRepairNanos.put(group.groupId(), world.now() + world.timeoutNanos() / 2);
+    private void onRepairEnded(long groupId, RequestOutcome outcome) {
+        nextRepairNanos.put(groupId, world.now() + world.timeoutNanos() / 2);
         if (outcome instanceof RequestOutcome.Refused refused
                 && refused.reason()
-                        .equals(new GroupOutcome.Refused(group.groupId(), GroupOutcome.Cause.TOO_MANY_GROUPS)
-                                .sentence())) {
-            group.hosts().stream()
+                        .equals(new GroupOutcome.Refused(groupId, GroupOutcome.Cause.TOO_MANY_GROUPS).sentence())) {
+            listed.stream()
+                    .filter(group -> group.groupId() == groupId)
+                    .flatMap(group -> group.hosts().stream())
                     .filter(node -> cluster.host(node).isInService())
                     .forEach(wanted::add);
         }
