@@ -75,6 +75,9 @@ final class HostStatusRows {
             StatusTable.addLogEnd(replica.getReplica(), row);
             if (replica.getLeader() == 0) {
                 errors.add("it knows no leader");
+                if (!replica.getDetail().isEmpty()) {
+                    errors.add(replica.getDetail());
+                }
             }
         }
     }

@@ -7,6 +7,7 @@ import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.server.recovery.Survivors;
 import dev.seaworthy.service.KvClient;
@@ -19,10 +20,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * {@code recover} for the catalog: removes the lost hosts in the files of the most recent survivor, which is stopped.
- * The other survivors keep running, and get the new catalog when it starts.
+ * The other survivors keep running, and get the new catalog when it starts. They are fenced, so that they commit
+ * nothing with lost hosts that return before.
  *
  * @param lost the node ids of the lost hosts
  */
@@ -35,7 +38,8 @@ public record CatalogRecover(
         StoreIdentity identity = HostDirectory.identityOf(data);
         ReplicaPosition own = HostDirectory.read(
                 data, files -> StoppedHost.of(files, identity.member()).position(CATALOG));
-        Configuration hosts = survivors(own, identity.clusterId(), client).hostsAfterRecoveryFrom(own);
+        Optional<RunningHosts> running = connect(others(own), identity.clusterId(), client);
+        Configuration hosts = survivors(own, running).hostsAfterRecoveryFrom(own);
         List<Long> nodeIds =
                 hosts.members().stream().map(Member::nodeId).sorted().toList();
         if (!consent.isGiven()) {
@@ -49,7 +53,9 @@ public record CatalogRecover(
         }
         try (HostDirectory files = HostDirectory.open(data, identity)) {
             StoppedHost host = StoppedHost.of(files, identity.member());
-            replace(new StoppedHostSource(data, identity.clusterId(), host, accepted -> {}), own, hosts);
+            GroupCatalog catalog = save(new StoppedHostSource(data, identity.clusterId(), host, accepted -> {}), own);
+            running.ifPresent(it -> fence(it, own, hosts));
+            host.replaceCatalog(catalog, hosts);
         } finally {
             Directories.giveToOwner(data);
         }
@@ -59,7 +65,8 @@ public record CatalogRecover(
         return ExitCode.CLEAN;
     }
 
-    private Survivors survivors(ReplicaPosition own, long clusterId, KvClient client) {
+    /** The other hosts that are not lost. */
+    private List<Member> others(ReplicaPosition own) {
         List<Member> others = own.configuration().members().stream()
                 .filter(it -> !it.equals(own.member()))
                 .toList();
@@ -71,12 +78,22 @@ public record CatalogRecover(
             throw refusal("--lost names " + lost + ", but the other hosts are " + otherIds
                     + ". If the catalog is recovered already, start this host");
         }
+        return others.stream().filter(it -> !lost.contains(it.nodeId())).toList();
+    }
+
+    private Survivors survivors(ReplicaPosition own, Optional<RunningHosts> running) {
+        List<Member> others = others(own);
         List<ReplicaPosition> positions = new ArrayList<>(List.of(own));
-        positions.addAll(
-                ask(others.stream().filter(it -> !lost.contains(it.nodeId())).toList(), clusterId, client));
+        running.ifPresent(hosts -> hosts.ofCatalog().replicas().stream()
+                .filter(it -> others.contains(it.member()))
+                .forEach(positions::add));
         Survivors survivors = new Survivors(positions);
         ReplicaPosition newest = survivors.replicas().get(0);
         if (survivors.canElect()) {
+            if (consent.isGiven()) {
+                // An interrupted command may have fenced hosts that have returned since.
+                running.ifPresent(it -> it.unfenceCatalog(newest.configuration().members()));
+            }
             throw refusal("the hosts that are left have a quorum: start this one, and remove the lost ones"
                     + " with 'seaworthy member remove --group 0'");
         }
@@ -90,13 +107,14 @@ public record CatalogRecover(
         return survivors;
     }
 
-    private List<ReplicaPosition> ask(List<Member> expected, long clusterId, KvClient client) {
+    /** Empty if no host of this cluster answers, and none has to. */
+    private Optional<RunningHosts> connect(List<Member> expected, long clusterId, KvClient client) {
         RunningHosts running;
         try {
             running = new RunningHosts(client, options);
         } catch (KvClientException e) {
             if (expected.isEmpty()) {
-                return List.of();
+                return Optional.empty();
             }
             throw new BadInputException(silence(expected) + " (" + e.getMessage() + ")", e);
         }
@@ -110,9 +128,7 @@ public record CatalogRecover(
         if (!alive.isEmpty()) {
             throw refusal("the hosts " + alive + " still run: stop them, or take them out of --lost");
         }
-        return running.ofCatalog().replicas().stream()
-                .filter(it -> expected.contains(it.member()))
-                .toList();
+        return running.clusterId() == clusterId ? Optional.of(running) : Optional.empty();
     }
 
     private static String silence(List<Member> hosts) {
@@ -120,7 +136,7 @@ public record CatalogRecover(
                 + " have not answered: list each in --endpoints or in --lost";
     }
 
-    private void replace(StoppedHostSource source, ReplicaPosition checked, Configuration hosts) throws IOException {
+    private GroupCatalog save(StoppedHostSource source, ReplicaPosition checked) throws IOException {
         if (!source.host().position(CATALOG).equals(checked)) {
             throw refusal("this host has run in the meantime: stop it, and retry");
         }
@@ -131,8 +147,20 @@ public record CatalogRecover(
         }
         source.save(CATALOG, data.resolve("catalog-before-recovery"), progress);
         progress.erase();
+        return catalog;
+    }
 
-        source.host().replaceCatalog(catalog, hosts);
+    private void fence(RunningHosts running, ReplicaPosition own, Configuration hosts) {
+        List<Member> all = own.configuration().members();
+        List<Member> lostHosts = all.stream().filter(it -> !hosts.contains(it)).toList();
+        try {
+            running.fence(CATALOG, others(own), new RecoveryFence(0, lostHosts), own.last());
+        } catch (KvClientException e) {
+            if (e.kind() == KvClientException.Kind.REFUSED) {
+                running.unfenceCatalog(all);
+            }
+            throw e;
+        }
     }
 
     private static BadInputException refusal(String why) {

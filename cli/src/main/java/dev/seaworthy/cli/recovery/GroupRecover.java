@@ -6,12 +6,15 @@ import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ClientOptions;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.recovery.GroupBackup;
 import dev.seaworthy.server.recovery.Survivors;
 import dev.seaworthy.service.KvClient;
+import dev.seaworthy.service.KvClientException;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.SetAside;
 import java.io.IOException;
@@ -21,11 +24,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * {@code recover} for groups on running hosts: saves the most recent survivor of each to a file, and restores that. The
- * file has a provisional name meanwhile, by which a repeated command finds it.
+ * {@code recover} for groups on running hosts: saves the most recent survivor of each to a file, fences all survivors,
+ * and restores the file. It has a provisional name meanwhile, by which a repeated command finds it.
  *
  * @param folder where those files are kept
  * @param hostIds the hosts for the new replicas; empty for those of each group that are left
@@ -33,7 +38,7 @@ import java.util.Optional;
 public record GroupRecover(
         Consent consent, Path folder, List<Long> hostIds, ClientOptions options, ByteProgress progress) {
     /** @param source empty if an interrupted command has saved the survivor already */
-    private record Step(BackupCalls.Target target, Optional<ReplicaPosition> source) {}
+    private record Step(GroupPlacement placement, BackupCalls.Target target, Optional<ReplicaPosition> source) {}
 
     /** Returns the exit code. */
     public int run(GroupSelection groups, KvClient client) throws IOException {
@@ -113,7 +118,7 @@ public record GroupRecover(
         }
         List<Long> nodeIds =
                 hostIds.isEmpty() ? left.stream().map(it -> it.host().nodeId()).toList() : hostIds;
-        return Optional.of(new Step(GroupRestore.target(groupId, nodeIds, placement, hosts), source));
+        return Optional.of(new Step(placement, GroupRestore.target(groupId, nodeIds, placement, hosts), source));
     }
 
     /** A replica that does not run may be the most recent one, and the recovery would delete it. */
@@ -165,13 +170,43 @@ public record GroupRecover(
             results.add(groupId, "kept", head.hosts(), ", because it has a quorum again");
             return;
         }
-        hosts.restore(file, step.target(), progress);
+        fence(step.placement(), head, hosts);
+        restore(file, step.target(), hosts);
         Path kept = keep(groupId, hosts);
         results.add(
                 groupId,
                 "recovered",
                 step.target().nodeIds(),
                 ", from entry " + head.last().index() + " of host " + head.nodeId() + ", which is kept in " + kept);
+    }
+
+    /** A lost host may return at any time, and the survivors must not acknowledge writes that the file lacks. */
+    private static void fence(GroupPlacement placement, GroupBackup saved, RunningHosts hosts) {
+        Map<Boolean, List<Member>> byAnswer = placement.replicas().stream()
+                .map(GroupPlacement.Assignment::host)
+                .collect(Collectors.partitioningBy(hosts::contains));
+        hosts.fence(
+                placement.groupId(),
+                byAnswer.get(true),
+                new RecoveryFence(placement.version(), byAnswer.get(false)),
+                saved.last());
+    }
+
+    private void restore(Path file, BackupCalls.Target target, RunningHosts hosts) throws IOException {
+        try {
+            hosts.restore(file, target, progress);
+        } catch (KvClientException e) {
+            List<Long> returned = e.kind() == KvClientException.Kind.UNAVAILABLE && hosts.allStillAnswer()
+                    ? hosts.returned()
+                    : List.of();
+            if (returned.isEmpty()) {
+                throw e;
+            }
+            throw new IOException(
+                    "nothing was changed, because the hosts " + returned
+                            + " have returned: see 'seaworthy status', and list them in --endpoints",
+                    e);
+        }
     }
 
     private Path provisionalFile(long groupId, RunningHosts hosts) {

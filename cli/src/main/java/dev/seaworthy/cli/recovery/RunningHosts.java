@@ -9,7 +9,9 @@ import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.engine.group.ReplicaPosition;
+import dev.seaworthy.etcd.groups.FenceRequest;
 import dev.seaworthy.etcd.groups.GroupBackupsGrpc;
 import dev.seaworthy.etcd.groups.GroupRequest;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
@@ -19,6 +21,7 @@ import dev.seaworthy.etcd.groups.ReplicaPositionResponse;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
 import dev.seaworthy.etcd.groups.RestoreGroupRequest;
 import dev.seaworthy.etcd.groups.SaveGroupRequest;
+import dev.seaworthy.etcd.groups.UnfenceCatalogRequest;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.recovery.Survivors;
@@ -124,6 +127,11 @@ final class RunningHosts {
         // A host that has just died is still reported as heard.
         await(() -> endpoints.keySet().containsAll(heard()));
         requireAnswers(heard(), "they run, so list them in --endpoints");
+    }
+
+    /** The hosts that run now, but did not answer at first. */
+    List<Long> returned() {
+        return heard().stream().filter(it -> !endpoints.containsKey(it)).toList();
     }
 
     boolean allStillAnswer() {
@@ -262,6 +270,34 @@ final class RunningHosts {
             }
             LockSupport.parkNanos(RETRY_NANOS);
         }
+    }
+
+    /** Fences a group on hosts that answer. One that has more than the saved state refuses. */
+    void fence(long groupId, List<Member> hosts, RecoveryFence fence, EntryId saved) {
+        FenceRequest request = FenceRequest.newBuilder()
+                .setGroup(groupId)
+                .setVersion(fence.version())
+                .addAllLostHosts(voters(fence.lostHosts()))
+                .setSavedTerm(saved.term())
+                .setSavedIndex(saved.index())
+                .build();
+        hosts.forEach(it -> client.askAt(endpoints.get(it.nodeId()), GroupBackupsGrpc.getFenceMethod(), request));
+    }
+
+    /** @param hosts those of the most recent catalog */
+    void unfenceCatalog(List<Member> hosts) {
+        UnfenceCatalogRequest request =
+                UnfenceCatalogRequest.newBuilder().addAllHosts(voters(hosts)).build();
+        endpoints.values().forEach(it -> client.askAt(it, GroupBackupsGrpc.getUnfenceCatalogMethod(), request));
+    }
+
+    private static List<ReplicaPositionResponse.Voter> voters(List<Member> members) {
+        return members.stream()
+                .map(it -> ReplicaPositionResponse.Voter.newBuilder()
+                        .setNode(it.nodeId())
+                        .setReplica(it.diskId())
+                        .build())
+                .toList();
     }
 
     /** Sends a backup to the first host of the target, and returns when that has stored it. */

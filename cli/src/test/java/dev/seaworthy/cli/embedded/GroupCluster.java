@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.cli.Shell;
 import dev.seaworthy.cli.node.Nodes;
+import dev.seaworthy.cli.recovery.Consent;
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
 import dev.seaworthy.client.StateMachineException;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,6 +119,18 @@ final class GroupCluster implements AutoCloseable {
     /** The client addresses of the running hosts, for the command. */
     String endpoints() {
         return running.keySet().stream().map(this::clientAddress).collect(Collectors.joining(","));
+    }
+
+    /** Runs a command against the running hosts, with {@code ~} for a folder. A recovery is confirmed. */
+    Shell.Outcome run(String command, Path folder) {
+        List<String> words = new ArrayList<>(List.of(command.split(" ")));
+        words.replaceAll(word -> word.replace("~", folder.toString()));
+        words.addAll(
+                List.of("--timeout", "60s", "--endpoints", endpoints().isEmpty() ? clientAddress(1) : endpoints()));
+        if (command.startsWith("recover")) {
+            words.addAll(List.of("--force-new-cluster", "--keep-in", folder.toString(), "--confirm", Consent.WORDS));
+        }
+        return Shell.run(words.toArray(String[]::new));
     }
 
     long execute(long groupId, String command) {

@@ -6,14 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
-import dev.seaworthy.cli.recovery.Consent;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.sim.campaign.RaftSimulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -378,16 +376,6 @@ class GroupRecoveryTest {
     }
 
     private Shell.Outcome run(String command) {
-        List<String> words = new ArrayList<>(List.of(command.split(" ")));
-        words.replaceAll(word -> word.replace("~", home.toString()));
-        words.addAll(List.of(
-                "--timeout",
-                "60s",
-                "--endpoints",
-                cluster.endpoints().isEmpty() ? cluster.clientAddress(1) : cluster.endpoints()));
-        if (command.startsWith("recover")) {
-            words.addAll(List.of("--force-new-cluster", "--keep-in", home.toString(), "--confirm", Consent.WORDS));
-        }
-        return Shell.run(words.toArray(String[]::new));
+        return cluster.run(command, home);
     }
 }

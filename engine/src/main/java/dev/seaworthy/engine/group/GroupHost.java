@@ -184,6 +184,7 @@ public final class GroupHost {
             reportedDisk = disk();
             host.ports.observer().onDiskChanged(reportedDisk);
         }
+        host.fences.tick(catalog, client);
         mover.tick();
         balancer.tick();
         removal.tick();
@@ -223,7 +224,7 @@ public final class GroupHost {
     private void deliver(Bundle.Item item, PeerProcess sender, boolean current) {
         if (item instanceof Bundle.Frame frame) {
             Group group = host.groups.get(frame.groupId());
-            if (group != null) {
+            if (group != null && !host.fences.blocks(frame.groupId(), sender.host)) {
                 group.receive(frame, current ? sender : null);
             }
         } else if (item instanceof Bundle.Resigned resigned) {
@@ -322,7 +323,7 @@ public final class GroupHost {
 
     /** Whether a host has been heard from recently, on this very disk. */
     boolean isUp(Member other) {
-        return host.peers.all().stream().anyMatch(peer -> peer.up && peer.host.equals(other));
+        return host.peers.isHostUp(other);
     }
 
     /** What this host knows about a group, which may be the catalog. Does not wake it. */
@@ -331,8 +332,14 @@ public final class GroupHost {
         GroupPlacement placement = catalog.placement(groupId);
         if (group != null && group.isRunning()) {
             GroupStatus.State state = group.isQuiet() ? GroupStatus.State.QUIET : GroupStatus.State.ACTIVE;
+            String fence = host.fences.detail(groupId);
             return new GroupStatus(
-                    groupId, state, placement, group.core().status(), group.appliedIndex(), group.detail());
+                    groupId,
+                    state,
+                    placement,
+                    group.core().status(),
+                    group.appliedIndex(),
+                    fence.isEmpty() ? group.detail() : fence);
         }
         GroupStatus.State state;
         if (group != null && group.isHalted()) {

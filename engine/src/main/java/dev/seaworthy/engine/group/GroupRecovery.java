@@ -3,12 +3,14 @@ package dev.seaworthy.engine.group;
 import dev.seaworthy.engine.catalog.CatalogCommand;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupOutcome;
+import dev.seaworthy.engine.catalog.GroupPlacement;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.SnapshotView;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -115,6 +117,62 @@ public final class GroupRecovery {
     }
 
     /**
+     * Fences this host's replica of a group, which may be the catalog, unless a recovery from the saved state would
+     * lose any of its entries. For a group, this host's copy of the catalog must be current.
+     *
+     * @param saved the last entry of that state
+     * @param listener gets the reason for a refusal, or nothing when the fence is durable
+     */
+    public void fence(long groupId, RecoveryFence fence, EntryId saved, Consumer<Optional<String>> listener) {
+        Optional<String> refusal = whyNotFenced(groupId, fence, saved);
+        if (refusal.isPresent()) {
+            listener.accept(refusal);
+        } else {
+            host.fences.set(groupId, fence, () -> listener.accept(Optional.empty()));
+        }
+    }
+
+    private Optional<String> whyNotFenced(long groupId, RecoveryFence fence, EntryId saved) {
+        GroupPlacement placement = catalog.placement(groupId);
+        if (groupId != GroupCatalog.GROUP_ID && (placement == null || placement.version() != fence.version())) {
+            return Optional.of("group " + groupId + " was moved or deleted in the meantime");
+        }
+        List<Long> returned = host.fences.returned(fence.lostHosts());
+        if (!returned.isEmpty()) {
+            return Optional.of("the hosts " + returned + " have returned");
+        }
+        Group group = host.groups.get(groupId);
+        if (group == null || group.isHalted()) {
+            return Optional.empty();
+        }
+        String replica = "the replica of group " + groupId + " on host " + host.self.nodeId();
+        if (!group.isRunning()) {
+            return Optional.of(replica + " is being opened");
+        }
+        // A follower has acknowledged only what is durable, but a leader may yet commit the rest of its log.
+        if (group.leads()) {
+            return Optional.of(replica + " leads it");
+        }
+        return Stream.concat(position(groupId).map(ReplicaPosition::last).stream(), lastApplied(groupId).stream())
+                .filter(it -> it.compareTo(saved) > 0)
+                .findFirst()
+                .map(it -> replica + " has got entry " + it.index() + " in the meantime, which would be lost");
+    }
+
+    /**
+     * Lifts the fence of the catalog if it is for any of these hosts.
+     *
+     * @param hosts those of the most recent catalog, which has not been recovered if a lost one is among them
+     */
+    public void unfenceCatalog(List<Member> hosts, Runnable then) {
+        if (Collections.disjoint(hosts, host.fences.lostHosts(GroupCatalog.GROUP_ID))) {
+            then.run();
+        } else {
+            host.fences.lift(GroupCatalog.GROUP_ID, then);
+        }
+    }
+
+    /**
      * Has the catalog give a group new replicas, which retires all earlier ones. They wait for {@link #install}.
      *
      * @param others the hosts for them, besides this one
@@ -135,7 +193,7 @@ public final class GroupRecovery {
      * @param listener gets the reason for a failure, or nothing
      */
     public void install(long groupId, ReplicaImage image, Consumer<Optional<String>> listener) {
-        Optional<String> changed = Optional.of("it was moved or deleted in the meantime");
+        Optional<String> changed = Optional.of("it was moved, recovered or deleted in the meantime");
         ReplicaId id = reconciler.restoringReplica(groupId);
         if (id == null) {
             listener.accept(changed);
@@ -147,7 +205,10 @@ public final class GroupRecovery {
                         id,
                         image,
                         snapshot -> {
-                            if (id.equals(reconciler.restoringReplica(groupId))) {
+                            // A fence shows that a repeated recovery is about to replace this replica.
+                            if (id.equals(reconciler.restoringReplica(groupId))
+                                    && !host.fences.isFenced(
+                                            groupId, id.member().diskId())) {
                                 reconciler.createRestored(id, snapshot, () -> listener.accept(Optional.empty()));
                             } else {
                                 listener.accept(changed);

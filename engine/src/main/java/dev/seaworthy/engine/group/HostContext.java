@@ -11,6 +11,7 @@ final class HostContext {
     final HostPorts ports;
     final GroupScheduler groups;
     final Peers peers;
+    final RecoveryFences fences;
     final SnapshotThrottle throttle;
     final FairShare requestMemory;
 
@@ -33,6 +34,7 @@ final class HostContext {
         this.ports = ports;
         groups = new GroupScheduler(options.limits(), this::probe);
         peers = new Peers(this);
+        fences = new RecoveryFences(this);
         throttle = new SnapshotThrottle(options);
         requestMemory = new FairShare(options.memoryPartBytes());
     }

@@ -9,6 +9,7 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.SnapshotStore;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -54,6 +55,12 @@ public interface HostStorage {
      * may be among lost writes. May be called by any thread.
      */
     boolean accountsFor(long replicaId);
+
+    /** The fences of the replicas that were found, by group. */
+    Map<Long, RecoveryFence> fences();
+
+    /** Durably sets a replica's fence, or clears it if that is null, in order with creations and removals. */
+    void saveFence(ReplicaId id, RecoveryFence fence, Runnable then);
 
     /** Durably creates a replica. Creations and removals take effect in the order of the calls. */
     void create(ReplicaId id, Configuration initial, long catalogVersion, Consumer<Stored> then);

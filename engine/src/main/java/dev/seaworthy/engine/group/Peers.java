@@ -44,6 +44,11 @@ final class Peers {
         return peer != null && peer.up;
     }
 
+    /** The same for a host, on this very disk. */
+    boolean isHostUp(Member other) {
+        return isUp(other) && peers.get(other.nodeId()).host.equals(other);
+    }
+
     boolean isAnyUp() {
         return peers.values().stream().anyMatch(peer -> peer.up);
     }
@@ -163,10 +168,10 @@ final class Peers {
         return peer.contactNanos + limits.electionTimeoutMinNanos();
     }
 
-    /** Queues an item for a host. It is dropped if the host is unknown. */
+    /** Queues an item for a host. It is dropped if the host is unknown, or fenced for the group of a frame. */
     void send(long nodeId, Bundle.Item item) {
         PeerProcess peer = peers.get(nodeId);
-        if (peer != null) {
+        if (peer != null && !(item instanceof Bundle.Frame frame && host.fences.blocks(frame.groupId(), peer.host))) {
             peer.add(item);
         }
     }

@@ -89,6 +89,7 @@ final class Reconciler {
         if (existing != null && (assigned == null || !assigned.member().equals(existing.id.member()))) {
             remove(existing);
         }
+        host.fences.onPlaced(groupId, placement);
         boolean isMissing = assigned != null && host.groups.get(groupId) == null && restoringReplica(groupId) == null;
         if (isMissing && host.disk() == DiskCondition.FULL) {
             awaitingSpace.add(groupId);

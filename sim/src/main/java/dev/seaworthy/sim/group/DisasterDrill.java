@@ -17,6 +17,7 @@ import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * The last phase of some runs, with a new cluster on the same machines. Under load, an operator takes backups, and
  * hosts are lost. The operator recovers the catalog and the groups, or restores them, while survivors lose power or run
- * out of file descriptors. Then the lost hosts return.
+ * out of file descriptors, and lost hosts return for a moment. Then those return for good.
  */
 final class DisasterDrill {
     private static final long CATALOG = GroupCatalog.GROUP_ID;
@@ -57,6 +58,12 @@ final class DisasterDrill {
     private boolean fenced;
     private boolean hasSentRestore;
     private boolean isDiskFull;
+    private boolean haveLostHostsReturned;
+    private boolean returnedForGood;
+
+    /** The group that is restored from its old backup although it may have survivors; 0 for none. */
+    private long rolledBack;
+
     private int powerFailuresLeft = 2;
 
     DisasterDrill(HostCluster cluster) {
@@ -150,10 +157,7 @@ final class DisasterDrill {
         lagging.crash();
         later(() -> {
             for (int left = draws.below(survivors.size()); left > 0; left--) {
-                SimHost lost = survivors.remove(draws.below(survivors.size()));
-                lost.crash();
-                lost.decommission();
-                lost.trace("is lost");
+                lose(survivors.remove(draws.below(survivors.size())));
             }
             lagging.start();
             world.after(RETRY_TIMEOUTS * world.timeoutNanos(), () -> recover(done));
@@ -171,7 +175,7 @@ final class DisasterDrill {
         }
         // A replica that restarts without a quorum applies nothing beyond its snapshot.
         survivors.stream().filter(it -> draws.percent(50)).forEach(DisasterDrill::failPower);
-        long rolledBack = draws.percent(40) ? draws.oneOf(groupIds) : 0;
+        rolledBack = draws.percent(40) ? draws.oneOf(groupIds) : 0;
         Runnable recoverGroups = () -> untilAll(
                 "NOT_RECOVERED",
                 groupId -> serves(groupId) && (groupId != rolledBack || isRestored(groupId)),
@@ -210,22 +214,58 @@ final class DisasterDrill {
         if (isOpening(groupId) || left.canElect() && (!rollsBack || isRestored(groupId))) {
             return;
         }
+        Optional<GroupPlacement> placement = operator.placement(groupId);
         BackupCalls.Target target = new BackupCalls.Target(
-                groupId,
-                someSurvivors(),
-                operator.placement(groupId).map(GroupPlacement::version).orElse(0L));
-        if (rollsBack || left.mostRecent().isEmpty()) {
-            restore(target, List.of());
+                groupId, someSurvivors(), placement.map(GroupPlacement::version).orElse(0L));
+        if (rollsBack || placement.isEmpty()) {
+            restore(target, backups.get(groupId), List.of());
+        } else if (left.mostRecent().isEmpty()) {
+            recoverFrom(placement.get(), target, backups.get(groupId), List.of());
         } else {
             operator.save(
                     groupId,
                     left.mostRecent().get(),
                     /* allowStale= */ true,
-                    backup -> {
-                        backups.put(groupId, backup);
-                        restore(target, required.get(groupId));
-                    });
+                    backup -> recoverFrom(placement.get(), target, backup, required.get(groupId)));
         }
+    }
+
+    private void recoverFrom(GroupPlacement placement, BackupCalls.Target target, byte[] backup, List<Long> values) {
+        boolean returns = !fenced && !haveLostHostsReturned && draws.percent(70);
+        boolean returnsBeforeFence = returns && draws.percent(40);
+        boolean returnsAfterFence = returns && !returnsBeforeFence;
+        haveLostHostsReturned |= returns;
+        Runnable restore = () -> {
+            backups.put(target.groupId(), backup);
+            returnForAMoment(returnsAfterFence, () -> restore(target, backup, values));
+        };
+        returnForAMoment(returnsBeforeFence, () -> operator.fence(placement, backup, restore));
+    }
+
+    /** Lets the lost hosts run for a while before the operator's next step. A survivor may restart meanwhile. */
+    private void returnForAMoment(boolean returns, Runnable step) {
+        if (!returns) {
+            step.run();
+            return;
+        }
+        List<SimHost> lost = lostHosts();
+        long nanos = draws.between(1, 2 * RETRY_TIMEOUTS * world.timeoutNanos());
+        world.after(0, () -> {
+            survivors.stream().filter(it -> draws.percent(30)).forEach(DisasterDrill::failPower);
+            lost.forEach(SimHost::commission);
+        });
+        world.after(nanos, () -> lost.stream().filter(it -> !returnedForGood).forEach(DisasterDrill::lose));
+        world.after(nanos + draws.between(0, 2 * world.timeoutNanos()), step);
+    }
+
+    private List<SimHost> lostHosts() {
+        return cluster.hosts.stream().filter(it -> !survivors.contains(it)).toList();
+    }
+
+    private static void lose(SimHost host) {
+        host.crash();
+        host.decommission();
+        host.trace("is lost");
     }
 
     private boolean isOpening(long groupId) {
@@ -235,11 +275,11 @@ final class DisasterDrill {
                         it.storedReplicaId(groupId) != 0 && it.position(groupId).isEmpty());
     }
 
-    private void restore(BackupCalls.Target target, List<Long> values) {
+    private void restore(BackupCalls.Target target, byte[] backup, List<Long> values) {
         if (isDiskFull) {
             return;
         }
-        ReplicaImage image = oracle.load(backups.get(target.groupId()), values);
+        ReplicaImage image = oracle.load(backup, values);
         SimHost host = cluster.host(target.nodeIds().get(0));
         isDiskFull = !hasSentRestore && draws.percent(20);
         hasSentRestore = true;
@@ -248,7 +288,7 @@ final class DisasterDrill {
                     host,
                     () -> operator.restore(target, image),
                     () -> operator.placement(target.groupId())
-                            .filter(it -> it.version() > target.replacedVersion())
+                            .filter(it -> DrillOracle.replicaIdOf(it) > target.replacedVersion())
                             .isPresent(),
                     () -> isDiskFull = false);
         } else {
@@ -280,9 +320,9 @@ final class DisasterDrill {
     }
 
     private void returnHosts(Runnable done) {
-        List<SimHost> lost =
-                cluster.hosts.stream().filter(it -> !it.isInService()).toList();
-        lost.forEach(SimHost::commission);
+        List<SimHost> lost = lostHosts();
+        returnedForGood = true;
+        lost.stream().filter(it -> !it.isInService()).forEach(SimHost::commission);
         survivors.forEach(SimHost::pause);
         runAlone(lost, fenced ? draws.below(6) : 0, () -> {
             survivors.forEach(SimHost::resume);
@@ -309,6 +349,12 @@ final class DisasterDrill {
                 groupIds.forEach(it -> oracle.check(
                         operator.placement(it).orElseThrow(),
                         operator.survivors(it).replicas()));
+                groupIds.stream()
+                        .filter(it -> it != rolledBack)
+                        .forEach(it -> oracle.checkKept(
+                                operator.placement(it).orElseThrow(),
+                                operator.survivors(it).replicas(),
+                                survivors));
                 done.run();
             });
         });

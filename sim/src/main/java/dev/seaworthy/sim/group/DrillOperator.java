@@ -2,8 +2,11 @@ package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
+import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.server.group.BackupCalls;
@@ -18,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -86,6 +90,48 @@ final class DrillOperator {
         });
     }
 
+    /** Fences the survivors of a group against the other hosts. Calls back only if all of them agree. */
+    void fence(GroupPlacement placement, byte[] backup, Runnable then) {
+        List<Member> placed = placement.replicas().stream()
+                .map(GroupPlacement.Assignment::host)
+                .toList();
+        fence(placement.groupId(), placement.version(), placed, headOf(backup).last(), then);
+    }
+
+    private void fence(long groupId, long version, List<Member> members, EntryId saved, Runnable then) {
+        List<SimHost> left =
+                hosts.stream().filter(it -> members.contains(it.member())).toList();
+        List<Member> lost = members.stream()
+                .filter(member -> left.stream().noneMatch(it -> it.member().equals(member)))
+                .toList();
+        fenceEach(left.iterator(), groupId, new RecoveryFence(version, lost), saved, then);
+    }
+
+    private static void fenceEach(
+            Iterator<SimHost> left, long groupId, RecoveryFence fence, EntryId saved, Runnable then) {
+        if (!left.hasNext()) {
+            then.run();
+            return;
+        }
+        SimHost host = left.next();
+        host.process.execute(thread -> backups(host).fence(groupId, fence, saved, reply -> {
+            if (reply instanceof GroupReply.Failed<Void> failed) {
+                host.trace("refuses the fence: " + failed.message());
+            } else {
+                host.trace("fences group " + groupId);
+                fenceEach(left, groupId, fence, saved, then);
+            }
+        }));
+    }
+
+    private static GroupBackup headOf(byte[] backup) {
+        try {
+            return GroupBackup.read(new ByteArrayInputStream(backup), new GroupBackup.Reader() {});
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** First sends the backup to each host that is not to get it, which must refuse it. */
     void restore(BackupCalls.Target target, ReplicaImage image) {
         hosts.stream()
@@ -119,6 +165,23 @@ final class DrillOperator {
     /** @param writesMax after how many writes the power fails; -1 for never */
     void recoverCatalog(int writesMax) {
         Survivors survivors = survivors(CATALOG);
+        ReplicaPosition source = survivors.mostRecent().orElseThrow();
+        List<Member> others = source.configuration().members().stream()
+                .filter(it -> !it.equals(source.member()))
+                .toList();
+        fence(
+                CATALOG,
+                0,
+                others,
+                source.last(),
+                () -> cluster.world().after(0, () -> {
+                    if (survivors(CATALOG).equals(survivors)) {
+                        recoverStopped(survivors, writesMax);
+                    }
+                }));
+    }
+
+    private void recoverStopped(Survivors survivors, int writesMax) {
         SimHost host =
                 cluster.host(survivors.mostRecent().orElseThrow().member().nodeId());
         host.process.stop();

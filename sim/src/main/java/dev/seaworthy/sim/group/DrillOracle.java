@@ -75,9 +75,7 @@ final class DrillOracle {
         }
     }
 
-    /**
-     * The replicas of a group from one creation or restore. They share their replica id, because the drill moves none.
-     */
+    /** The replicas of a group from one creation or restore. They share their replica id, because no move adds any. */
     private static final class Generation {
         private final TreeSet<Long> restored = new TreeSet<>();
         private final TreeSet<Long> proposed = new TreeSet<>();
@@ -164,7 +162,11 @@ final class DrillOracle {
     }
 
     List<Long> acknowledged(GroupPlacement placement) {
-        return List.copyOf(generation(placement.version()).acknowledged);
+        return List.copyOf(generation(replicaIdOf(placement)).acknowledged);
+    }
+
+    static long replicaIdOf(GroupPlacement placement) {
+        return placement.replicas().get(0).replicaId();
     }
 
     List<Long> applied(long groupId, Member replica) {
@@ -212,9 +214,29 @@ final class DrillOracle {
         }
     }
 
+    /** Checks that the recoveries of a group at rest have kept each acknowledged value that a survivor has applied. */
+    void checkKept(GroupPlacement placement, List<ReplicaPosition> replicas, List<SimHost> survivors) {
+        List<Long> kept = applied(placement.groupId(), replicas.get(0).member());
+        states.forEach((id, state) -> {
+            if (id.groupId() == placement.groupId()
+                    && survivors.contains(cluster.host(id.member().nodeId()))) {
+                state.byIndex.values().stream()
+                        .filter(it ->
+                                generation(id.member().diskId()).acknowledged.contains(it) && !kept.contains(it))
+                        .findFirst()
+                        .ifPresent(value -> world.report(
+                                DISASTER,
+                                "SURVIVING_WRITE_LOST",
+                                MemberName.in(id.member()),
+                                " of group " + id.groupId() + " had the acknowledged value " + value,
+                                ", which the recovery has lost"));
+            }
+        });
+    }
+
     /** Checks the replicas of a group that is at rest. */
     void check(GroupPlacement placement, List<ReplicaPosition> replicas) {
-        Generation generation = generation(placement.version());
+        Generation generation = generation(replicaIdOf(placement));
         for (ReplicaPosition replica : replicas) {
             List<Long> values = applied(placement.groupId(), replica.member());
             String story = " of group " + placement.groupId() + " ends with " + values;

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 class GroupRunTest {
     private static final long MILLIS = 1_000_000;
     private static final long SEEDS = 200;
+    private static final long DRILLS = 60;
 
     private final List<TracedRun.Timed> lines = new ArrayList<>();
 
@@ -126,6 +127,22 @@ class GroupRunTest {
                     .count();
             assertEquals(2, requests, "its share of six groups, after " + downMillis + " ms");
         }
+    }
+
+    /** In some of these drills, a lost host returns between the save of a survivor and its restore. */
+    @Test
+    void recoveriesLoseNoAcknowledgedWriteOfASurvivor() {
+        List<String> refusals = new ArrayList<>();
+        for (long seed = 1; seed <= DRILLS; seed++) {
+            HostStep drill = new HostStep(0, Kind.DISASTER, 1, 1, 0, seed);
+            ScenarioRun run = prepare(3 + (int) seed % 3, fault(100, FaultKind.KILL, 1, 1), List.of(drill));
+            assertEquals(Optional.empty(), run.run().violation(), "drill " + seed);
+            lines.stream()
+                    .map(Object::toString)
+                    .filter(it -> it.contains("nothing was changed"))
+                    .forEach(refusals::add);
+        }
+        assertTrue(refusals.stream().anyMatch(it -> it.contains("which would be lost")));
     }
 
     private static RunResult run(long seed) {

@@ -5,6 +5,7 @@ import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.HostStorage;
+import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.host.InitialMembersDigest;
@@ -155,6 +156,21 @@ public final class GroupStorage implements HostStorage {
         List<Stored> taken = found;
         found = List.of();
         return taken;
+    }
+
+    @Override
+    public Map<Long, RecoveryFence> fences() {
+        return log.fences();
+    }
+
+    @Override
+    public void saveFence(ReplicaId id, RecoveryFence fence, Runnable then) {
+        scheduler.change(
+                () -> {
+                    log.saveFence(id, fence);
+                    return then;
+                },
+                false);
     }
 
     @Override

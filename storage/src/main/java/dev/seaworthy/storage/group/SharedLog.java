@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.SnapshotMeta;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.HostStorage.Stored;
+import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.AmnesiaException;
@@ -31,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
 /**
@@ -40,7 +42,7 @@ import java.util.function.LongPredicate;
  * <pre>
  *   'G' R key   the keys of the replica's log, as for a single member
  *   'J' key     the {@link Journal}
- *   'R' R       registers the replica
+ *   'R' R       registers the replica; empty, or its {@link RecoveryFence}
  *   'S' R slot  its hard state and marks, {@link KeyedSlots}
  *   'V'         the {@link HostRecord}
  * </pre>
@@ -66,6 +68,7 @@ public final class SharedLog implements LogScheduler.Store {
     private final Member self;
     private final Journal journal;
     private final Map<ReplicaId, DurableLogStore> logs = new LinkedHashMap<>();
+    private final Map<Long, RecoveryFence> fences = new TreeMap<>();
     private HostRecord counters;
     private int packBytesMax;
     private boolean hasDamagedBlock;
@@ -148,7 +151,11 @@ public final class SharedLog implements LogScheduler.Store {
         store.scan(new byte[] {REGISTRY}, new byte[] {REGISTRY + 1}, (key, value) -> {
             if (key.length == PREFIX_BYTES) {
                 ByteBuffer in = ByteBuffer.wrap(key, 1, PREFIX_BYTES - 1);
-                ids.add(new ReplicaId(in.getLong(), new Member(self.nodeId(), in.getLong())));
+                ReplicaId id = new ReplicaId(in.getLong(), new Member(self.nodeId(), in.getLong()));
+                ids.add(id);
+                if (value.length > 0) {
+                    fences.put(id.groupId(), RecoveryFence.decode(value));
+                }
             }
         });
         if (ids.size() != counters.replicas()) {
@@ -205,6 +212,16 @@ public final class SharedLog implements LogScheduler.Store {
         long lost = counters.lostReplicaId();
         long created = journal.replicaIdBound();
         return replicaId -> replicaId > lost && replicaId <= created;
+    }
+
+    /** The fences that {@link #openReplicas} has found, by group. */
+    Map<Long, RecoveryFence> fences() {
+        return fences;
+    }
+
+    /** Stages the fence of a registered replica; null for none. */
+    void saveFence(ReplicaId id, RecoveryFence fence) {
+        journal.stage(new WriteBatch().put(prefix(REGISTRY, id), fence == null ? NOTHING : fence.encode()));
     }
 
     /** Stages the creation of a replica. */

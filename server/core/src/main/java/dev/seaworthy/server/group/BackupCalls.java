@@ -15,6 +15,7 @@ import dev.seaworthy.engine.durable.Manifest;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.GroupRecovery;
+import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.engine.group.ReplicaImage;
 import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.engine.host.ReadOutcome;
@@ -128,6 +129,31 @@ public final class BackupCalls {
     /** See {@link GroupRecovery#readLog}. */
     public void readLog(Captured captured, long firstIndex, Consumer<List<LogEntry>> done) {
         host.recovery().readLog(captured.head().groupId(), captured.position(), firstIndex, done);
+    }
+
+    /** See {@link GroupRecovery#fence}. A recovery calls this at every survivor, before it replaces their state. */
+    public void fence(long groupId, RecoveryFence fence, EntryId saved, Consumer<GroupReply<Void>> done) {
+        Runnable call = () -> host.recovery()
+                .fence(
+                        groupId,
+                        fence,
+                        saved,
+                        refusal -> done.accept(
+                                refusal.isEmpty()
+                                        ? new GroupReply.Done<>(null)
+                                        : refused("nothing was changed, because " + refusal.get()
+                                                + ": see 'seaworthy status', and repeat the command if there is"
+                                                + " still no quorum")));
+        if (groupId == GroupCatalog.GROUP_ID) {
+            call.run();
+        } else {
+            catalog.whenCurrent(done, call);
+        }
+    }
+
+    /** See {@link GroupRecovery#unfenceCatalog}. */
+    public void unfenceCatalog(List<Member> hosts, Consumer<GroupReply<Void>> done) {
+        host.recovery().unfenceCatalog(hosts, () -> done.accept(new GroupReply.Done<>(null)));
     }
 
     /**

@@ -1,18 +1,24 @@
 package dev.seaworthy.service.group;
 
+import com.google.protobuf.Message;
 import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.durable.StateFiles;
 import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.group.RecoveryFence;
 import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
+import dev.seaworthy.etcd.groups.FenceRequest;
 import dev.seaworthy.etcd.groups.GroupBackupsGrpc;
 import dev.seaworthy.etcd.groups.GroupRequest;
 import dev.seaworthy.etcd.groups.ReplicaPositionResponse;
 import dev.seaworthy.etcd.groups.RestoreGroupRequest;
 import dev.seaworthy.etcd.groups.SaveGroupRequest;
+import dev.seaworthy.etcd.groups.UnfenceCatalogRequest;
 import dev.seaworthy.server.group.BackupCalls;
 import dev.seaworthy.server.group.GroupReply;
+import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.service.call.BlobStream;
 import dev.seaworthy.service.group.HostCalls.Call;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
@@ -24,6 +30,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Converts the requests of the service {@code GroupBackups} to calls for the core. Thread-safe. */
 public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImplBase {
@@ -108,6 +116,48 @@ public final class GroupBackupsService extends GroupBackupsGrpc.GroupBackupsImpl
                 (core, done) -> core.backups()
                         .readLog(captured, firstIndex, entries -> done.accept(new GroupReply.Done<>(entries))));
         return calls.submit(call).join() instanceof GroupReply.Done<List<LogEntry>> read ? read.value() : List.of();
+    }
+
+    @Override
+    public void fence(FenceRequest request, StreamObserver<ChangeGroupResponse> client) {
+        RecoveryFence fence;
+        try {
+            fence = new RecoveryFence(request.getVersion(), members(request.getLostHostsList()));
+        } catch (IllegalArgumentException e) {
+            calls.reject(client, e.getMessage());
+            return;
+        }
+        EntryId saved = new EntryId(request.getSavedTerm(), request.getSavedIndex());
+        change(request, client, (core, done) -> core.backups().fence(request.getGroup(), fence, saved, done));
+    }
+
+    @Override
+    public void unfenceCatalog(UnfenceCatalogRequest request, StreamObserver<ChangeGroupResponse> client) {
+        List<Member> hosts;
+        try {
+            hosts = members(request.getHostsList());
+        } catch (IllegalArgumentException e) {
+            calls.reject(client, e.getMessage());
+            return;
+        }
+        change(request, client, (core, done) -> core.backups().unfenceCatalog(hosts, done));
+    }
+
+    private void change(
+            Message request,
+            StreamObserver<ChangeGroupResponse> client,
+            BiConsumer<GroupServerCore, Consumer<GroupReply<Void>>> start) {
+        calls.serve(
+                request,
+                client,
+                new Call<>(GroupCatalog.GROUP_ID, true, start),
+                none -> ChangeGroupResponse.getDefaultInstance());
+    }
+
+    private static List<Member> members(List<ReplicaPositionResponse.Voter> voters) {
+        return voters.stream()
+                .map(it -> new Member(it.getNode(), it.getReplica()))
+                .toList();
     }
 
     @Override
