@@ -126,7 +126,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
         if (BackupFiles.isAt(file)) {
             if (layout > 0 || ofOneMember || skipHashCheck || bump.amount() > 0) {
                 throw new BadInputException(file + " is a backup of groups: start the hosts, and give only --endpoints,"
-                        + " --group, --hosts and --replace");
+                        + " --group, --hosts, --lost and --replace");
             }
             return report.attempt(() -> restoreGroups(report));
         }

@@ -57,8 +57,9 @@ public final class RecoverCommand implements Callable<Integer> {
             names = "--lost",
             paramLabel = "1,2",
             split = ",",
-            description = "For the catalog: the hosts that are lost. All others must answer at --endpoints; "
-                    + "default: none.")
+            description =
+                    "The hosts that are lost. For the catalog, all others must answer at --endpoints. For groups, "
+                            + "those with a replica to recover need not be named; default: none.")
     private List<Long> lost = new ArrayList<>();
 
     @Option(
@@ -85,8 +86,8 @@ public final class RecoverCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         boolean ofCatalog = groups.one().equals(Optional.of(GroupCatalog.GROUP_ID));
-        if (!lost.isEmpty() && !ofCatalog) {
-            throw new BadInputException("--lost needs --group 0");
+        if (!lost.isEmpty() && !groups.isGiven()) {
+            throw new BadInputException("--lost needs --group or --all-groups");
         }
         if (!hosts.isEmpty() && (ofCatalog || !groups.isGiven())) {
             throw new BadInputException("--hosts needs --all-groups, or a --group other than 0");
@@ -106,7 +107,7 @@ public final class RecoverCommand implements Callable<Integer> {
         try (ByteProgress progress = new ByteProgress(options.err(), context)) {
             return options.run(client -> onFiles(() -> ofCatalog
                     ? new CatalogRecover(consent, member.directory, lost, options, progress).run(client)
-                    : new GroupRecover(consent, folder, hosts, options, progress).run(groups, client)));
+                    : new GroupRecover(consent, folder, hosts, lost, options, progress).run(groups, client)));
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * {@code recover} for groups on running hosts: saves the most recent survivor of each to a file, fences all survivors,
@@ -34,9 +35,15 @@ import java.util.stream.Collectors;
  *
  * @param folder where those files are kept
  * @param hostIds the hosts for the new replicas; empty for those of each group that are left
+ * @param lostIds hosts that are lost, besides those of the recovered groups
  */
 public record GroupRecover(
-        Consent consent, Path folder, List<Long> hostIds, ClientOptions options, ByteProgress progress) {
+        Consent consent,
+        Path folder,
+        List<Long> hostIds,
+        List<Long> lostIds,
+        ClientOptions options,
+        ByteProgress progress) {
     /** @param source empty if an interrupted command has saved the survivor already */
     private record Step(GroupPlacement placement, BackupCalls.Target target, Optional<ReplicaPosition> source) {}
 
@@ -71,10 +78,21 @@ public record GroupRecover(
         if (!plan.isEmpty() && !consent.isGiven()) {
             return describe(plan);
         }
+        // The operator has confirmed that the other hosts of these groups are lost.
+        List<Long> exempt = Stream.concat(
+                        lostIds.stream(),
+                        plan.stream()
+                                .flatMap(it -> it.placement().replicas().stream())
+                                .map(it -> it.host().nodeId()))
+                .distinct()
+                .toList();
         GroupResults results = new GroupResults(options);
         for (Step step : plan) {
             results.attempt(
-                    step.target().groupId(), groups.one().isEmpty(), hosts, () -> recover(step, hosts, results));
+                    step.target().groupId(),
+                    groups.one().isEmpty(),
+                    hosts,
+                    () -> recover(step, exempt, hosts, results));
         }
         lost.forEach(id -> results.addFailure(id, "lost", "; restore a backup with --replace, or delete it"));
         if (plan.isEmpty() && lost.isEmpty() && !options.json()) {
@@ -118,7 +136,8 @@ public record GroupRecover(
         }
         List<Long> nodeIds =
                 hostIds.isEmpty() ? left.stream().map(it -> it.host().nodeId()).toList() : hostIds;
-        return Optional.of(new Step(placement, GroupRestore.target(groupId, nodeIds, placement, hosts), source));
+        return Optional.of(
+                new Step(placement, GroupRestore.target(groupId, nodeIds, placement, hosts, lostIds), source));
     }
 
     /** A replica that does not run may be the most recent one, and the recovery would delete it. */
@@ -151,7 +170,7 @@ public record GroupRecover(
         return Consent.ask(err);
     }
 
-    private void recover(Step step, RunningHosts hosts, GroupResults results) throws IOException {
+    private void recover(Step step, List<Long> exempt, RunningHosts hosts, GroupResults results) throws IOException {
         long groupId = step.target().groupId();
         Path file = provisionalFile(groupId, hosts);
         if (step.source().isPresent()) {
@@ -171,7 +190,11 @@ public record GroupRecover(
             return;
         }
         fence(step.placement(), head, hosts);
-        restore(file, step.target(), hosts);
+        restore(
+                file,
+                new BackupCalls.Target(
+                        groupId, step.target().nodeIds(), step.target().replacedVersion(), exempt),
+                hosts);
         Path kept = keep(groupId, hosts);
         results.add(
                 groupId,

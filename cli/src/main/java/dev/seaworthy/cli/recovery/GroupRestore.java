@@ -37,9 +37,17 @@ public final class GroupRestore {
             description = "Also restore groups that exist. Their present data is deleted on all hosts.")
     private boolean replace;
 
+    @Option(
+            names = "--lost",
+            paramLabel = "1,2",
+            split = ",",
+            description =
+                    "For backups of groups: hosts that are down, and are lost or will not start with release 0.3.0.")
+    private List<Long> lost = new ArrayList<>();
+
     /** Whether any of the options is given. */
     public boolean isGiven() {
-        return groupId != null || hostIds != null || replace;
+        return groupId != null || hostIds != null || replace || !lost.isEmpty();
     }
 
     /** Checks all backups against the cluster, and then restores them one by one. Returns the exit code. */
@@ -128,17 +136,18 @@ public final class GroupRestore {
             throw new BadInputException("nothing was changed, because group " + id + " was deleted: restore "
                     + item.file() + " with another --group");
         }
-        return target(id, Objects.requireNonNullElse(hostIds, item.hosts()), catalog.placement(id), hosts);
+        return target(id, Objects.requireNonNullElse(hostIds, item.hosts()), catalog.placement(id), hosts, lost);
     }
 
     /** @param present null if the group does not exist */
-    static BackupCalls.Target target(long id, List<Long> nodeIds, GroupPlacement present, RunningHosts hosts) {
+    static BackupCalls.Target target(
+            long id, List<Long> nodeIds, GroupPlacement present, RunningHosts hosts, List<Long> lost) {
         try {
             CatalogCommand.requireValid(id, nodeIds);
         } catch (IllegalArgumentException e) {
             throw new BadInputException(e.getMessage() + ": see --group and --hosts", e);
         }
         hosts.requireAnswers(nodeIds, "start them, or choose others for group " + id + " with --hosts");
-        return new BackupCalls.Target(id, nodeIds, present == null ? 0 : present.version());
+        return new BackupCalls.Target(id, nodeIds, present == null ? 0 : present.version(), lost);
     }
 }

@@ -306,6 +306,9 @@ final class RunningHosts {
                 .setGroup(target.groupId())
                 .addAllHosts(target.nodeIds())
                 .setReplacedVersion(target.replacedVersion())
+                .addAllExemptHosts(target.exemptNodeIds())
+                // They have shown their release, although the receiver may not have heard them yet.
+                .addAllExemptHosts(endpoints.keySet())
                 .build();
         try (InputStream in = progress.reading("restoring group " + target.groupId(), Files.newInputStream(file))) {
             client.uploadAt(

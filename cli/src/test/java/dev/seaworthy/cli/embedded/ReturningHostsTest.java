@@ -101,6 +101,24 @@ class ReturningHostsTest {
         createWithOneCommand(8, 2L);
     }
 
+    @Test
+    void restoreNeedsToKnowTheReleaseOfEveryHostThatIsNotLost() throws Exception {
+        start(3);
+        createWithOneCommand(7, 1L);
+        createWithOneCommand(8, 1L, 3L);
+        run("snapshot save ~/backup --group 7").expect(0);
+        cluster.stop(3);
+        run("snapshot restore ~/backup --replace").expect(0);
+        assertEquals(2, cluster.execute(7, "add"));
+
+        cluster.restart(1);
+        assertFails(2, "snapshot restore ~/backup --replace", "host 3 is down, and may run release 0.3.0");
+        assertEquals(2, cluster.read(7));
+        run("snapshot restore ~/backup --replace --lost 3").expect(0);
+        run("recover --group 8").expect(0);
+        assertEquals(List.of(1L, 1L), List.of(cluster.read(7), cluster.read(8)));
+    }
+
     private void start(int hosts) throws IOException {
         cluster = new GroupCluster(home, hosts, (id, server) -> server.stateMachines(group -> new MemoryCounter()));
     }

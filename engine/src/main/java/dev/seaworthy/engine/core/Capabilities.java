@@ -49,6 +49,9 @@ public final class Capabilities {
     /** The replica reports a full disk to its leader, and uses its remaining space when the leader asks for that. */
     public static final int FULL_DISK_NOTICES = 1 << 12;
 
+    /** A host of many groups applies the catalog's command for a restore. Announced in its bundles. */
+    public static final int GROUP_RESTORES = 1 << 13;
+
     /** The host authenticates the renewals that it relays to a leader's client port. The engine makes no use of it. */
     public static final int AUTHENTICATES_RENEWALS = 1 << 14;
 

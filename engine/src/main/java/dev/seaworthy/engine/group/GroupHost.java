@@ -213,6 +213,7 @@ public final class GroupHost {
         boolean addressed = frame.to().equals(host.self) && frame.from().nodeId() != host.self.nodeId();
         PeerProcess sender = addressed ? host.peers.senderOf(frame) : null;
         if (sender != null) {
+            sender.capabilities = ServiceFrame.capabilitiesOf(bytes);
             boolean current = host.peers.onBundle(sender, bundle);
             // A fenced host still counts as up, so that it is notified of its removal.
             if (!catalog.isFenced(sender.host)) {

@@ -8,6 +8,7 @@ import dev.seaworthy.engine.wire.ServiceFrame;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** The other hosts: bundles what is sent to them, and detects when they fall silent, return or restart. */
@@ -47,6 +48,14 @@ final class Peers {
     /** The same for a host, on this very disk. */
     boolean isHostUp(Member other) {
         return isUp(other) && peers.get(other.nodeId()).host.equals(other);
+    }
+
+    /** What the last process of a host has announced; empty if this process has heard none. */
+    OptionalInt capabilitiesOf(Member other) {
+        PeerProcess peer = peers.get(other.nodeId());
+        return peer != null && peer.host.equals(other) && peer.latest != null
+                ? OptionalInt.of(peer.capabilities)
+                : OptionalInt.empty();
     }
 
     boolean isAnyUp() {
@@ -203,7 +212,7 @@ final class Peers {
 
     private ByteBuffer[] bundle(PeerProcess peer, List<Bundle.Item> items) {
         Bundle bundle = new Bundle(peer.boot, ++sequence, peer.suspicions, host.leaders, host.acceptsLeaders(), items);
-        return new ServiceFrame(host.self, peer.host, boot, bundle.encode()).encode(Capabilities.NONE);
+        return new ServiceFrame(host.self, peer.host, boot, bundle.encode()).encode(Capabilities.GROUP_RESTORES);
     }
 
     long nextDeadlineNanos() {

@@ -32,6 +32,11 @@ public record ServiceFrame(Member from, Member to, long term, ByteBuffer body, b
         return frame.remaining() > FrameCodec.HEAD_BYTES ? frame.get(frame.position() + FrameCodec.HEAD_BYTES) : -1;
     }
 
+    /** The capabilities that a frame announces, which has been decoded without an error. */
+    public static int capabilitiesOf(ByteBuffer frame) {
+        return Short.toUnsignedInt(frame.getShort(frame.position() + FrameCodec.TYPE_AT + 1));
+    }
+
     private static boolean hasType(ByteBuffer frame, byte type) {
         return frame.remaining() > FrameCodec.TYPE_AT && frame.get(frame.position() + FrameCodec.TYPE_AT) == type;
     }

@@ -53,6 +53,9 @@ final class DisasterDrill {
     /** Null unless a drill is planned. */
     private DrawSequence draws;
 
+    /** The host that runs release 0.3.0, as far as its bundles show; null if none does. */
+    private SimHost oldHost;
+
     private boolean begun;
     private boolean writing;
     private boolean fenced;
@@ -84,6 +87,15 @@ final class DisasterDrill {
         return begun;
     }
 
+    boolean runsOldRelease(long nodeId) {
+        return oldHost != null && oldHost.id == nodeId;
+    }
+
+    /** Whether a restore would halt a host of the old release that the operator has not given up. */
+    boolean wouldHaltOldHost(BackupCalls.Target target) {
+        return oldHost != null && !fenced && !target.exemptNodeIds().contains((long) oldHost.id);
+    }
+
     /** Its states grow without end, and would outrun the lowest rate limits. */
     HostOptions options() {
         return cluster.spec.options().withSnapshotBytesPerSecond(HostOptions.DEFAULT.snapshotBytesPerSecond());
@@ -101,6 +113,7 @@ final class DisasterDrill {
         cluster.hosts.forEach(it -> it.reinstall(founders.get(it.id - 1), Configuration.ofVoters(founders)));
         begun = true;
         writing = true;
+        oldHost = draws.percent(50) ? draws.oneOf(cluster.hosts) : null;
         cluster.trace(0, HostCluster.NO_GROUP, () -> "a disaster drill begins, with empty disks");
         survivors.addAll(cluster.hosts);
         survivors.forEach(SimHost::commission);
@@ -159,6 +172,11 @@ final class DisasterDrill {
             for (int left = draws.below(survivors.size()); left > 0; left--) {
                 lose(survivors.remove(draws.below(survivors.size())));
             }
+            if (survivors.contains(oldHost)) {
+                SimHost upgraded = oldHost;
+                oldHost = null;
+                failPower(upgraded);
+            }
             lagging.start();
             world.after(RETRY_TIMEOUTS * world.timeoutNanos(), () -> recover(done));
         });
@@ -216,7 +234,10 @@ final class DisasterDrill {
         }
         Optional<GroupPlacement> placement = operator.placement(groupId);
         BackupCalls.Target target = new BackupCalls.Target(
-                groupId, someSurvivors(), placement.map(GroupPlacement::version).orElse(0L));
+                groupId,
+                someSurvivors(),
+                placement.map(GroupPlacement::version).orElse(0L),
+                idsOf(draws.percent(70) ? cluster.hosts : survivors));
         if (rollsBack || placement.isEmpty()) {
             restore(target, backups.get(groupId), List.of());
         } else if (left.mostRecent().isEmpty()) {
@@ -231,8 +252,8 @@ final class DisasterDrill {
     }
 
     private void recoverFrom(GroupPlacement placement, BackupCalls.Target target, byte[] backup, List<Long> values) {
-        boolean returns = !fenced && !haveLostHostsReturned && draws.percent(70);
-        boolean returnsBeforeFence = returns && draws.percent(40);
+        boolean returns = !fenced && !haveLostHostsReturned;
+        boolean returnsBeforeFence = returns && draws.percent(60);
         boolean returnsAfterFence = returns && !returnsBeforeFence;
         haveLostHostsReturned |= returns;
         Runnable restore = () -> {
@@ -249,7 +270,7 @@ final class DisasterDrill {
             return;
         }
         List<SimHost> lost = lostHosts();
-        long nanos = draws.between(1, 2 * RETRY_TIMEOUTS * world.timeoutNanos());
+        long nanos = draws.between(1, 3 * RETRY_TIMEOUTS * world.timeoutNanos());
         world.after(0, () -> {
             survivors.stream().filter(it -> draws.percent(30)).forEach(DisasterDrill::failPower);
             lost.forEach(SimHost::commission);
@@ -260,6 +281,10 @@ final class DisasterDrill {
 
     private List<SimHost> lostHosts() {
         return cluster.hosts.stream().filter(it -> !survivors.contains(it)).toList();
+    }
+
+    private static List<Long> idsOf(List<SimHost> hosts) {
+        return hosts.stream().map(it -> (long) it.id).toList();
     }
 
     private static void lose(SimHost host) {
@@ -322,6 +347,7 @@ final class DisasterDrill {
     private void returnHosts(Runnable done) {
         List<SimHost> lost = lostHosts();
         returnedForGood = true;
+        oldHost = null;
         lost.stream().filter(it -> !it.isInService()).forEach(SimHost::commission);
         survivors.forEach(SimHost::pause);
         runAlone(lost, fenced ? draws.below(6) : 0, () -> {
@@ -342,7 +368,10 @@ final class DisasterDrill {
 
     private void finish(Runnable done) {
         limits.restoreInvalid(
-                survivors.get(0), operator.placement(1).orElseThrow(), oracle.load(backups.get(1L), List.of()));
+                survivors.get(0),
+                operator.placement(1).orElseThrow(),
+                idsOf(cluster.hosts),
+                oracle.load(backups.get(1L), List.of()));
         world.after(2 * RETRY_TIMEOUTS * world.timeoutNanos(), () -> {
             writing = false;
             untilAll("NOT_AT_REST", this::isAtRest, groupId -> {}, () -> {

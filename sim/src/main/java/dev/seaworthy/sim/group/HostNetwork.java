@@ -40,7 +40,19 @@ final class HostNetwork implements BundleTransport {
     public void send(Member to, List<Bundle.Item> items, Bundler bundler) {
         links.computeIfAbsent(
                         (int) to.nodeId(), peer -> new SimLink(world, from, peer, bundle -> transmit(peer, bundle)))
-                .send(queue -> queue.add(items, bundler));
+                .send(queue ->
+                        queue.add(items, cluster.drill.runsOldRelease(from) ? withoutCapabilities(bundler) : bundler));
+    }
+
+    private static Bundler withoutCapabilities(Bundler bundler) {
+        return items -> {
+            try {
+                return ServiceFrame.decode(InFlightFrame.joined(bundler.bundle(items)))
+                        .encode(Capabilities.NONE);
+            } catch (FrameException e) {
+                throw new IllegalStateException("a host has sent a malformed frame", e);
+            }
+        };
     }
 
     private int transmit(int to, OutboundFrame bundle) {

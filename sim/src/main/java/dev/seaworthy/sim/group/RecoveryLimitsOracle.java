@@ -59,15 +59,15 @@ final class RecoveryLimitsOracle {
     }
 
     /** Sends restores that no host may execute, one after the other. */
-    void restoreInvalid(SimHost host, GroupPlacement placement, ReplicaImage image) {
+    void restoreInvalid(SimHost host, GroupPlacement placement, List<Long> all, ReplicaImage image) {
         List<Long> self = List.of((long) host.id);
         restoreEach(
                 host,
                 List.of(
-                                new BackupCalls.Target(GroupCatalog.GROUP_ID, self, 0),
+                                new BackupCalls.Target(GroupCatalog.GROUP_ID, self, 0, all),
                                 new BackupCalls.Target(
-                                        placement.groupId(), List.of(self.get(0), NO_HOST), placement.version()),
-                                new BackupCalls.Target(placement.groupId(), self, placement.version() - 1))
+                                        placement.groupId(), List.of(self.get(0), NO_HOST), placement.version(), all),
+                                new BackupCalls.Target(placement.groupId(), self, placement.version() - 1, all))
                         .iterator(),
                 image);
     }

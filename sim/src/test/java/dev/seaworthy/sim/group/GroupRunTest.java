@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class GroupRunTest {
     private static final long MILLIS = 1_000_000;
     private static final long SEEDS = 200;
-    private static final long DRILLS = 60;
+    private static final long DRILLS = 100;
 
     private final List<TracedRun.Timed> lines = new ArrayList<>();
 
@@ -131,7 +131,7 @@ class GroupRunTest {
 
     /** In some of these drills, a lost host returns between the save of a survivor and its restore. */
     @Test
-    void recoveriesLoseNoAcknowledgedWriteOfASurvivor() {
+    void recoveriesLoseNoWriteOfASurvivorAndHaltNoOldHost() {
         List<String> refusals = new ArrayList<>();
         for (long seed = 1; seed <= DRILLS; seed++) {
             HostStep drill = new HostStep(0, Kind.DISASTER, 1, 1, 0, seed);
@@ -142,7 +142,9 @@ class GroupRunTest {
                     .filter(it -> it.contains("nothing was changed"))
                     .forEach(refusals::add);
         }
-        assertTrue(refusals.stream().anyMatch(it -> it.contains("which would be lost")));
+        for (String reason : List.of("which would be lost", "runs release 0.3.0", "may run release 0.3.0")) {
+            assertTrue(refusals.stream().anyMatch(it -> it.contains(reason)), reason);
+        }
     }
 
     private static RunResult run(long seed) {

@@ -46,8 +46,9 @@ public final class BackupCalls {
      *
      * @param nodeIds the hosts for the replicas, among them this one
      * @param replacedVersion the {@link GroupPlacement#version} that the group must have; 0 if it must not exist
+     * @param exemptNodeIds see {@link GroupRecovery#whyRestoreMayHalt}
      */
-    public record Target(long groupId, List<Long> nodeIds, long replacedVersion) {}
+    public record Target(long groupId, List<Long> nodeIds, long replacedVersion, List<Long> exemptNodeIds) {}
 
     private final GroupHost host;
     private final long clusterId;
@@ -186,8 +187,11 @@ public final class BackupCalls {
         List<Member> others = hosts.members().stream()
                 .filter(it -> target.nodeIds().contains(it.nodeId()) && !it.equals(self))
                 .toList();
+        Optional<String> mayHalt = host.recovery().whyRestoreMayHalt(hosts.members(), target.exemptNodeIds());
         if (others.size() != target.nodeIds().size() - 1) {
             done.accept(refused("send the backup to one of the hosts " + target.nodeIds()));
+        } else if (mayHalt.isPresent()) {
+            done.accept(refused("nothing was changed, because " + mayHalt.get()));
         } else if (host.disk() == DiskCondition.FULL) {
             done.accept(GroupReply.refusal(groupId, Reason.DISK_FULL, 0));
         } else {

@@ -60,7 +60,11 @@ public final class GroupRestorer {
         try {
             RestoreGroupRequest request = upload.nextMessage().orElseThrow(() -> new IOException("it is empty"));
             return restore(
-                    new BackupCalls.Target(request.getGroup(), request.getHostsList(), request.getReplacedVersion()),
+                    new BackupCalls.Target(
+                            request.getGroup(),
+                            request.getHostsList(),
+                            request.getReplacedVersion(),
+                            request.getExemptHostsList()),
                     upload);
         } catch (IOException e) {
             return refused(e.getMessage());
