@@ -90,7 +90,7 @@ public final class KeyLayout {
     }
 
     /** The lowest index whose key is not less than this one; {@link Long#MAX_VALUE} if there is none. */
-    static long firstIndexFrom(byte[] key) {
+    public static long firstIndexFrom(byte[] key) {
         if (Arrays.compareUnsigned(key, BEFORE_ENTRIES) < 0) {
             return 0;
         }

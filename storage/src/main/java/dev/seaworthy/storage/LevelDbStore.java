@@ -410,10 +410,26 @@ public final class LevelDbStore implements OrderedStore {
         requireUsable();
         scans++;
         try (DBIterator pairs = db.iterator(verified().fillCache(false))) {
-            Map.Entry<byte[], byte[]> pair = first(pairs, from);
-            while (pair != null && Arrays.compareUnsigned(pair.getKey(), to) < 0) {
-                visitor.pair(pair.getKey(), pair.getValue());
-                pair = next(pairs);
+            seek(pairs, from);
+            byte[] visited = null;
+            while (true) {
+                Map.Entry<byte[], byte[]> pair;
+                DamagedStoreException damage = null;
+                try {
+                    pair = next(pairs);
+                } catch (DamagedStoreException e) {
+                    // The binding moves on before it returns a pair, so the pair before the damage is still due.
+                    damage = e;
+                    pair = peek(visited == null ? from : Arrays.copyOf(visited, visited.length + 1));
+                }
+                if (pair == null || Arrays.compareUnsigned(pair.getKey(), to) >= 0) {
+                    return;
+                }
+                visited = pair.getKey();
+                visitor.pair(visited, pair.getValue());
+                if (damage != null) {
+                    throw damage;
+                }
             }
         } catch (IOException | DBException e) {
             throw readFailure(e);
@@ -423,14 +439,21 @@ public final class LevelDbStore implements OrderedStore {
     }
 
     /** Separate from the visitor's calls, so that its exceptions are not mistaken for failed reads. */
-    private Map.Entry<byte[], byte[]> first(DBIterator pairs, byte[] from) {
+    private void seek(DBIterator pairs, byte[] from) {
         try {
             // Never use seekToFirst: unlike seek, it does not report a damaged block, and the scan would just end.
             pairs.seek(from);
         } catch (RuntimeException e) {
             throw readFailure(e);
         }
-        return next(pairs);
+    }
+
+    /** The first pair from a key on, without reading beyond it; null if there is none. */
+    private Map.Entry<byte[], byte[]> peek(byte[] from) throws IOException {
+        try (DBIterator pairs = db.iterator(verified().fillCache(false))) {
+            seek(pairs, from);
+            return pairs.hasNext() ? pairs.peekNext() : null;
+        }
     }
 
     private Map.Entry<byte[], byte[]> next(DBIterator pairs) {

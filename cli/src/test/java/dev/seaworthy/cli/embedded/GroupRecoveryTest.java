@@ -12,6 +12,7 @@ import dev.seaworthy.sim.campaign.RaftSimulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -316,7 +317,19 @@ class GroupRecoveryTest {
     }
 
     @Test
-    void intactGroupCanBeSavedFromAHostWhoseLogCannotBeRebuilt() throws Exception {
+    void hostStartsIfOnlyDeletedKeysLieBetweenItsCatalogAndADamagedBlock() throws Exception {
+        stopWithDeletedGroupAfterTheCatalog();
+        flipMarkedEntry(".sst");
+        assertEquals(
+                List.of("clean", "clean"),
+                inspect().expect(1).json().get("groups").findValuesAsText("verdict"));
+        cluster.restart(1);
+        assertEquals(2, cluster.execute(8, "add"));
+        cluster.stop(1);
+        inspect().expect(0);
+    }
+
+    private void stopWithDeletedGroupAfterTheCatalog() throws Exception {
         start("own", 1, false);
         createWithOneCommand(7, 1L);
         createWithOneCommand(8, 1L);
@@ -329,7 +342,20 @@ class GroupRecoveryTest {
         CounterLogic.await(() -> cluster.server(1).status(7).join().state() == GroupStatus.State.DELETED);
         cluster.restart(1);
         cluster.stop(1);
-        flipMarkedEntry(".sst");
+    }
+
+    @Test
+    void intactGroupCanBeSavedFromAHostWhoseLogCannotBeRebuilt() throws Exception {
+        stopWithDeletedGroupAfterTheCatalog();
+        try (Stream<Path> files = Files.list(cluster.directory(1).resolve("log"))) {
+            // The largest table begins with the catalog's entries.
+            Path table = files.max(Comparator.comparingLong(
+                            it -> it.toString().endsWith(".sst") ? it.toFile().length() : 0))
+                    .orElseThrow();
+            byte[] bytes = Files.readAllBytes(table);
+            bytes[100] ^= 1;
+            Files.write(table, bytes);
+        }
         assertThrows(CompletionException.class, () -> cluster.restart(1));
 
         assertEquals(

@@ -21,6 +21,7 @@ import java.util.TreeSet;
  *   <li>Damage in the log file takes that batch and all later ones.
  *   <li>Damage in a table makes a block of neighboring keys unreadable. A key that is written again can be read alone,
  *       but no scan passes the block, even after its keys were deleted.
+ *   <li>A scan reads on through deleted keys to the first live one after its end, so it also fails before the block.
  *   <li>Some tables later, or when space is reclaimed, a compaction meets the block. From then on every write fails.
  * </ul>
  *
@@ -130,6 +131,15 @@ public final class LevelDbModel {
     }
 
     /** Whether a scan from one key (inclusive) to another fails. */
+    boolean failsScan(byte[] from, byte[] to) {
+        if (!hasDamagedBlock() || Arrays.compareUnsigned(from, block.last()) > 0) {
+            return false;
+        }
+        byte[] next = disk.pairs().ceilingKey(to);
+        return next == null || Arrays.compareUnsigned(next, block.first()) >= 0;
+    }
+
+    /** Whether the damaged block lies among the keys from one (inclusive) to another. */
     public boolean isUnreadable(byte[] from, byte[] to) {
         return hasDamagedBlock()
                 && Arrays.compareUnsigned(from, block.last()) <= 0

@@ -137,14 +137,21 @@ public final class SimStore implements OrderedStore {
         if (Arrays.compareUnsigned(from, to) >= 0) {
             return;
         }
-        if (disk.files().isUnreadable(from, to)) {
-            scan(from, disk.files().firstUnreadableKey(), visitor);
+        if (disk.files().failsScan(from, to)) {
+            byte[] end = disk.files().firstUnreadableKey();
+            if (Arrays.compareUnsigned(from, end) < 0) {
+                visit(from, end, visitor);
+            }
             throw LevelDbModel.damage("could not be read");
         }
         if (below != null) {
             below.scan(from, to, visitor);
-            return;
+        } else {
+            visit(from, to, visitor);
         }
+    }
+
+    private void visit(byte[] from, byte[] to, Visitor visitor) {
         for (Map.Entry<byte[], byte[]> pair : disk.pairs().subMap(from, to).entrySet()) {
             visitor.pair(pair.getKey().clone(), pair.getValue().clone());
         }

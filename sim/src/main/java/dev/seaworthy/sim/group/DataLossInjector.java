@@ -34,9 +34,16 @@ final class DataLossInjector {
             loseCommits(host, true, draws);
         } else {
             byte[] key = draws.oneOf(host.disk.keys.keys(new byte[0], new byte[] {-1}));
+            int tables = 2 + draws.below(3);
+            if (draws.percent(30)) {
+                // The scan of the replica before it runs on into this block.
+                key = draws.oneOf(host.disk.registered()).keys().stream()
+                        .findFirst()
+                        .orElse(key);
+            }
             host.trace("has a bit flipped in the block of the key "
                     + HexFormat.of().formatHex(key));
-            host.disk.keys.files().damageBlock(key, 2 + draws.below(3));
+            host.disk.keys.files().damageBlock(key, tables);
         }
     }
 

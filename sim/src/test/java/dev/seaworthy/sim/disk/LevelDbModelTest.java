@@ -88,6 +88,22 @@ class LevelDbModelTest {
     }
 
     @Test
+    void scanFailsIfOnlyDeletedKeysLieBetweenItsEndAndTheBlock() throws IOException {
+        try (OrderedStore real = damageBlock()) {
+            for (OrderedStore store : List.of(real, disk.open())) {
+                assertEquals(5, scan(store, 10, 15));
+                store.write(new WriteBatch().delete(key(14)).delete(key(15)), true);
+                assertEquals(3, scan(store, 10, 13));
+                List<byte[]> visited = new ArrayList<>();
+                assertThrows(
+                        DamagedStoreException.class,
+                        () -> store.scan(key(10), key(14), (key, value) -> visited.add(key)));
+                assertEquals(4, visited.size());
+            }
+        }
+    }
+
+    @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void compactionMeetsTheBlockAndFailsAllWrites() throws IOException {
         try (OrderedStore real = damageBlock()) {

@@ -26,6 +26,7 @@ import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.sim.scenario.StoreSpec;
 import dev.seaworthy.sim.scenario.WorkloadSpec;
 import dev.seaworthy.sim.story.TracedRun;
 import dev.seaworthy.storage.thread.StorageLimits;
@@ -147,6 +148,21 @@ class GroupRunTest {
         }
     }
 
+    /** Some of these faults damage a block that begins with the first key of a replica. */
+    @Test
+    void damagedBlockCostsNoReplicaBeforeIt() {
+        List<HostStep> steps = LongStream.rangeClosed(1, 3)
+                .mapToObj(group -> new HostStep(3_000 * MILLIS, Kind.CREATE, 1, group, 0, group))
+                .toList();
+        int rebuilds = 0;
+        for (int id = 1; id <= 60; id++) {
+            Fault fault = new Fault(id, FaultKind.BIT_ROT, null, 1, 5_000 * MILLIS, null, MILLIS);
+            assertEquals(Optional.empty(), prepare(3, fault, steps).run().violation(), "fault " + id);
+            rebuilds += lines.stream().anyMatch(it -> it.toString().contains("rebuilds its log")) ? 1 : 0;
+        }
+        assertTrue(rebuilds > 0);
+    }
+
     private static RunResult run(long seed) {
         return new RaftSimulator().run(ScenarioGenerator.generate(seed, Portfolio.GROUPS), null);
     }
@@ -164,6 +180,7 @@ class GroupRunTest {
         HostOptions usual = HostOptions.DEFAULT;
         StorageLimits storage = StorageLimits.DEFAULT;
         int fragileHost = fault.kind().losesData() ? (int) fault.node() : 0;
+        StoreSpec store = fault.kind() == FaultKind.BIT_ROT ? new StoreSpec(200, 20_000) : null;
         HostSpec spec = new HostSpec(
                 usual.memoryBytesMax(),
                 usual.snapshotBytesPerSecond(),
@@ -188,7 +205,7 @@ class GroupRunTest {
                 usual.limits(),
                 ReplicaSpec.PLAIN,
                 new NetworkSpec(MILLIS / 4, MILLIS / 2, 0, 0, 0, 0, true, MILLIS, 1L << 24),
-                new DiskSpec(0, 0, 0, 0, storage.mergeBytesMax(), null, null, storage.markNanos(), null),
+                new DiskSpec(0, 0, 0, 0, storage.mergeBytesMax(), null, null, storage.markNanos(), store),
                 Collections.nCopies(hosts, MachineSpec.PLAIN),
                 null,
                 new WorkloadSpec(1, 1, 1, 0, 0, 0, 1, 1, 1),

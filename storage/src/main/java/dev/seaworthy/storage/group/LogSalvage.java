@@ -109,7 +109,10 @@ public final class LogSalvage {
             try {
                 source.scan(from, to, LogSalvage.this::add);
             } catch (StoreException e) {
-                throw noteFailure(from, e);
+                // The log then reads its keys one by one, which shows whether the block has any of them.
+                boolean fallsBack = e instanceof DamagedStoreException
+                        && SharedLog.logPrefixOf(from).isPresent();
+                throw fallsBack ? e : noteFailure(from, e);
             }
             source.scan(from, to, visitor);
         }

@@ -23,6 +23,7 @@ import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.log.PointReadFallback;
 import dev.seaworthy.storage.thread.LogScheduler;
 import dev.seaworthy.storage.thread.ReplicaLogQueue;
 import java.nio.ByteBuffer;
@@ -183,7 +184,8 @@ public final class SharedLog implements LogScheduler.Store {
     }
 
     private Stored openLog(ReplicaId id, OrderedStore keys, OrderedStore slots, long loadedBytesMax, boolean lost) {
-        OrderedStore entries = packBytesMax == 0 ? keys : new PackedStore(keys, packBytesMax);
+        OrderedStore own = new PointReadFallback(keys, () -> hasDamagedBlock = true);
+        OrderedStore entries = packBytesMax == 0 ? own : new PackedStore(own, packBytesMax);
         DurableLogStore log = DurableLogStore.open(
                 entries, new KeyedSlots(slots), new Verdict.Clean(), MarkSync.LATER, loadedBytesMax);
         logs.put(id, log);
