@@ -4,7 +4,6 @@ import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.node.runtime.Inbox;
 import dev.seaworthy.node.transport.Complaints;
-import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.HostLogRebuild;
 import dev.seaworthy.storage.MarkSync;
@@ -13,6 +12,7 @@ import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.concurrent.LaneThreads;
 import dev.seaworthy.storage.group.GroupStorage;
 import dev.seaworthy.storage.group.LogSalvage;
+import dev.seaworthy.storage.group.RebuildPolicy;
 import dev.seaworthy.storage.group.SharedLog;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import dev.seaworthy.storage.thread.StorageLimits;
@@ -38,47 +38,66 @@ final class HostDisk implements StorageWorkers {
     private final long patienceNanos;
     private volatile boolean closing;
 
-    /**
-     * Opens the directory, and rebuilds a store with a damaged block, which would stop all groups at some compaction.
-     */
+    /** Opens the directory, and rebuilds its store as {@link RebuildPolicy} decides. */
     static HostDisk open(RaftHostBuilder wanted, Inbox<GroupHost> inbox) {
-        if (!HostLogRebuild.isRequested(wanted.directory)) {
-            try {
-                HostDisk disk = new HostDisk(wanted, inbox);
-                if (!disk.log.hasDamagedBlock()) {
-                    return disk;
-                }
-                disk.close(/* sound= */ false);
-            } catch (DamagedStoreException e) {
-                HostLogRebuild.request(wanted.directory);
-            }
-        }
-        rebuild(wanted);
-        return new HostDisk(wanted, inbox);
+        return RebuildPolicy.open(new Startup(wanted, inbox), new RequestFile(wanted.directory));
     }
 
-    private static void rebuild(RaftHostBuilder wanted) {
-        HostDirectory files = openDirectory(wanted);
-        try (files) {
-            if (!HostLogRebuild.isRequested(wanted.directory)) {
-                // Opening has completed an interrupted rebuild.
-                return;
+    private record RequestFile(Path directory) implements RebuildPolicy.Request {
+        @Override
+        public boolean isSet() {
+            return HostLogRebuild.isRequested(directory);
+        }
+
+        @Override
+        public void set() {
+            HostLogRebuild.request(directory);
+            LOG.warn("the log in {} has a damaged block. Keep the directory: a start rebuilds the log", directory);
+        }
+    }
+
+    private record Startup(RaftHostBuilder wanted, Inbox<GroupHost> inbox) implements RebuildPolicy.Disk<HostDisk> {
+        @Override
+        public HostDisk open() {
+            return new HostDisk(wanted, inbox);
+        }
+
+        @Override
+        public SharedLog logOf(HostDisk opened) {
+            return opened.log;
+        }
+
+        @Override
+        public void close(HostDisk opened) {
+            opened.close(/* sound= */ false);
+        }
+
+        @Override
+        public void rebuild() {
+            try (HostDirectory files = openDirectory(wanted)) {
+                if (!HostLogRebuild.isRequested(wanted.directory)) {
+                    // Opening has completed an interrupted rebuild.
+                    return;
+                }
+                Path old = HostLogRebuild.run(
+                        wanted.directory,
+                        files.store(),
+                        target -> LogSalvage.copy(
+                                files.store(), files.slots(), wanted.member, files.packBytesMax(), target));
+                LOG.warn(
+                        "host {}: the log was rebuilt without its damaged block; the old one is in {}",
+                        wanted.member.nodeId(),
+                        old);
             }
-            Path old = HostLogRebuild.run(
-                    wanted.directory,
-                    files.store(),
-                    target ->
-                            LogSalvage.copy(files.store(), files.slots(), wanted.member, files.packBytesMax(), target));
-            LOG.warn(
-                    "host {}: the log was rebuilt without its damaged block; the old one is in {}",
-                    wanted.member.nodeId(),
-                    old);
-        } catch (StoreException e) {
+        }
+
+        @Override
+        public void onRebuildFailed(StoreException failure) {
             LOG.error(
                     "host {}: the log has a damaged block, and cannot be rebuilt. The host can halt"
                             + " at any time, so move its groups now: {}",
                     wanted.member.nodeId(),
-                    e.getMessage());
+                    failure.getMessage());
         }
     }
 
@@ -155,10 +174,7 @@ final class HostDisk implements StorageWorkers {
             if (sound) {
                 log.syncMark();
             }
-            if (log.hasDamagedBlock()) {
-                HostLogRebuild.request(path);
-                LOG.warn("the log in {} has a damaged block. Keep the directory: a start rebuilds the log", path);
-            }
+            RebuildPolicy.onClosing(log, new RequestFile(path));
         }
     }
 }

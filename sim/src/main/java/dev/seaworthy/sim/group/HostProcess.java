@@ -243,6 +243,7 @@ final class HostProcess implements HostObserver {
                     .countFault(failure.contains("a snapshot:") ? FaultKind.SNAPSHOT_ERROR : FaultKind.WRITE_ERROR);
         }
         host.stop();
+        machine.disk.onClosing();
         machine.terminate();
         if (catalogHalted && machine.lifeCycle.isDamaged(catalog.id)) {
             machine.replaceDisk();
@@ -263,6 +264,7 @@ final class HostProcess implements HostObserver {
             if (storage.failure() == null && !expectsWriteError) {
                 machine.disk.syncMark();
             }
+            machine.disk.onClosing();
             machine.terminate();
         }
     }

@@ -13,6 +13,7 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.group.GroupStorage;
 import dev.seaworthy.storage.group.LogSalvage;
+import dev.seaworthy.storage.group.RebuildPolicy;
 import dev.seaworthy.storage.group.SharedLog;
 import dev.seaworthy.storage.group.StoppedHost;
 import dev.seaworthy.storage.thread.SpaceBudget;
@@ -42,6 +43,19 @@ final class SharedDisk {
     private final Map<ReplicaId, StoredReplica> replicas = new LinkedHashMap<>();
 
     private SharedLog log;
+    private boolean isRebuildRequested;
+
+    final RebuildPolicy.Request rebuildRequest = new RebuildPolicy.Request() {
+        @Override
+        public boolean isSet() {
+            return isRebuildRequested;
+        }
+
+        @Override
+        public void set() {
+            isRebuildRequested = true;
+        }
+    };
 
     SharedDisk(Machine machine, Member member, Configuration hosts) {
         volume = machine.replaceDisk(keys);
@@ -82,9 +96,14 @@ final class SharedDisk {
         });
     }
 
-    /** Whether the newest process has met a damaged block. */
-    boolean hasMetDamagedBlock() {
-        return log != null && log.hasDamagedBlock();
+    /** That of the newest process. */
+    SharedLog log() {
+        return log;
+    }
+
+    /** The newest process closes its files, because it stops or has halted. One that is killed does not. */
+    void onClosing() {
+        RebuildPolicy.onClosing(log, rebuildRequest);
     }
 
     /**
@@ -112,7 +131,7 @@ final class SharedDisk {
         });
         volume.close();
         keys.files().writeTable();
-        log = null;
+        isRebuildRequested = false;
     }
 
     /** Whether the disk has no space for a copy, or the damaged block has keys that are needed to find the replicas. */

@@ -16,6 +16,8 @@ import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.group.RebuildPolicy;
+import dev.seaworthy.storage.group.SharedLog;
 import java.nio.ByteBuffer;
 
 /** One machine, through all its processes and disks. */
@@ -139,22 +141,13 @@ final class SimHost implements Node {
             joining.begin();
             return;
         }
-        if (disk.hasMetDamagedBlock()) {
-            rebuildLog();
-        }
         if (starts > 0 && draws.percent(INTERRUPTED_START_PERCENT)) {
             interruptStart();
         }
-        HostProcess started = new HostProcess(cluster, this, ++starts);
+        HostProcess started;
         try {
-            started.open();
-            if (disk.hasMetDamagedBlock()) {
-                hardware.endProcess();
-                rebuildLog();
-                started.open();
-            }
+            started = RebuildPolicy.open(new Startup(), disk.rebuildRequest);
         } catch (AmnesiaException | DamagedStoreException refusal) {
-            hardware.endProcess();
             if (!refusal.getMessage().contains(LevelDbModel.BLOCK_DAMAGE)) {
                 lifeCycle.onCatalogUnusable(refusal.getMessage());
             }
@@ -168,16 +161,48 @@ final class SimHost implements Node {
         started.start();
     }
 
-    /** If that fails, the host runs on its damaged store, as in production. */
-    private void rebuildLog() {
-        try {
-            disk.rebuild(cluster.spec, lifeCycle::onDamage);
-            trace("rebuilds its log");
-        } catch (StoreException e) {
-            trace("cannot rebuild its log: " + e.getMessage());
-            if (!disk.mayFailRebuild()) {
-                lifeCycle.onCatalogUnusable(e.getMessage());
+    /** The simulated files of a process that starts. */
+    private final class Startup implements RebuildPolicy.Disk<HostProcess> {
+        private final HostProcess started = new HostProcess(cluster, SimHost.this, ++starts);
+
+        @Override
+        public HostProcess open() {
+            try {
+                started.open();
+                return started;
+            } catch (StoreException e) {
+                hardware.endProcess();
+                throw e;
             }
+        }
+
+        @Override
+        public SharedLog logOf(HostProcess opened) {
+            return disk.log();
+        }
+
+        @Override
+        public void close(HostProcess opened) {
+            hardware.endProcess();
+        }
+
+        @Override
+        public void rebuild() {
+            try {
+                disk.rebuild(cluster.spec, lifeCycle::onDamage);
+                trace("rebuilds its log");
+            } catch (StoreException e) {
+                trace("cannot rebuild its log: " + e.getMessage());
+                if (!disk.mayFailRebuild()) {
+                    lifeCycle.onCatalogUnusable(e.getMessage());
+                }
+                throw e;
+            }
+        }
+
+        @Override
+        public void onRebuildFailed(StoreException failure) {
+            trace("goes on with its damaged log");
         }
     }
 

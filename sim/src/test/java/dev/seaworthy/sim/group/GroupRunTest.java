@@ -155,7 +155,7 @@ class GroupRunTest {
                 .mapToObj(group -> new HostStep(3_000 * MILLIS, Kind.CREATE, 1, group, 0, group))
                 .toList();
         int rebuilds = 0;
-        for (int id = 1; id <= 60; id++) {
+        for (int id = 1; id <= 80; id++) {
             Fault fault = new Fault(id, FaultKind.BIT_ROT, null, 1, 5_000 * MILLIS, null, MILLIS);
             assertEquals(Optional.empty(), prepare(3, fault, steps).run().violation(), "fault " + id);
             rebuilds += lines.stream().anyMatch(it -> it.toString().contains("rebuilds its log")) ? 1 : 0;
