@@ -7,6 +7,7 @@ import dev.seaworthy.storage.leveldb.LevelDbHardLinks;
 import dev.seaworthy.storage.leveldb.LevelDbLock;
 import dev.seaworthy.storage.leveldb.LevelDbPageCache;
 import dev.seaworthy.storage.leveldb.LevelDbReclaimer;
+import dev.seaworthy.storage.leveldb.LevelDbScan;
 import dev.seaworthy.storage.leveldb.LevelDbTruncator;
 import dev.seaworthy.storage.leveldb.NativeLibrary;
 import dev.seaworthy.storage.platform.LevelDbPaths;
@@ -15,9 +16,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -27,7 +26,6 @@ import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
-import org.iq80.leveldb.DBIterator;
 import org.iq80.leveldb.Options;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteOptions;
@@ -409,58 +407,10 @@ public final class LevelDbStore implements OrderedStore {
     public void scan(byte[] from, byte[] to, Visitor visitor) {
         requireUsable();
         scans++;
-        try (DBIterator pairs = db.iterator(verified().fillCache(false))) {
-            seek(pairs, from);
-            byte[] visited = null;
-            while (true) {
-                Map.Entry<byte[], byte[]> pair;
-                DamagedStoreException damage = null;
-                try {
-                    pair = next(pairs);
-                } catch (DamagedStoreException e) {
-                    // The binding moves on before it returns a pair, so the pair before the damage is still due.
-                    damage = e;
-                    pair = peek(visited == null ? from : Arrays.copyOf(visited, visited.length + 1));
-                }
-                if (pair == null || Arrays.compareUnsigned(pair.getKey(), to) >= 0) {
-                    return;
-                }
-                visited = pair.getKey();
-                visitor.pair(visited, pair.getValue());
-                if (damage != null) {
-                    throw damage;
-                }
-            }
-        } catch (IOException | DBException e) {
-            throw readFailure(e);
+        try {
+            new LevelDbScan(() -> db.iterator(verified().fillCache(false)), this::readFailure).run(from, to, visitor);
         } finally {
             scans--;
-        }
-    }
-
-    /** Separate from the visitor's calls, so that its exceptions are not mistaken for failed reads. */
-    private void seek(DBIterator pairs, byte[] from) {
-        try {
-            // Never use seekToFirst: unlike seek, it does not report a damaged block, and the scan would just end.
-            pairs.seek(from);
-        } catch (RuntimeException e) {
-            throw readFailure(e);
-        }
-    }
-
-    /** The first pair from a key on, without reading beyond it; null if there is none. */
-    private Map.Entry<byte[], byte[]> peek(byte[] from) throws IOException {
-        try (DBIterator pairs = db.iterator(verified().fillCache(false))) {
-            seek(pairs, from);
-            return pairs.hasNext() ? pairs.peekNext() : null;
-        }
-    }
-
-    private Map.Entry<byte[], byte[]> next(DBIterator pairs) {
-        try {
-            return pairs.hasNext() ? pairs.next() : null;
-        } catch (RuntimeException e) {
-            throw readFailure(e);
         }
     }
 
