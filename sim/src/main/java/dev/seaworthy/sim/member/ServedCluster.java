@@ -377,6 +377,14 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public boolean needsSnapshot(int node) {
+        return cluster.node(node).isUp()
+                && cluster.nodes().stream()
+                        .anyMatch(it -> it.isLeader()
+                                && lastIndex(node) < it.core().baseEntry().index());
+    }
+
+    @Override
     public boolean lacksOnlySpace() {
         return Stream.of(FaultKind.values())
                 .allMatch(kind -> kind == FaultKind.LOW_SPACE || world.faults().lastActiveNanos(kind) < 0);

@@ -68,7 +68,9 @@ final class SpaceRecovery {
         repeat(
                 node,
                 new MaintenanceRequest.TakeSnapshot(),
-                outcome -> outcome instanceof Outcome.Done<Long> done && done.value() >= index,
+                // A full member receives no snapshot, so it may never get the deletion.
+                outcome -> outcome instanceof Outcome.Done<Long> done
+                        && (done.value() >= index || world.needsSnapshot(node)),
                 outcome -> snapshot(node + 1, index));
     }
 
