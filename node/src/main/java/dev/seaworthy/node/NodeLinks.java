@@ -94,6 +94,9 @@ final class NodeLinks implements NodeObserver.Links {
         List<Member> others = new ArrayList<>(now.members());
         // A node that is not a member, or no longer one, needs no peers. A server learns of its removal from them.
         transport.stayConnected(others.remove(self) || isServer ? others : List.of());
+        if (isServer && now.equals(Configuration.NONE)) {
+            transport.discoverMembers();
+        }
     }
 
     @Override

@@ -187,6 +187,11 @@ public final class CustomNetwork implements PeerNetwork {
     }
 
     @Override
+    public void discoverMembers() {
+        // The ids of the members come from the configuration only.
+    }
+
+    @Override
     public TransportStatus status() {
         return counters.toStatus(List.of(), List.of());
     }

@@ -3,26 +3,19 @@ package dev.seaworthy.node.transport;
 import dev.seaworthy.engine.formation.Formation;
 import dev.seaworthy.engine.formation.PeerReply;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +39,7 @@ public final class FormationTransport implements AutoCloseable {
 
     private final long nodeId;
     private final PeerTls tls;
-    private final boolean mayLeaveLoopback;
+    private final QueryClient queries;
     private final EventLoopGroup loop;
     private final ExecutorService lookups;
     private final Complaints complaints = new Complaints(System::nanoTime, LOG::warn);
@@ -72,7 +65,6 @@ public final class FormationTransport implements AutoCloseable {
             long nodeId, HostPort listen, TlsFiles files, boolean plaintextAnywhere, PeerPortOptions port)
             throws IOException {
         this.nodeId = nodeId;
-        mayLeaveLoopback = files != null || plaintextAnywhere;
         TransportSecurity security = new TransportSecurity(files, plaintextAnywhere, port);
         Map<InetSocketAddress, HostPort> where = security.listenAddresses(listen);
         if (nodeId != UNKNOWN_NODE) {
@@ -81,11 +73,12 @@ public final class FormationTransport implements AutoCloseable {
         tls = files == null ? null : PeerTls.load(files, port, Runnable::run);
         lookups = LookupThreads.create(nodeId, LOOKUPS_MAX);
         loop = Sockets.eventLoops(1, DaemonThreads.factory("seaworthy-formation-" + nodeId));
+        queries = new QueryClient(tls, plaintextAnywhere, loop, lookups);
         ServerBootstrap server = new ServerBootstrap()
                 .group(loop)
                 .channelFactory(Sockets::server)
                 .option(ChannelOption.SO_REUSEADDR, true)
-                .childHandler(initializer(this::accept));
+                .childHandler(QueryClient.initializer(this::accept));
         try {
             Sockets.bind(server, where);
         } catch (IOException e) {
@@ -105,22 +98,12 @@ public final class FormationTransport implements AutoCloseable {
 
     /** Queries a peer at all addresses of its host. The result is the first answer, or else the last failure. */
     public CompletableFuture<PeerReply> query(long peerId, HostPort address) {
-        return send(new FormationQuery(nodeId, peerId), address);
+        return queries.send(new FormationQuery(nodeId, peerId), address);
     }
 
     /** Asks the member at {@code peer} to admit a disk as the member at {@code self}. The future never fails. */
     public CompletableFuture<JoinReply> join(HostPort peer, HostPort self, long diskId) {
-        return send(new JoinQuery(self, diskId), peer);
-    }
-
-    private <R> CompletableFuture<R> send(PeerQuery<R> query, HostPort address) {
-        CompletableFuture<R> result = new CompletableFuture<>();
-        try {
-            lookups.execute(() -> resolveAndQuery(query, address, result));
-        } catch (RejectedExecutionException e) {
-            result.complete(query.failure("too many lookups of host names are pending"));
-        }
-        return result;
+        return queries.send(new JoinQuery(self, diskId), peer);
     }
 
     /** Closes the port and all connections, and waits until that is done. */
@@ -128,58 +111,6 @@ public final class FormationTransport implements AutoCloseable {
     public void close() {
         lookups.shutdownNow();
         loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
-    }
-
-    private <R> void resolveAndQuery(PeerQuery<R> query, HostPort address, CompletableFuture<R> result) {
-        InetAddress[] all;
-        try {
-            all = InetAddress.getAllByName(address.host());
-        } catch (UnknownHostException e) {
-            result.complete(query.failure("its host name does not resolve"));
-            return;
-        }
-        AtomicInteger pending = new AtomicInteger(all.length);
-        for (InetAddress one : all) {
-            connect(query, address, one).thenAccept(reply -> {
-                if (!query.isFailure(reply) || pending.decrementAndGet() == 0) {
-                    result.complete(reply);
-                }
-            });
-        }
-    }
-
-    private <R> CompletableFuture<R> connect(PeerQuery<R> query, HostPort address, InetAddress resolved) {
-        return connect(query, address, resolved, tls)
-                .thenCompose(reply -> query.isFailure(reply) && tls != null && tls.isOptional()
-                        ? connect(query, address, resolved, null)
-                                .thenApply(second -> query.isFailure(second) ? reply : second)
-                        : CompletableFuture.completedFuture(reply));
-    }
-
-    /** @param encryption null for plaintext */
-    private <R> CompletableFuture<R> connect(
-            PeerQuery<R> query, HostPort address, InetAddress resolved, PeerTls encryption) {
-        CompletableFuture<R> reply = new CompletableFuture<>();
-        if (!mayLeaveLoopback && !resolved.isLoopbackAddress()) {
-            reply.complete(query.failure("plaintext does not leave the loopback interface unless that is asked for"));
-        } else if (!loop.isShuttingDown()) {
-            new Bootstrap()
-                    .group(loop)
-                    .channelFactory(Sockets::connecting)
-                    .handler(initializer(channel -> {
-                        if (encryption != null) {
-                            channel.pipeline().addLast(encryption.client(channel.alloc(), address));
-                        }
-                        channel.pipeline().addLast(new QueryConnection<>(query, encryption, reply));
-                    }))
-                    .connect(new InetSocketAddress(resolved, address.port()))
-                    .addListener(done -> {
-                        if (!done.isSuccess()) {
-                            reply.complete(query.failure(Diagnosis.wordsOf(done.cause())));
-                        }
-                    });
-        }
-        return reply;
     }
 
     private void accept(SocketChannel channel) {
@@ -192,17 +123,5 @@ public final class FormationTransport implements AutoCloseable {
             channel.pipeline().addLast(tls.server(channel.alloc()));
         }
         channel.pipeline().addLast(new FormationResponder(() -> published, tls != null, complaints));
-    }
-
-    /** Sets up a connection, which lasts no longer than a round. */
-    private static ChannelInitializer<SocketChannel> initializer(Consumer<SocketChannel> setUp) {
-        return new ChannelInitializer<>() {
-            @Override
-            protected void initChannel(SocketChannel channel) {
-                Runnable close = channel::close;
-                channel.eventLoop().schedule(close, Formation.ROUND_TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
-                setUp.accept(channel);
-            }
-        };
     }
 }

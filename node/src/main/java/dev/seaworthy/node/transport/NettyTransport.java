@@ -52,6 +52,7 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
     private static final long UNUSED_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long CLOSE_SECONDS = 5;
     private static final long TEND_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long DISCOVER_NANOS = TimeUnit.SECONDS.toNanos(3);
     /** How many host names may be looked up at a time; each lookup can take as long as the operating system lets it. */
     private static final int LOOKUPS_MAX = 32;
 
@@ -65,6 +66,9 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
     private final InboundConnections inbounds;
     private final List<Channel> servers;
     private final HostPort listening;
+    /** Whether to {@link #discoverMembers}. Used only by the transport's thread. */
+    private boolean discovers;
+
     private volatile boolean closed;
     private volatile JoinHandler joins = JoinHandler.NONE;
 
@@ -167,6 +171,7 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
         callBack.compareAndSet(null, new HostPort(listen.host(), listening.port()));
         loop.scheduleAtFixedRate(this::maintainLinks, TEND_NANOS, TEND_NANOS, TimeUnit.NANOSECONDS);
         loop.scheduleWithFixedDelay(() -> inbounds.reportTo(joins), TEND_NANOS, TEND_NANOS, TimeUnit.NANOSECONDS);
+        loop.scheduleWithFixedDelay(this::queryAddresses, DISCOVER_NANOS, DISCOVER_NANOS, TimeUnit.NANOSECONDS);
         if (tls != null) {
             long every = security.files().reload().toNanos();
             reloads.scheduleWithFixedDelay(() -> tls.reloadIfChanged(nodeId), every, every, TimeUnit.NANOSECONDS);
@@ -233,11 +238,42 @@ public final class NettyTransport implements PeerNetwork, Transport, AutoCloseab
     public void stayConnected(Collection<Member> members) {
         List<Member> wanted = List.copyOf(members);
         transportContext.onLoop(() -> {
+            discovers = false;
             if (!closed) {
                 wanted.forEach(it -> links.computeIfAbsent(it, peer -> new PeerLink(transportContext, peer)));
                 links.forEach((peer, link) -> link.setKeepConnected(wanted.contains(peer)));
             }
         });
+    }
+
+    /**
+     * Connects to the members at all known addresses, until {@link #stayConnected} is called. For a node without a
+     * configuration, which lacks the disk ids that a handshake requires.
+     */
+    @Override
+    public void discoverMembers() {
+        transportContext.onLoop(() -> discovers = true);
+    }
+
+    private void queryAddresses() {
+        if (!discovers) {
+            return;
+        }
+        QueryClient queries = new QueryClient(
+                transportContext.security(), transportContext.plaintextAnywhere(), transportContext.loop(), lookups);
+        addressBook
+                .known()
+                .forEach((node, address) -> queries.send(new IdentityQuery(transportContext.self(), node), address)
+                        .thenAccept(found -> found.ifPresent(member -> onDiscovered(member, address))));
+    }
+
+    /** Runs on the transport's thread. The settings of a joining node may have the address under another node id. */
+    private void onDiscovered(Member member, HostPort address) {
+        if (discovers && !closed) {
+            addressBook.advertised(member.nodeId(), address);
+            links.computeIfAbsent(member, peer -> new PeerLink(transportContext, peer))
+                    .setKeepConnected(true);
+        }
     }
 
     /**

@@ -30,6 +30,11 @@ final class PeerAddressBook {
         addresses.keySet().retainAll(now.keySet());
     }
 
+    /** The addresses that are assumed to be correct, by node id. */
+    Map<Long, HostPort> known() {
+        return Map.copyOf(known);
+    }
+
     /** Records the address that a connected node has advertised. */
     void advertised(long nodeId, HostPort address) {
         advertised.put(nodeId, address);

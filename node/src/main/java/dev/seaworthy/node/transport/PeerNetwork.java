@@ -18,6 +18,8 @@ public interface PeerNetwork extends Transport, AutoCloseable {
 
     void stayConnected(Collection<Member> members);
 
+    void discoverMembers();
+
     void follows(long leaderId);
 
     void resume();

@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import java.util.Optional;
 
 /**
- * The encoding of one request of a node without data, and of its reply.
+ * The encoding of one request of a node that is no member yet, and of its reply.
  *
  * @param <R> the reply
  */

@@ -8,7 +8,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** An outgoing connection of {@link FormationTransport}: sends one query and reads its answer. */
+/** An outgoing connection of {@link QueryClient}: sends one query and reads its answer. */
 // Failed writes and closes are reported by events of the channel.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class QueryConnection<R> extends ByteToMessageDecoder {
