@@ -33,6 +33,6 @@ public sealed interface MemberCommand {
      */
     record Introduce(MemberRecord record) implements MemberCommand {}
 
-    /** Removes the record of a node that is no longer a member. */
+    /** Removes the record of a node that is not a member. */
     record Forget(long nodeId) implements MemberCommand {}
 }

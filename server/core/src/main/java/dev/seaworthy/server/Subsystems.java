@@ -132,7 +132,7 @@ final class Subsystems {
 
     void onPeerConnected(Member peer, int capabilities) {
         if (Capabilities.have(capabilities, Capabilities.FORWARDING) && removal.isAbsent(peer.nodeId())) {
-            forwarding.sendAbsenceNotice(peer, server.raft().commitIndex());
+            forwarding.sendAbsenceNotice(peer, removal.absenceIndex(peer.nodeId()));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.server.api.MemberRequest;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,5 +70,72 @@ class MemberRemovalTest {
         cluster.delivers = sent -> sent.to() != 3;
         connect(5, 3, Capabilities.FORWARDING);
         assertEquals(List.of(), cluster.removed);
+    }
+
+    @Test
+    void nodeThatWasRemovedBeforeItHeardFromALeaderIsNotified() {
+        cluster.call(1, new MemberRequest.Add(List.of("http://four:1"), true));
+        cluster.call(1, new MemberRequest.Rebind(4, 4));
+        cluster.call(1, new MemberRequest.Remove(4));
+        cluster.run(3_000 * MILLI);
+        cluster.startJoiningNode();
+
+        connect(4, 2, Capabilities.FORWARDING);
+
+        assertEquals(List.of(4L), cluster.removed);
+    }
+
+    @Test
+    void nodeIsNotRemovedWhileItWaitsToBeAddedNorWhenItsAdditionIsUndone() {
+        cluster.startJoiningNode();
+        connect(4, 2, Capabilities.FORWARDING);
+
+        // Node 1 is cut off between the record and the configuration.
+        cluster.delivers = sent -> sent.from() != 1
+                || cluster.replica(1).core().configuration().members().size() == 3;
+        cluster.submit(1, new MemberRequest.Add(List.of("http://four:1"), true));
+        cluster.run(100 * MILLI);
+        assertEquals(4, cluster.replica(1).core().configuration().members().size());
+        cluster.run(3_000 * MILLI);
+        cluster.heal();
+        cluster.run(1_000 * MILLI);
+        connect(4, 2, Capabilities.FORWARDING);
+
+        assertEquals(List.of("http://four:1"), cluster.records(2).of(4).peerUrls());
+        assertEquals(List.of(), cluster.removed);
+    }
+
+    @Test
+    void learnerCanStillJoinAfterItsRemovalHasFailed() {
+        cluster.call(1, new MemberRequest.Add(List.of("http://four:1"), true));
+        cluster.delivers = sent -> sent.from() != 1
+                || cluster.replica(1).core().configuration().members().size() == 4;
+        cluster.submit(1, new MemberRequest.Remove(4));
+        cluster.run(2 * TestCluster.TIMEOUT);
+        cluster.heal();
+        cluster.run(1_000 * MILLI);
+        assertEquals("(removing)", cluster.records(2).of(4).name());
+
+        cluster.call(2, new MemberRequest.Rebind(4, 4));
+        cluster.startJoiningNode();
+        cluster.run(3_000 * MILLI);
+
+        assertEquals("node-4", cluster.records(2).of(4).name());
+        assertEquals(List.of(), cluster.removed);
+    }
+
+    @Test
+    void onlyTheNewestRecordsOfRemovedNodesAreKept() {
+        for (long node = 4; node < 104; node++) {
+            cluster.call(1, new MemberRequest.Add(List.of("http://spare:1"), true));
+            cluster.call(1, new MemberRequest.Remove(node));
+        }
+        cluster.run(100 * MILLI);
+
+        assertEquals(
+                LongStream.concat(LongStream.of(1, 2, 3), LongStream.range(39, 104))
+                        .boxed()
+                        .toList(),
+                List.copyOf(cluster.records(2).records().keySet()));
     }
 }

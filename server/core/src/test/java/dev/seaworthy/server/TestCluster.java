@@ -29,6 +29,7 @@ import dev.seaworthy.kv.Range;
 import dev.seaworthy.kv.StoreLimits;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.server.api.Call;
 import dev.seaworthy.server.api.CallHandle;
 import dev.seaworthy.server.api.Credentials;
@@ -177,6 +178,10 @@ final class TestCluster {
 
     StoreView view(long id) {
         return nodes.get((int) id - 1).machine.store().view();
+    }
+
+    MemberDirectory records(long id) {
+        return nodes.get((int) id - 1).machine.directory();
     }
 
     /** The leader that node 2 knows. */

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import dev.seaworthy.etcd.Member;
+import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberRemoveRequest;
 import dev.seaworthy.etcd.RangeRequest;
 import dev.seaworthy.etcd.WatchCreateRequest;
@@ -95,6 +97,44 @@ class RemovedMemberTest {
                             () -> server.readLocal(new byte[1]).get())
                     .getMessage();
             assertTrue(failure.contains("has been removed"), failure);
+        }
+    }
+
+    @Test
+    void nodeThatNeverHeardFromALeaderLearnsOfItsRemoval() throws Exception {
+        try (Servers servers = new Servers(home, 2, Duration.ofSeconds(30))) {
+            Member added = servers.cluster(servers.awaitLeader())
+                    .memberAdd(MemberAddRequest.newBuilder()
+                            .addPeerURLs("http://" + servers.freePeer(3))
+                            .build())
+                    .getMember();
+            remove(servers, 1, added.getID());
+            // A restart ends the leader's attempts to reach the node.
+            for (long node = 1; node <= 2; node++) {
+                servers.stop(node);
+                servers.start(node);
+            }
+
+            servers.join(added);
+
+            servers.server(3).removal().get();
+        }
+    }
+
+    @Test
+    void memberStopsWhenItStartsAloneFromASnapshotThatItTookAfterItsRemoval() throws Exception {
+        try (Servers servers = new Servers(home, 3, Duration.ofSeconds(30))) {
+            long node = servers.awaitFollower();
+            remove(servers, node, node);
+            servers.server(node).removal().get();
+            servers.server(node).takeSnapshot().get();
+            for (long each = 1; each <= 3; each++) {
+                servers.stop(each);
+            }
+
+            servers.start(node);
+
+            servers.server(node).removal().get();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.member;
 
+import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.MembershipChange;
@@ -89,18 +90,22 @@ final class ServedCluster implements Environment {
         return clients;
     }
 
-    /** Reports the connections of removed nodes to the other nodes in turn, as transports do. Called periodically. */
+    /** Reports the connections of non-members to the other nodes in turn, as transports do. Called periodically. */
     void reportConnections() {
+        SimNode member =
+                cluster.node(1 + (int) (++connectionReports % scenario().nodes()));
         for (SimNode peer : cluster.nodes()) {
-            if (peer.isUp() && oracles.removals().isUnaware(peer.id())) {
-                SimNode member =
-                        cluster.node(1 + (int) (++connectionReports % scenario().nodes()));
-                if (member.isUp() && member.id() != peer.id()) {
-                    server(member.id())
-                            .onPeerConnected(peer.member(), peer.process().capabilities());
-                }
+            if (peer.isUp() && oracles.removals().isOutsider(peer.id()) && member.isUp() && member.id() != peer.id()) {
+                server(member.id())
+                        .onPeerConnected(peer.member(), peer.process().capabilities());
             }
         }
+    }
+
+    private boolean awaitsNotice(SimNode node) {
+        return node.isUp()
+                && Capabilities.have(node.process().capabilities(), Capabilities.FORWARDING)
+                && oracles.removals().awaitsNotice(node.id());
     }
 
     /** Every membership change that a server has asked for. */
@@ -119,8 +124,8 @@ final class ServedCluster implements Environment {
     }
 
     /**
-     * Whether the watchers have seen everything and all members are idle. Called repeatedly while everything else is at
-     * rest; reports a violation if that takes too long.
+     * Whether the watchers have seen everything, all members are idle and removed nodes know of it. Called repeatedly
+     * while everything else is at rest; reports a violation if that takes too long.
      */
     boolean isIdle() {
         if (!clients.stopWatchers()) {
@@ -138,6 +143,11 @@ final class ServedCluster implements Environment {
                             Sentence.node(node),
                             " has no clients any more, but still holds ",
                             server(node).load());
+                }
+                return false;
+            } else if (awaitsNotice(cluster.node(node))) {
+                if (now() - restSinceNanos > withinNanos) {
+                    oracles.removals().noticeOverdue(node);
                 }
                 return false;
             }
@@ -345,6 +355,7 @@ final class ServedCluster implements Environment {
     @Override
     public void membershipAsked(int node, MembershipChange change) {
         asked.add(change);
+        oracles.removals().asked(change);
         cluster.node(node).monitor().changeRequested(change);
     }
 

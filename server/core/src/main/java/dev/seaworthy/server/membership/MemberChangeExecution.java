@@ -112,10 +112,7 @@ public final class MemberChangeExecution {
 
     private void configureWithout(Member leaving, Configuration target) {
         // A node id counts as used only once it has had a record.
-        boolean recorded = rules.records().of(leaving.nodeId()) != null;
-        introduce(
-                recorded ? null : rules.introduction(leaving),
-                () -> configure(target, null, () -> removeRecord(leaving)));
+        introduce(rules.evidenceOf(leaving), () -> configure(target, null, this::finishRemoval));
     }
 
     /** @param replaced null if the voters are to be one more */
@@ -196,10 +193,12 @@ public final class MemberChangeExecution {
         });
     }
 
-    /** The outcome does not matter, because a record without a member is never shown. */
-    private void removeRecord(Member removed) {
-        proposer.proposeWithPriority(
-                MemberCodec.encode(new MemberCommand.Forget(removed.nodeId())), term, ignored -> succeed(0));
+    /** The outcomes do not matter, because a record without a member is never shown. */
+    private void finishRemoval() {
+        rules.expiredRecords()
+                .forEach(node -> proposer.proposeWithPriority(
+                        MemberCodec.encode(new MemberCommand.Forget(node)), term, ignored -> {}));
+        succeed(0);
     }
 
     private void succeed(long addedNodeId) {

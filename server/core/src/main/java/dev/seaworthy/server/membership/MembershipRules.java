@@ -8,6 +8,7 @@ import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.port.ServerPorts;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -23,6 +24,14 @@ record MembershipRules(
         Status replica, MemberDirectory records, MemberDescriptions descriptions, UnaryOperator<String> parseUrl) {
     /** The maximum number of learners, each of which receives the whole log. */
     static final int LEARNERS_MAX = 4;
+
+    /** How many records of removed nodes are kept as evidence for {@link RemovalDetector}. */
+    static final int FORMER_RECORDS_MAX = 64;
+
+    /** The name of a member whose removal has begun before it has announced a name of its own. */
+    private static final String REMOVING = "(removing)";
+
+    private static final List<String> NAMES_BEFORE_START = List.of("", REMOVING);
 
     /** Characters that would control a terminal or forge lines where a name is shown. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
@@ -62,6 +71,24 @@ record MembershipRules(
         MemberRecord shown = descriptions.describe(records, member);
         MemberRecord known = records.of(member.nodeId());
         return known != null && known.filledBy(shown).equals(known) ? null : shown;
+    }
+
+    /** The record that proves to {@link RemovalDetector} that a node has been a member; null if there is one. */
+    MemberRecord evidenceOf(Member leaving) {
+        return RemovalDetector.hasBeenMember(records, leaving.nodeId())
+                ? null
+                : descriptions
+                        .describe(records, leaving)
+                        .filledBy(new MemberRecord(leaving, REMOVING, List.of(), List.of(), false));
+    }
+
+    /** The node ids of the records without a member, except the highest ones, which include any that is being added. */
+    List<Long> expiredRecords() {
+        return records.records().keySet().stream()
+                .filter(nodeId -> member(nodeId) == null)
+                .sorted(Comparator.reverseOrder())
+                .skip(FORMER_RECORDS_MAX)
+                .toList();
     }
 
     /** Why a change is not allowed; null if it is. The engine also checks that the voters after it can be reached. */
@@ -121,7 +148,7 @@ record MembershipRules(
             return Cause.MEMBER_NOT_FOUND;
         }
         MemberRecord record = records.of(member.nodeId());
-        boolean named = record == null || !record.name().isEmpty();
+        boolean named = record == null || !NAMES_BEFORE_START.contains(record.name());
         boolean heard =
                 replica.peers().stream().anyMatch(peer -> peer.member().equals(member) && peer.matchIndex() > 0);
         return configuration().isVoter(member) || named || heard ? Cause.MEMBER_HAS_RUN : null;

@@ -2,6 +2,8 @@ package dev.seaworthy.server.membership;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.RaftCore;
+import dev.seaworthy.kv.members.MemberDirectory;
+import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.server.state.ServerContext;
 
 /**
@@ -11,9 +13,14 @@ import dev.seaworthy.server.state.ServerContext;
  * committed index, and the committed configuration at that index or a later one lacks it, it will never be a member
  * again. Earlier configurations, which a joining node replays and a lagging member still has, prove nothing.
  *
- * <p>The evidence comes from the node's own log or, if it has missed the commit, from a notice of another member.
+ * <p>The evidence comes from the node's own log or, if it has missed the commit, from a notice of another member. The
+ * log may not have the node at all: it has not caught up, or a snapshot has replaced those entries. The records fill
+ * that gap. Only a committed member gets a name, the leader names a member before it removes it, and the record stays.
  */
 public final class RemovalDetector {
+    /** The index in the notice to a node that is known to be removed. It is later than any that the node knows. */
+    private static final long FOREVER = Long.MAX_VALUE;
+
     private final ServerContext server;
     private Configuration seen = Configuration.NONE;
     private boolean isMember;
@@ -38,7 +45,7 @@ public final class RemovalDetector {
             memberSince = Math.min(memberSince, Math.max(1, server.raft().commitIndex()));
         }
         if (!isMember && isAbsent(server.nodeId())) {
-            onAbsentAt(server.raft().commitIndex());
+            onAbsentAt(absenceIndex(server.nodeId()));
         }
     }
 
@@ -47,6 +54,18 @@ public final class RemovalDetector {
         RaftCore raft = server.raft();
         Configuration committed = raft.configurationAt(raft.commitIndex());
         return !committed.equals(Configuration.NONE) && !has(committed, nodeId) && !has(raft.configuration(), nodeId);
+    }
+
+    /** An index at which the configuration lacks a node that {@link #isAbsent}. */
+    public long absenceIndex(long nodeId) {
+        return hasBeenMember(server.store().directory(), nodeId)
+                ? FOREVER
+                : server.raft().commitIndex();
+    }
+
+    static boolean hasBeenMember(MemberDirectory records, long nodeId) {
+        MemberRecord record = records.of(nodeId);
+        return record != null && !record.name().isEmpty();
     }
 
     /** The configuration at this committed index lacks this node. */

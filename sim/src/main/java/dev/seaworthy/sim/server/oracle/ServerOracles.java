@@ -77,7 +77,7 @@ public final class ServerOracles {
         proposals = new ProposalOracle(cluster, log);
         members = new MemberOracle(cluster);
         records = new MemberRecordOracle(cluster, log);
-        removals = new RemovalOracle(cluster);
+        removals = new RemovalOracle(cluster, log);
         causes = new CauseOracle(cluster, log, members, events);
         fields = new FieldOracle(cluster, log);
         availability = new AvailabilityOracle(cluster, log);
