@@ -16,9 +16,10 @@ import dev.seaworthy.cli.node.ClusterInitializer;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.recovery.FoundingState;
+import dev.seaworthy.server.recovery.Standby;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.backup.Backup;
-import dev.seaworthy.service.backup.Standby;
 import dev.seaworthy.service.move.Mirror;
 import dev.seaworthy.service.move.MoveException;
 import dev.seaworthy.storage.Directories;
@@ -156,6 +157,7 @@ public final class ImportCommand implements Callable<Integer> {
             throw new BadInputException("that cluster runs a state machine beside its store, which cannot be followed:"
                     + " use 'snapshot save' and 'snapshot restore'");
         }
+        FoundingState.removeMembers(state);
         List<String> starts = StateTransfer.createCluster(
                 beginning.folder, beginning.peers, beginning.clients, Standby.begin(state, last), state);
         PrintWriter out = options.json() ? options.err() : options.out();

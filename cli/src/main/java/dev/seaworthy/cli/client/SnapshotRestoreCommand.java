@@ -13,10 +13,10 @@ import dev.seaworthy.cli.node.RevisionBump;
 import dev.seaworthy.cli.recovery.BackupFiles;
 import dev.seaworthy.cli.recovery.GroupRestore;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.service.backup.CheckpointArchive;
 import dev.seaworthy.service.backup.RestorePlan;
-import dev.seaworthy.service.backup.Standby;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -157,7 +157,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
                 folder,
                 peers,
                 clients,
-                Standby.end(state, backup.last()),
+                FoundingState.restore(state, backup.last()),
                 state,
                 target -> CheckpointArchive.extract(file, backup, target));
         options.print(Json.object().put("directory", folder.toString()), String.join(System.lineSeparator(), commands));

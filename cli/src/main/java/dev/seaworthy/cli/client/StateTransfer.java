@@ -19,7 +19,6 @@ import dev.seaworthy.service.ApiOptions;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.SnapshotDownload;
 import dev.seaworthy.service.backup.AddressFile;
-import dev.seaworthy.service.backup.InitialState;
 import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
@@ -103,7 +102,7 @@ final class StateTransfer {
     }
 
     /**
-     * Makes the folders of a new cluster that begins with this state.
+     * Makes the folders of a new cluster that begins with this state, which has leases enabled and no member records.
      *
      * @return the commands that start its nodes
      */
@@ -120,11 +119,9 @@ final class StateTransfer {
             EntryId last,
             CompositeStateMachine state,
             MemberData.DatabaseSource database) {
-        InitialState.removeMembers(state);
-        EntryId start = InitialState.enableLeases(state, last);
         long clusterId = ClusterInitializer.randomId(new SecureRandom());
         ClusterInitializer.create(folder, clusterId, peers, clients, (directory, cluster, self, initial) -> {
-            new MemberData(new StoreIdentity(cluster, self), initial, start, state)
+            new MemberData(new StoreIdentity(cluster, self), initial, last, state)
                     .writeTo(directory, LogStoreKind.LEVELDB, database);
             // A node that is started with etcd's flags cannot tell the ids of the others from their names.
             new AddressFile(directory).write(peers.byNode());

@@ -3,6 +3,7 @@ package dev.seaworthy.cli.node;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.service.backup.InitialState;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
@@ -48,13 +49,10 @@ public final class ClusterInitializer {
                     + peers.byNode().keySet() + " and " + clients.byNode().keySet());
         }
         SecureRandom random = new SecureRandom();
-        List<Member> members = new ArrayList<>();
-        for (long node : peers.byNode().keySet()) {
-            members.add(new Member(node, randomId(random)));
-        }
+        Configuration initial = FoundingState.founders(peers.byNode().keySet(), () -> randomId(random));
+        List<Member> members = initial.voters();
         checkNotInterrupted(folder, members);
         members.forEach(member -> checkAbsent(folder, member.nodeId()));
-        Configuration initial = Configuration.ofVoters(members);
         allOrNone("a cluster", folder, members, (home, self) -> {
             formatting.format(home.resolve("data"), clusterId, self, initial);
             NodeConfigFile.write(home.resolve(NodeConfigFile.NAME), self.nodeId(), clusterId, peers, clients);

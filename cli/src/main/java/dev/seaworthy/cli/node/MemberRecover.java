@@ -10,6 +10,7 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.backup.InitialState;
 import dev.seaworthy.service.backup.MemberData;
@@ -195,7 +196,7 @@ final class MemberRecover {
             throw new BadInputException("cannot create a cluster from " + data + ": it has no entries");
         }
         bump.applyTo(state);
-        InitialState.removeMembers(state);
+        FoundingState.removeMembers(state);
         if (Files.exists(replacement.made())) {
             // That of an earlier call may be outdated, but an operator may have chosen the same name, too.
             spec.commandLine()
@@ -204,9 +205,10 @@ final class MemberRecover {
                             + SetAside.move(replacement.made()));
         }
         SecureRandom random = new SecureRandom();
-        Member self = new Member(before.member().nodeId(), ClusterInitializer.randomId(random));
-        Configuration alone = Configuration.ofVoters(List.of(self));
-        StoreIdentity identity = new StoreIdentity(ClusterInitializer.randomId(random), self);
+        Configuration alone =
+                FoundingState.founders(List.of(before.member().nodeId()), () -> ClusterInitializer.randomId(random));
+        StoreIdentity identity = new StoreIdentity(
+                ClusterInitializer.randomId(random), alone.voters().get(0));
         new MemberData(identity, alone, last, state)
                 .writeTo(
                         replacement.made(), DataDirectory.logStoreOf(data), target -> Files.move(databaseCopy, target));

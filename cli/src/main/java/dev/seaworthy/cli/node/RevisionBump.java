@@ -1,8 +1,8 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
-import dev.seaworthy.kv.StoreBuilder;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.server.recovery.FoundingState;
 import picocli.CommandLine.Option;
 
 /** The options that keep the revision of a new cluster above all that clients of the old one have seen. */
@@ -46,11 +46,8 @@ public final class RevisionBump {
      * @throws BadInputException if the revision would be too large
      */
     public void applyTo(CompositeStateMachine state) {
-        if (amount == 0) {
-            return;
-        }
         try {
-            state.replaceStore(StoreBuilder.withBumpedRevision(state.store().view(), amount));
+            FoundingState.bumpRevision(state, amount);
         } catch (IllegalArgumentException tooLarge) {
             throw new BadInputException("--bump-revision: " + tooLarge.getMessage(), tooLarge);
         }

@@ -23,7 +23,7 @@ import dev.seaworthy.etcd.TxnRequest;
 import dev.seaworthy.etcd.mvccpb.KeyValue;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.members.CompositeStateMachine;
-import dev.seaworthy.service.backup.Standby;
+import dev.seaworthy.server.recovery.Standby;
 import dev.seaworthy.service.move.Mirror;
 import dev.seaworthy.service.move.MoveException;
 import io.grpc.Status;

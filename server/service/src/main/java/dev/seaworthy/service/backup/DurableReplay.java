@@ -7,6 +7,7 @@ import dev.seaworthy.engine.durable.DurableLimits;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.server.recovery.LogReplay;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.StoreException;
@@ -44,7 +45,7 @@ public final class DurableReplay {
     public static EntryId replay(
             Path data, CompositeStateMachine state, DurableStateMachine.Factory factory, Path copy) {
         try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data), 0)) {
-            LogReplay log = new LogReplay(directory, state);
+            LogReplay log = MemberData.openLog(directory, state);
             if (state.hasApplicationState() && state.databaseIndex() == 0) {
                 throw new StoreException("the state machine in " + data
                         + " is not a durable one: name the class that the cluster has run");

@@ -2,11 +2,9 @@ package dev.seaworthy.service.backup;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.kv.KvCodec;
-import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.members.CompositeStateMachine;
-import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.server.compaction.NewClusterMarker;
+import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
 import java.nio.file.Path;
@@ -30,7 +28,7 @@ public final class InitialState {
     public static void format(Path data, StoreIdentity identity, Configuration configuration, LogStoreKind logStore) {
         CompositeStateMachine state = new CompositeStateMachine(members -> {});
         NewClusterMarker.addTo(state);
-        EntryId last = enableLeases(state, EntryId.ZERO);
+        EntryId last = FoundingState.enableLeases(state, EntryId.ZERO);
         new MemberData(identity, configuration, last, state).writeTo(data, logStore);
     }
 
@@ -41,29 +39,5 @@ public final class InitialState {
      */
     public static boolean isUnused(CompositeStateMachine state, EntryId last) {
         return last.index() == 1 && state.store().view().hasLeases();
-    }
-
-    /** Removes the member records from a state with which another cluster starts. Keeps its default compaction. */
-    public static void removeMembers(CompositeStateMachine state) {
-        boolean marked = NewClusterMarker.isIn(state.directory());
-        state.replaceRecords(MemberDirectory.NONE);
-        if (marked) {
-            NewClusterMarker.addTo(state);
-        }
-    }
-
-    /**
-     * Enables leases in the state of a cluster that is yet to start, such as a restored one.
-     *
-     * @param last the last entry that the state includes
-     * @return the last entry that it includes from now on
-     */
-    public static EntryId enableLeases(CompositeStateMachine state, EntryId last) {
-        if (state.store().view().hasLeases()) {
-            return last;
-        }
-        EntryId next = new EntryId(Math.max(1, last.term()), last.index() + 1);
-        byte[] unused = state.apply(next.index(), state.timeNanos(), KvCodec.encode(new LeaseCommand.Enable()));
-        return next;
     }
 }

@@ -2,9 +2,9 @@ package dev.seaworthy.service.backup;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
-import dev.seaworthy.engine.core.SnapshotMeta;
-import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.server.recovery.FoundingState;
+import dev.seaworthy.server.recovery.LogReplay;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
@@ -57,10 +57,7 @@ public record MemberData(
             Directories.delete(draft);
             DataDirectory.init(draft, identity, configuration, logStore);
             try (DataDirectory directory = DataDirectory.open(draft, identity)) {
-                SnapshotMeta snapshot = directory
-                        .snapshots()
-                        .save(last, state.timeNanos(), last.index(), configuration, state.snapshot());
-                directory.log().write(StorageBatch.startingFrom(snapshot));
+                directory.log().write(FoundingState.save(state, last, configuration, directory.snapshots()::save));
             }
             if (state.databaseIndex() > 0) {
                 StateDirectory files = new StateDirectory(draft.resolve(StateDirectory.NAME));
@@ -84,13 +81,13 @@ public record MemberData(
      */
     public static EntryId replay(Path data, CompositeStateMachine state) {
         try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data), 0)) {
-            LogReplay log = new LogReplay(directory, state);
-            while (log.hasNext()) {
-                log.nextCommands().forEach(entry -> state.apply(entry.index(), entry.timeNanos(), entry.payload()));
-            }
-            return log.last();
+            return openLog(directory, state).applyTo(state);
         } catch (IOException | IllegalArgumentException e) {
             throw new StoreException("the state in " + data + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    static LogReplay openLog(DataDirectory directory, CompositeStateMachine state) throws IOException {
+        return new LogReplay(directory.log().restored(), directory.snapshots()::open, directory.log()::read, state);
     }
 }

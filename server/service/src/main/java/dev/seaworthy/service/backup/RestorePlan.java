@@ -4,12 +4,12 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.formation.MemberList;
-import dev.seaworthy.kv.StoreBuilder;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.formation.ClusterExistsException;
 import dev.seaworthy.node.formation.ClusterFormation;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
+import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.FormationDirectory;
 import dev.seaworthy.storage.LogStoreKind;
@@ -150,11 +150,8 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
         Path file = backupIn(configured.data());
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         Backup backup = Backup.read(file, state, /* skipChecksum= */ true, secretOf(file));
-        if (revisionBump > 0) {
-            state.replaceStore(StoreBuilder.withBumpedRevision(state.store().view(), revisionBump));
-        }
-        EntryId last = InitialState.enableLeases(state, Standby.end(state, backup.last()));
-        InitialState.removeMembers(state);
+        FoundingState.bumpRevision(state, revisionBump);
+        EntryId last = FoundingState.restore(state, backup.last());
         try {
             ClusterFormation.run(applyTo(configured), (data, identity, initial) -> {
                 new MemberData(identity, initial, last, state)

@@ -8,7 +8,7 @@
  * and restarted. Concurrent writes of other clients to the new cluster are detected, because the revisions differ.
  *
  * <p>Leases have no revisions. They are granted here before a key needs them, do not end by themselves
- * ({@link dev.seaworthy.service.backup.Standby}), and are revoked soon after etcd has ended them. At the end they are
+ * ({@link dev.seaworthy.server.recovery.Standby}), and are revoked soon after etcd has ended them. At the end they are
  * compared with those of etcd, and all of them begin anew.
  *
  * <p>Nothing of this is trusted at the end: before the standby ends, all pairs, users and roles are compared.

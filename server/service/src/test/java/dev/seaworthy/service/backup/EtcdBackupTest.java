@@ -13,6 +13,7 @@ import dev.seaworthy.kv.Put;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.compaction.NewClusterMarker;
+import dev.seaworthy.server.recovery.FoundingState;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ class EtcdBackupTest {
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
         assertEquals(new Backup(7, 2, last, backup.bytes() - Backup.CHECKSUM_BYTES), Backup.read(file, state));
         assertEquals(store.query(new HashAt(0)), state.store().view().query(new HashAt(0)));
-        InitialState.removeMembers(state);
+        FoundingState.removeMembers(state);
         assertEquals(isNew, NewClusterMarker.isIn(state.directory()));
     }
 }

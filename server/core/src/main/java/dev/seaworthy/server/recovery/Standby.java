@@ -1,4 +1,4 @@
-package dev.seaworthy.service.backup;
+package dev.seaworthy.server.recovery;
 
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.kv.Identity;
