@@ -15,6 +15,7 @@ import dev.seaworthy.engine.durable.DurableProbe;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.client.Clients;
 import dev.seaworthy.sim.client.HistoryRecorder;
@@ -36,6 +37,7 @@ import dev.seaworthy.sim.scenario.ReplicaSpec;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import dev.seaworthy.sim.scenario.TriggerEvent;
+import dev.seaworthy.sim.server.drill.MemberDrill;
 import dev.seaworthy.sim.service.ServiceModel;
 import dev.seaworthy.sim.world.Cluster;
 import dev.seaworthy.sim.world.World;
@@ -247,7 +249,10 @@ public final class MemberCluster implements Cluster {
             }
         }
         if (settled && served != null && oracles.leader() != 0) {
-            served.oracles().settled(served.server(oracles.leader()).machine());
+            CompositeStateMachine state = served.server(oracles.leader()).machine();
+            served.oracles().settled(state);
+            MemberDrill.runIfDrawn(
+                    served, state, node(oracles.leader()).replica().lastApplied());
         }
         HistoryVerdict judgement = history.checkHistory();
         if (judgement.verdict() == Verdict.UNKNOWN) {

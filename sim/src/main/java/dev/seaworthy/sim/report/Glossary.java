@@ -32,6 +32,8 @@ final class Glossary {
             "a node's commit index never decreases, and committed entries are never removed",
             "Crash",
             "no input and no fault makes a replica throw an exception: it answers, refuses or halts",
+            "Disaster",
+            "a restored or recovered cluster has the state of its source, serves, and is separate from the old one",
             "Disk",
             "a replica's disk has no errors except those that a fault causes",
             "DurableOnQuorum",

@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /** The application beside the store: counts its commands, and answers everything with the count. */
-final class CounterMachine implements StateMachine {
+public final class CounterMachine implements StateMachine {
     private long count;
 
     @Override
