@@ -22,13 +22,13 @@ import java.util.TreeMap;
 public final class EtcdFlags {
     private static final String PREFIX = "ETCD_";
 
-    /** Not a flag: the start script of Bitnami's image creates the user root with it. */
-    private static final String ROOT_PASSWORD = "ETCD_ROOT_PASSWORD";
-
     private final Map<String, Setting> translated = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
     private final List<String> ownArguments;
+
+    /** Null unless it is set. */
+    private RootPassword rootPassword;
 
     private EtcdFlags(List<String> ownArguments) {
         this.ownArguments = ownArguments;
@@ -112,11 +112,11 @@ public final class EtcdFlags {
             if (shared.contains(FlagTable.stableName(name))) {
                 return;
             }
-            if (variable.equals(ROOT_PASSWORD)) {
-                ignore(
-                        variable,
-                        "it does not enable authentication; run 'seaworthy user add root' and"
-                                + " 'seaworthy auth enable' once");
+            if (!hasPeers
+                    && List.of(RootPassword.VARIABLE, RootPassword.FILE_VARIABLE)
+                            .contains(variable)) {
+                // As in Bitnami's image, quotes are part of a password, and the file wins.
+                rootPassword = new RootPassword(new Setting(variable, value));
             } else if (hasPeers || FlagTable.ruleOf(name).isEmpty()) {
                 unused.add(variable);
             } else {
@@ -145,6 +145,11 @@ public final class EtcdFlags {
         return translated.keySet().stream()
                 .anyMatch(name -> name.equals("data-dir")
                         || FlagTable.ruleOf(name).orElseThrow().treatment() == Treatment.MEMBER);
+    }
+
+    /** The password for the user root of a new cluster. */
+    public Optional<RootPassword> rootPassword() {
+        return Optional.ofNullable(rootPassword);
     }
 
     /** A flag that is translated, by its name without dashes. */

@@ -9,7 +9,9 @@ import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The start of a node on an empty directory: forms or joins the cluster, and creates the same data as {@code init}.
@@ -31,15 +33,16 @@ record FirstStart(FormationOptions options, HostPort address, boolean existing) 
     /**
      * Blocks until the node has its data.
      *
+     * @param onFounding see {@link MemberBootstrap#run(Consumer)}
      * @param onSignal ends the process if it is asked to stop in the meantime
      * @throws BadInputException if this node cannot become a member
      */
-    void run(Runnable onSignal) throws InterruptedException {
+    void run(Consumer<Path> onFounding, Runnable onSignal) throws InterruptedException {
         Thread hook = new Thread(onSignal, "seaworthy-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             new MemberBootstrap(options, address, existing, LogStoreKind.LEVELDB, Optional.empty())
-                    .run()
+                    .run(onFounding)
                     .ifPresent(refusal -> {
                         throw new BadInputException(refusal.situation() + ". " + explain(refusal.reason()) + MANUAL);
                     });

@@ -4,17 +4,21 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
+import dev.seaworthy.cli.etcdflags.RootPassword;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.service.KvServer;
+import dev.seaworthy.service.RootUser;
 import dev.seaworthy.service.ServiceOptions;
 import dev.seaworthy.service.ServiceTuning;
 import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.security.Security;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine.Command;
@@ -71,11 +75,12 @@ public final class NodeCommand implements Callable<Integer> {
         log.setLevel(settings.logLevel());
         if (settings.firstStart().isPresent()) {
             watchInput();
-            settings.firstStart().get().run(() -> halt(ExitCode.CLEAN));
+            Consumer<Path> onFounding = settings.rootPassword().isPresent() ? RootUser::markPending : data -> {};
+            settings.firstStart().get().run(onFounding, () -> halt(ExitCode.CLEAN));
             // A node that has joined knows its id only now.
             settings = options.settings(System.getenv());
         }
-        KvServer server = start(settings.options(), settings.tuning(), options.stateMachine);
+        KvServer server = start(settings, options.stateMachine);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "seaworthy-stop"));
         PrintWriter out = spec.commandLine().getOut();
         out.println("node " + server.nodeId() + " serves clients at " + server.clientAddress() + " and members at "
@@ -122,9 +127,15 @@ public final class NodeCommand implements Callable<Integer> {
         return Integer.parseInt(variable.strip());
     }
 
-    private static KvServer start(ServiceOptions options, ServiceTuning tuning, String stateMachine) {
+    private static KvServer start(NodeSettings settings, String stateMachine) {
+        ServiceOptions options = settings.options();
+        ServiceTuning tuning = settings.tuning();
         try {
             UserMachine machine = StateMachineClass.instantiate(stateMachine);
+            if (settings.rootPassword().isPresent()) {
+                RootPassword password = settings.rootPassword().get();
+                return new RootUser(password.origin(), password::read).start(options, tuning, machine);
+            }
             if (machine instanceof UserMachine.Durable durable) {
                 return KvServer.startDurable(options, tuning, durable.factory());
             }

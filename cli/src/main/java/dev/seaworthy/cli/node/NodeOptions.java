@@ -9,6 +9,7 @@ import dev.seaworthy.cli.etcdflags.EtcdArguments;
 import dev.seaworthy.cli.etcdflags.EtcdEndpoints;
 import dev.seaworthy.cli.etcdflags.EtcdFlags;
 import dev.seaworthy.cli.etcdflags.InitialCluster;
+import dev.seaworthy.cli.etcdflags.RootPassword;
 import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.PeerPortOptions;
@@ -214,22 +215,28 @@ final class NodeOptions {
                 .or(() -> Optional.ofNullable(data));
         if (peers != null || !etcd.describeMember()) {
             ServiceOptions options = options(required(named.orElse(null), "--data"), etcd);
-            return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty());
+            return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty(), etcd.rootPassword());
         }
         Path directory = named.orElseGet(() -> Path.of(InitialCluster.nameOf(etcd) + ".etcd"));
         boolean hasData = !FormationDirectory.isUnformed(directory);
         EtcdMember member = member(etcd, hasData);
         if (hasData) {
             ServiceOptions options = member.options(directory, checkedNodeId(directory, member.identity(directory)));
-            return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty());
+            return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.empty(), etcd.rootPassword());
         }
         if (id != null || clusterId != null) {
             throw new BadInputException(directory + " holds no data; a node forms or joins a cluster only without --id"
                     + " and --cluster-id, which describe existing data");
         }
         ServiceOptions options = member.options(directory, member.cluster().nodeId());
+        if (!member.cluster().existing()) {
+            // Only for a new cluster, because release 0.3.0 has run with these values.
+            ApiFlags.requireSigningKey(etcd);
+            etcd.rootPassword().ifPresent(RootPassword::read);
+        }
         FirstStart firstStart = member.firstStart(options, peerRoutes.byNode());
-        return new NodeSettings(options, tuning, logLevel, etcd.warnings(), Optional.of(firstStart));
+        return new NodeSettings(
+                options, tuning, logLevel, etcd.warnings(), Optional.of(firstStart), etcd.rootPassword());
     }
 
     private static Level logLevel(String name) {

@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.node;
 
 import ch.qos.logback.classic.Level;
+import dev.seaworthy.cli.etcdflags.RootPassword;
 import dev.seaworthy.service.ServiceOptions;
 import dev.seaworthy.service.ServiceTuning;
 import java.util.List;
@@ -16,4 +17,5 @@ record NodeSettings(
         ServiceTuning tuning,
         Level logLevel,
         List<String> warnings,
-        Optional<FirstStart> firstStart) {}
+        Optional<FirstStart> firstStart,
+        Optional<RootPassword> rootPassword) {}

@@ -123,9 +123,8 @@ class EtcdFlagsTest {
         assertEquals(List.of(new ClientEndpoints.Listener(HostPort.parse("0.0.0.0:2379"), false)), clients.listeners());
         assertEquals(List.of("http://127.0.0.2:2379", "http://127.0.0.9:2379"), clients.advertisedUrls());
         assertEquals(Level.WARN, settings.logLevel());
-        assertEquals(
-                List.of("ETCD_AUTH_TOKEN", "ETCD_ON_K8S, ETCD_START_FROM_SNAPSHOT", "ETCD_ROOT_PASSWORD"),
-                ignored(settings));
+        assertEquals(List.of("ETCD_AUTH_TOKEN", "ETCD_ON_K8S, ETCD_START_FROM_SNAPSHOT"), ignored(settings));
+        assertEquals("secret", settings.rootPassword().orElseThrow().read());
         String warnings = settings.warnings().toString();
         assertTrue(warnings.contains("http://0.0.0.0:2379 is plaintext"), warnings);
         assertFalse(warnings.contains("secret"), warnings);
@@ -134,12 +133,43 @@ class EtcdFlagsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --bcrypt-cost=12 --auth-token=jwt,ttl=10m,sign-method=RS256 | 12 | 600
+            --auth-token=jwt,priv-key=key.pem,sign-method=RS256         | 10 | 300
             --bcrypt-cost=4 --auth-token=simple                         | 10 | 3600
             --auth-token=jwt,ttl=10m --auth-token-ttl=60                | 10 | 60
             """)
     void stricterSettingsOfAuthenticationTakeEffect(String flags, int cost, long ttlSeconds) {
         assertEquals(cost, settings(flags).tuning().api().bcryptCost());
         assertEquals(ttlSeconds, settings(flags).tuning().api().authTokenTtl().toSeconds());
+    }
+
+    @Test
+    void rootPasswordIsReadFromItsFile() throws IOException {
+        Path file = Files.writeString(data.resolve("password"), "\"secret\"\n");
+        Map<String, String> variables =
+                Map.of("ETCD_ROOT_PASSWORD", "other", "ETCD_ROOT_PASSWORD_FILE", file.toString());
+
+        assertEquals(
+                "\"secret\"",
+                settings(variables, "--data-dir=DATA/new")
+                        .rootPassword()
+                        .orElseThrow()
+                        .read());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ETCD_AUTH_TOKEN         | jwt,pub-key=key.pem,sign-method=RS256
+            ETCD_ROOT_PASSWORD_FILE | no-such-file
+            ETCD_ROOT_PASSWORD      | 73-bytes-0123456789012345678901234567890123456789012345678901234567890123
+            """)
+    void unusableSettingOfAuthenticationIsRejectedOnlyForANewCluster(String variable, String value) {
+        Map<String, String> variables = Map.of(variable, value);
+
+        String message = assertThrows(BadInputException.class, () -> settings(variables, "--data-dir=DATA/new"))
+                .getMessage();
+
+        assertTrue(message.contains(variable) && !message.contains("73-bytes"), message);
+        assertEquals(data, settings(variables, "--data-dir=DATA").options().data());
     }
 
     @ParameterizedTest

@@ -149,6 +149,52 @@ class FirstStartTest {
         assertEquals(0, restarted.waitFor());
     }
 
+    @Test
+    @Tag("e2e")
+    void rootPasswordEnablesAuthenticationBeforeANewClusterServes() throws Exception {
+        ports = LoopbackPorts.free(6);
+        environment = Map.of("ETCD_ROOT_PASSWORD", "secret");
+        // The founders have their data, but are killed before they can have elected a leader.
+        String slow = "--election-timeout=50000";
+        for (Process node : List.of(start(1, slow), start(2, slow), start(3, slow))) {
+            awaitLine(node, "enabling authentication");
+        }
+        for (Process node : processes) {
+            node.destroyForcibly().waitFor();
+        }
+
+        for (Process node : List.of(start(1), start(2), start(3))) {
+            awaitLine(node, "serves clients");
+        }
+
+        put(1).expect(2);
+        put(2, "--user", "root:wrong").expect(2);
+        put(3, "--user", "root:secret").expect(0);
+    }
+
+    @Test
+    @Tag("e2e")
+    void rootPasswordDoesNotLockOutTheClientsOfAnExistingCluster() throws Exception {
+        ports = LoopbackPorts.free(6);
+        Process first = start(1);
+        for (Process node : List.of(first, start(2), start(3))) {
+            awaitLine(node, "serves clients");
+        }
+        first.destroyForcibly().waitFor();
+
+        environment = Map.of("ETCD_ROOT_PASSWORD", "secret");
+        awaitLine(start(1), "authentication is DISABLED");
+
+        put(1).expect(0);
+    }
+
+    private Shell.Outcome put(int node, String... more) {
+        List<String> arguments =
+                new ArrayList<>(List.of("put", "k", "v", "--timeout=60s", "--endpoints", client(node)));
+        arguments.addAll(List.of(more));
+        return Shell.run(arguments.toArray(String[]::new));
+    }
+
     private void member(String arguments) {
         Shell.run(("member " + arguments + " --timeout 60s --endpoints " + client(1)).split(" ", -1))
                 .expect(0);

@@ -154,6 +154,11 @@ public final class KvServer implements AutoCloseable {
     }
 
     KvServer(ServiceOptions options, ServiceTuning tuning, ServerSetup setup) throws IOException {
+        this(options, tuning, setup, calls -> {});
+    }
+
+    KvServer(ServiceOptions options, ServiceTuning tuning, ServerSetup setup, BeforeClients beforeClients)
+            throws IOException {
         ApiOptions api = tuning.api();
         api.requireHeap(Runtime.getRuntime().maxMemory());
         StoreIdentity identity = DataDirectory.identityOf(options.data());
@@ -184,6 +189,7 @@ public final class KvServer implements AutoCloseable {
             resources.add(node::stopNow);
 
             resources.add(listeners::shutdownNow);
+            beforeClients.run(core.calls());
             listen(options, api, member);
 
             CompletableFuture<Void> unused = node.status()

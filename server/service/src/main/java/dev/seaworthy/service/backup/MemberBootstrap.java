@@ -13,6 +13,7 @@ import dev.seaworthy.storage.LogStoreProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Creates the data of a member whose directory is empty, by forming a cluster or by joining a running one.
@@ -36,8 +37,14 @@ public record MemberBootstrap(
 
     /** Blocks until the member has its data or is refused. Throws what {@link ClusterJoin#run} does. */
     public Optional<Refusal> run() throws IOException, InterruptedException {
+        return run(data -> {});
+    }
+
+    /** @param onFounding adds files to the data of a new cluster, restored or empty, before that is complete */
+    public Optional<Refusal> run(Consumer<Path> onFounding) throws IOException, InterruptedException {
+        Consumer<Path> afterFormat = onFounding.andThen(this::moveLog);
         if (RestorePlan.isIn(options.data())) {
-            RestorePlan.read(options.data()).form(options, logStore, this::moveLog);
+            RestorePlan.read(options.data()).form(options, logStore, afterFormat);
             return Optional.empty();
         }
         if (joinOnly) {
@@ -46,7 +53,7 @@ public record MemberBootstrap(
         try {
             ClusterFormation.run(options, (data, identity, initial) -> {
                 InitialState.format(data, identity, initial, logStore);
-                moveLog(data);
+                afterFormat.accept(data);
             });
             return Optional.empty();
         } catch (ClusterExistsException e) {
