@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
@@ -32,6 +33,15 @@ public final class Shell {
         public Outcome expect(int expected) {
             assertEquals(expected, code, () -> "out: " + out + "\nerr: " + err);
             return this;
+        }
+
+        /** The steps whose progress in bytes was shown. */
+        public List<String> progressSteps() {
+            return err.lines()
+                    .filter(line -> line.endsWith(" MiB so far"))
+                    .map(line -> line.substring(0, line.indexOf(';')))
+                    .distinct()
+                    .toList();
         }
 
         /** Standard output as the one JSON object it must be. */
@@ -56,6 +66,12 @@ public final class Shell {
     /** Runs a command over the real simulator. */
     public static Outcome run(String... arguments) {
         return run(new RaftSimulator(), arguments);
+    }
+
+    /** Runs a command with a clock so fast that every report of progress is due. */
+    public static Outcome runSlowly(String... arguments) {
+        AtomicLong nanos = new AtomicLong();
+        return run(surroundings(new RaftSimulator(), () -> nanos.addAndGet(60_000_000_000L)), arguments);
     }
 
     /** Runs a command over this simulator. */

@@ -49,9 +49,9 @@ record BackupReport(CommandSpec spec) {
         });
     }
 
-    int verify(Path file, Path name, boolean skipHashCheck, boolean json) {
+    int verify(Path file, Path name, ByteProgress progress, boolean skipHashCheck, boolean json) {
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        Backup backup = read(file, state, skipHashCheck);
+        Backup backup = read(file, state, skipHashCheck, progress);
         return backup == null
                 ? ExitCode.FOUND
                 : print(name, new Backup.Summary(backup, StateSummary.of(state)), json, false);
@@ -117,9 +117,12 @@ record BackupReport(CommandSpec spec) {
     }
 
     /** Returns null, after reporting the problem, if the file is invalid. */
-    Backup read(Path file, CompositeStateMachine state, boolean skipHashCheck) {
+    Backup read(Path file, CompositeStateMachine state, boolean skipHashCheck, ByteProgress progress) {
         try {
-            Backup backup = Backup.read(file, state, skipHashCheck);
+            Backup backup;
+            try (progress) {
+                backup = Backup.read(file, state, skipHashCheck, progress);
+            }
             warnIfUnchecked(file, skipHashCheck);
             return backup;
         } catch (NoSuchFileException e) {

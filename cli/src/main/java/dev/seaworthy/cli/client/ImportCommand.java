@@ -20,6 +20,7 @@ import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.recovery.Standby;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.backup.BackupProgress;
 import dev.seaworthy.service.move.Mirror;
 import dev.seaworthy.service.move.MoveException;
 import dev.seaworthy.storage.Directories;
@@ -142,7 +143,7 @@ public final class ImportCommand implements Callable<Integer> {
                 if (!StateTransfer.download(from, snapshot, Optional.empty(), piece -> {})) {
                     throw new BadInputException(StateTransfer.WRONG_CHECKSUM);
                 }
-                last = Backup.read(snapshot, state, true).last();
+                last = Backup.read(snapshot, state, true, BackupProgress.NONE).last();
             } finally {
                 Files.deleteIfExists(snapshot);
             }

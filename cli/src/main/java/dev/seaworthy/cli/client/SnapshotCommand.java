@@ -122,9 +122,12 @@ public final class SnapshotCommand implements Runnable {
             @Option(names = "--json", description = "Print one JSON object and nothing else.") boolean json) {
         BackupReport report = new BackupReport(spec);
         return BackupFiles.isAt(file)
-                ? report.verifyGroups(
-                        file, file, new ByteProgress(spec.commandLine().getErr(), context), json, ExitCode.FOUND)
-                : report.verify(file, file, skipHashCheck, json);
+                ? report.verifyGroups(file, file, progress(), json, ExitCode.FOUND)
+                : report.verify(file, file, progress(), skipHashCheck, json);
+    }
+
+    private ByteProgress progress() {
+        return new ByteProgress(spec.commandLine().getErr(), context);
     }
 
     @Command(
@@ -153,7 +156,7 @@ public final class SnapshotCommand implements Runnable {
             } catch (IOException e) {
                 return report.failed(e);
             }
-            return report.verify(part, to, false, json);
+            return report.verify(part, to, progress(), false, json);
         });
     }
 }

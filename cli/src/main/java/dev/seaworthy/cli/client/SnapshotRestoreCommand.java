@@ -104,6 +104,9 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
             description = "With --initial-cluster: the URL that the list must have for this member.")
     private String peerUrls;
 
+    @Option(names = "--wal-dir", paramLabel = "DIR", description = "Ignored: the log is always in the data directory.")
+    private String walDirectory;
+
     @Option(names = "--skip-hash-check", description = SnapshotCommand.SKIP_HASH_CHECK)
     private boolean skipHashCheck;
 
@@ -118,20 +121,26 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        try (ByteProgress progress = new ByteProgress(options.err(), parent.context)) {
+            return restore(progress);
+        }
+    }
+
+    private int restore(ByteProgress progress) {
         bump.validate();
         BackupReport report = new BackupReport(spec);
         long layout = Stream.of(folder, peers, clients).filter(Objects::nonNull).count();
         boolean ofOneMember =
                 Stream.of(data, name, initialCluster, token, peerUrls).anyMatch(Objects::nonNull);
         if (BackupFiles.isAt(file)) {
-            if (layout > 0 || ofOneMember || skipHashCheck || bump.amount() > 0) {
+            if (layout > 0 || ofOneMember || walDirectory != null || skipHashCheck || bump.amount() > 0) {
                 throw new BadInputException(file + " is a backup of groups: start the hosts, and give only --endpoints,"
                         + " --group, --hosts, --lost and --replace");
             }
-            return report.attempt(() -> restoreGroups(report));
+            return report.attempt(() -> restoreGroups(report, progress));
         }
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        Backup backup = report.read(file, state, skipHashCheck);
+        Backup backup = report.read(file, state, skipHashCheck, progress);
         if (backup == null) {
             return ExitCode.FOUND;
         }
@@ -139,32 +148,37 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
             throw new BadInputException(
                     file + " is a backup of members: give either --data-dir, or --dir, --peers and --clients");
         }
+        if (walDirectory != null && !walDirectory.isEmpty()) {
+            report.printError("warning: ignoring --wal-dir: the log is always in the data directory");
+        }
         bump.applyTo(state);
         StateTransfer.warnOfLargeValues(state, "seaworthy snapshot", options.err());
-        return ofOneMember ? report.attempt(this::restoreMember) : restoreCluster(backup, state);
+        return ofOneMember ? report.attempt(() -> restoreMember(progress)) : restoreCluster(backup, state, progress);
     }
 
-    private int restoreGroups(BackupReport report) throws IOException {
-        try (ByteProgress progress = new ByteProgress(options.err(), parent.context)) {
+    private int restoreGroups(BackupReport report, ByteProgress progress) throws IOException {
+        try (progress) {
             BackupFiles files = BackupFiles.verify(file, progress);
             progress.erase();
             return options.run(client -> report.attempt(() -> groups.run(files, client, options, progress)));
         }
     }
 
-    private int restoreCluster(Backup backup, CompositeStateMachine state) {
+    private int restoreCluster(Backup backup, CompositeStateMachine state, ByteProgress progress) {
         List<String> commands = StateTransfer.createCluster(
                 folder,
                 peers,
                 clients,
                 FoundingState.restore(state, backup.last()),
                 state,
-                target -> CheckpointArchive.extract(file, backup, target));
+                target -> CheckpointArchive.extract(file, backup, target, progress),
+                progress);
+        progress.erase();
         options.print(Json.object().put("directory", folder.toString()), String.join(System.lineSeparator(), commands));
         return ExitCode.CLEAN;
     }
 
-    private int restoreMember() throws IOException {
+    private int restoreMember(ByteProgress progress) throws IOException {
         Optional<RestorePlan.Members> members =
                 Optional.ofNullable(initialCluster).map(list -> members());
         if (members.isEmpty() && (token != null || peerUrls != null)) {
@@ -172,7 +186,9 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
                     .printError("warning: without --initial-cluster, the node's own token and peer URL apply");
         }
         Path directory = data != null ? data : Path.of(Objects.requireNonNullElse(name, "default") + ".etcd");
-        RestorePlan.prepare(directory, file, bump.amount(), members);
+        try (progress) {
+            RestorePlan.prepare(directory, file, bump.amount(), members, progress);
+        }
         options.print(
                 Json.object().put("directory", directory.toString()),
                 directory + " is ready. Restore the same file for every member, and start all of them.");

@@ -19,6 +19,7 @@ import dev.seaworthy.service.ApiOptions;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.SnapshotDownload;
 import dev.seaworthy.service.backup.AddressFile;
+import dev.seaworthy.service.backup.BackupProgress;
 import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.StoreIdentity;
@@ -108,7 +109,7 @@ final class StateTransfer {
      */
     static List<String> createCluster(
             Path folder, AddressMap peers, AddressMap clients, EntryId last, CompositeStateMachine state) {
-        return createCluster(folder, peers, clients, last, state, MemberData.DatabaseSource.NONE);
+        return createCluster(folder, peers, clients, last, state, MemberData.DatabaseSource.NONE, BackupProgress.NONE);
     }
 
     /** The same for a state that may have a durable state machine. Every member gets a copy of its database. */
@@ -118,11 +119,12 @@ final class StateTransfer {
             AddressMap clients,
             EntryId last,
             CompositeStateMachine state,
-            MemberData.DatabaseSource database) {
+            MemberData.DatabaseSource database,
+            BackupProgress progress) {
         long clusterId = ClusterInitializer.randomId(new SecureRandom());
         ClusterInitializer.create(folder, clusterId, peers, clients, (directory, cluster, self, initial) -> {
             new MemberData(new StoreIdentity(cluster, self), initial, last, state)
-                    .writeTo(directory, LogStoreKind.LEVELDB, database);
+                    .writeTo(directory, LogStoreKind.LEVELDB, database, progress);
             // A node that is started with etcd's flags cannot tell the ids of the others from their names.
             new AddressFile(directory).write(peers.byNode());
         });

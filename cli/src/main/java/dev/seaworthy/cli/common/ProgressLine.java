@@ -73,6 +73,7 @@ public final class ProgressLine {
     /** Leaves the terminal as if nothing had been there. */
     public void erase() {
         if (drawn) {
+            drawn = false;
             out.print(ERASE_LINE);
             out.flush();
         }

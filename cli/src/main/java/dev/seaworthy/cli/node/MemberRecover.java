@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.common.Json;
 import dev.seaworthy.cli.common.NumberFormats;
@@ -70,13 +71,16 @@ final class MemberRecover {
     @Mixin
     private RevisionBump bump;
 
+    private ByteProgress progress;
+
     /** Whether an option is given that hosts have no use for. */
     boolean isGiven() {
         return config != null || stateMachine != null || bump.amount() > 0;
     }
 
     /** Returns the exit code. A node with etcd's flags has no configuration file, and needs no change of them. */
-    int run(Consent consent, boolean json) throws IOException {
+    int run(Consent consent, boolean json, ByteProgress shown) throws IOException {
+        progress = shown;
         bump.validate();
         Map<String, String> environment = System.getenv();
         config = NodeConfigFile.chosen(config, environment).orElse(null);
@@ -150,7 +154,7 @@ final class MemberRecover {
 
     private CompositeStateMachine replayed(Path data) throws IOException {
         CompositeStateMachine state = StoppedMember.emptyState(StateMachineClass.instantiate(stateMachine));
-        EntryId unused = MemberData.replay(data, state);
+        EntryId unused = MemberData.replay(data, state, progress);
         Directories.giveToOwner(data);
         return state;
     }
@@ -191,13 +195,14 @@ final class MemberRecover {
             Path data, StoreIdentity before, DataReplacement replacement, Path databaseCopy) throws IOException {
         UserMachine machine = StateMachineClass.instantiate(stateMachine);
         CompositeStateMachine state = StoppedMember.emptyState(machine);
-        EntryId last = StoppedMember.replay(data, machine, state, databaseCopy);
+        EntryId last = StoppedMember.replay(data, machine, state, databaseCopy, progress);
         if (last.index() == 0 || InitialState.isUnused(state, last)) {
             throw new BadInputException("cannot create a cluster from " + data + ": it has no entries");
         }
         bump.applyTo(state);
         FoundingState.removeMembers(state);
         if (Files.exists(replacement.made())) {
+            progress.erase();
             // That of an earlier call may be outdated, but an operator may have chosen the same name, too.
             spec.commandLine()
                     .getErr()
@@ -211,7 +216,10 @@ final class MemberRecover {
                 ClusterInitializer.randomId(random), alone.voters().get(0));
         new MemberData(identity, alone, last, state)
                 .writeTo(
-                        replacement.made(), DataDirectory.logStoreOf(data), target -> Files.move(databaseCopy, target));
+                        replacement.made(),
+                        DataDirectory.logStoreOf(data),
+                        target -> Files.move(databaseCopy, target),
+                        progress);
         return state;
     }
 
@@ -268,6 +276,7 @@ final class MemberRecover {
     }
 
     private void printResult(Path data, DataReplacement replacement, CompositeStateMachine state, boolean json) {
+        progress.erase();
         StoreIdentity identity = DataDirectory.identityOf(data);
         PrintWriter out = spec.commandLine().getOut();
         if (json) {

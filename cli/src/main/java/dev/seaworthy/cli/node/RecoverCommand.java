@@ -93,7 +93,9 @@ public final class RecoverCommand implements Callable<Integer> {
             throw new BadInputException("--hosts needs --all-groups, or a --group other than 0");
         }
         if (!groups.isGiven()) {
-            return onFiles(() -> member.run(consent, options.json()));
+            try (ByteProgress progress = new ByteProgress(options.err(), context)) {
+                return onFiles(() -> member.run(consent, options.json(), progress));
+            }
         }
         if (member.isGiven()) {
             throw new BadInputException("--config, --state-machine and --bump-revision are for members, not for hosts");

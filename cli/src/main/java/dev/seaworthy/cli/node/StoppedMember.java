@@ -34,12 +34,13 @@ public final class StoppedMember {
                 records -> {}, machine instanceof UserMachine.InMemory inMemory ? inMemory.machine() : null);
     }
 
-    static EntryId replay(Path data, UserMachine machine, CompositeStateMachine state, Path databaseCopy)
+    static EntryId replay(
+            Path data, UserMachine machine, CompositeStateMachine state, Path databaseCopy, ByteProgress progress)
             throws IOException {
         if (machine instanceof UserMachine.Durable durable) {
-            return DurableReplay.replay(data, state, durable.factory(), databaseCopy);
+            return DurableReplay.replay(data, state, durable.factory(), databaseCopy, progress);
         }
-        EntryId last = MemberData.replay(data, state);
+        EntryId last = MemberData.replay(data, state, progress);
         if (state.databaseIndex() > 0 || (!state.hasApplicationState() && DurableReplay.hasDatabase(data))) {
             throw new BadInputException(data + " has a durable state machine: name its factory with --state-machine");
         }
@@ -68,7 +69,7 @@ public final class StoppedMember {
         Directories.delete(database);
         try (FileOutputStream out = new FileOutputStream(file.toFile())) {
             Directories.keepPrivate(file);
-            EntryId last = replay(data, machine, state, database);
+            EntryId last = replay(data, machine, state, database, progress);
             if (last.index() == 0) {
                 throw new BadInputException(data + " has no entries: use another survivor");
             }

@@ -38,6 +38,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -209,6 +210,49 @@ class SnapshotCommandTest {
     void aRestoreNamesTheKeysThatExceedTheDefaultRequestLimit() throws IOException {
         String said = restore(database(2, 2_000_000)).expect(0).err();
         assertTrue(said.contains("--max-request-bytes") && said.contains("  key-1 (2000000 bytes)"), said);
+    }
+
+    @Test
+    void verifyAndRestoreShowTheirProgress() throws IOException {
+        String ours = BACKUP.toString();
+
+        assertSteps(List.of("verifying the checksum", "loading the backup"), "verify", ours, "--json");
+        assertSteps(List.of("loading the backup"), "verify", database(3, 1).toString());
+        assertSteps(
+                List.of("verifying the checksum", "loading the backup", "copying the backup", "hashing the backup"),
+                "restore",
+                ours,
+                "--data-dir=" + home.resolve("one"));
+        assertSteps(
+                List.of("verifying the checksum", "loading the backup", "writing the data of node 1"),
+                "restore",
+                ours,
+                "--dir=" + home.resolve("all"),
+                "--peers=1=127.0.0.1:1",
+                "--clients=1=127.0.0.1:2");
+    }
+
+    private static void assertSteps(List<String> steps, String... arguments) {
+        String[] command =
+                Stream.concat(Stream.of("snapshot"), Stream.of(arguments)).toArray(String[]::new);
+        assertEquals(steps, Shell.runSlowly(command).expect(0).progressSteps());
+    }
+
+    @Test
+    void restoreAcceptsEtcdsWalDirectoryWithAWarning() {
+        Path wal = home.resolve("wal");
+
+        String said = Shell.run(
+                        "snapshot",
+                        "restore",
+                        BACKUP.toString(),
+                        "--data-dir=" + home.resolve("data"),
+                        "--wal-dir=" + wal)
+                .expect(0)
+                .err();
+
+        assertTrue(said.contains("ignoring --wal-dir"), said);
+        assertFalse(Files.exists(wal));
     }
 
     private Shell.Outcome restore(Path file, String... more) {

@@ -157,6 +157,15 @@ class RecoverCommandTest {
     }
 
     @Test
+    void recoveryShowsItsProgress() {
+        Shell.Outcome recovered = Shell.runSlowly(
+                        "recover", "--force-new-cluster", "--config", config, "--confirm", RecoverCommand.CONFIRMATION)
+                .expect(0);
+
+        assertEquals(List.of("replaying the log", "writing the data of node 1"), recovered.progressSteps());
+    }
+
+    @Test
     void memberThatHasNeverRunIsNotRecovered(@TempDir Path fresh) {
         Shell.run("init", "--dir", fresh.toString(), "--peers", "1=127.0.0.1:2380", "--clients", "1=127.0.0.1:2379")
                 .expect(0);

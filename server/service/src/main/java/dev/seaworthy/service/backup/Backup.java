@@ -132,7 +132,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
      * @throws IOException if the file cannot be read or is not a valid backup; the message says what is wrong
      */
     public static Backup read(Path file, CompositeStateMachine state) throws IOException {
-        return read(file, state, false);
+        return read(file, state, false, BackupProgress.NONE);
     }
 
     /**
@@ -140,22 +140,24 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
      *
      * @throws IOException if the file cannot be read or is not a valid backup; the message says what is wrong
      */
-    public static Backup read(Path file, CompositeStateMachine state, boolean skipChecksum) throws IOException {
-        return read(file, state, skipChecksum, new Passwords().secret());
+    public static Backup read(Path file, CompositeStateMachine state, boolean skipChecksum, BackupProgress progress)
+            throws IOException {
+        return read(file, state, skipChecksum, new Passwords().secret(), progress);
     }
 
     /** @param tokenSecret the key for tokens, if the file has etcd's format */
-    static Backup read(Path file, CompositeStateMachine state, boolean skipChecksum, byte[] tokenSecret)
+    static Backup read(
+            Path file, CompositeStateMachine state, boolean skipChecksum, byte[] tokenSecret, BackupProgress progress)
             throws IOException {
         long content = BackupFile.contentBytes(file);
         if (!skipChecksum && hasChecksum(file)) {
-            BackupFile.verifyChecksum(file);
+            BackupFile.verifyChecksum(file, progress);
         }
         CompositeStateMachine restored = state == null ? new CompositeStateMachine(records -> {}) : state;
         return decode(
                 file,
                 (backup, in) -> {
-                    restored.restore(in);
+                    restored.restore(progress.reading("loading the backup", in));
                     if (restored.lastApplied() > backup.last.index()) {
                         throw new IllegalArgumentException("its head and its state do not go together");
                     }
@@ -165,7 +167,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
                     return backup;
                 },
                 () -> {
-                    restored.replaceStore(EtcdSnapshot.read(file, content, tokenSecret));
+                    restored.replaceStore(EtcdSnapshot.read(file, content, tokenSecret, progress));
                     BackupOrigin origin = BackupOrigin.read(file, content);
                     if (origin.isNewCluster()) {
                         NewClusterMarker.addTo(restored);
@@ -186,7 +188,7 @@ public record Backup(long clusterId, long nodeId, EntryId last, long stateBytes,
 
     /** Whether a file ends with the checksum of its content. Reads all of it, in constant memory. */
     public static boolean checksumMatches(Path file) throws IOException {
-        return BackupFile.checksumMatches(file);
+        return BackupFile.checksumMatches(file, BackupProgress.NONE);
     }
 
     /** The head of a backup and the totals of its state. */

@@ -50,14 +50,15 @@ final class BackupFile {
     }
 
     /** @throws IOException if the file cannot be read, or does not end with the checksum of its content */
-    static void verifyChecksum(Path file) throws IOException {
-        if (!checksumMatches(file)) {
+    static void verifyChecksum(Path file, BackupProgress progress) throws IOException {
+        if (!checksumMatches(file, progress)) {
             throw new IOException(file + " is damaged: its checksum is wrong");
         }
     }
 
-    static boolean checksumMatches(Path file) throws IOException {
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+    static boolean checksumMatches(Path file, BackupProgress progress) throws IOException {
+        try (InputStream in =
+                new BufferedInputStream(progress.reading("verifying the checksum", Files.newInputStream(file)))) {
             byte[] expected = checksum(file, in, Files.size(file) - CHECKSUM_BYTES);
             return Arrays.equals(expected, in.readNBytes(CHECKSUM_BYTES));
         }

@@ -49,8 +49,9 @@ public final class CheckpointArchive {
     }
 
     /** Creates a directory with the checkpoint of a backup that {@link Backup#read} has verified. Does not sync it. */
-    public static void extract(Path file, Backup backup, Path directory) throws IOException {
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+    public static void extract(Path file, Backup backup, Path directory, BackupProgress progress) throws IOException {
+        try (InputStream in =
+                new BufferedInputStream(progress.reading("extracting the database", Files.newInputStream(file)))) {
             Files.createDirectory(directory);
             for (Manifest.Item item : readManifest(in, backup).items()) {
                 Path target = directory.resolve(item.name());

@@ -43,9 +43,13 @@ public final class DurableReplay {
      * @throws StoreException if the data is in use, unreadable or incomplete, or the state machine throws
      */
     public static EntryId replay(
-            Path data, CompositeStateMachine state, DurableStateMachine.Factory factory, Path copy) {
+            Path data,
+            CompositeStateMachine state,
+            DurableStateMachine.Factory factory,
+            Path copy,
+            BackupProgress progress) {
         try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data), 0)) {
-            LogReplay log = MemberData.openLog(directory, state);
+            LogReplay log = MemberData.openLog(directory, state, progress);
             if (state.hasApplicationState() && state.databaseIndex() == 0) {
                 throw new StoreException("the state machine in " + data
                         + " is not a durable one: name the class that the cluster has run");

@@ -74,11 +74,11 @@ public final class EtcdSnapshot {
      * @throws IOException if it cannot be read or is damaged
      */
     public static KvStateMachine read(Path file, long bytes) throws IOException {
-        return read(file, bytes, new Passwords().secret());
+        return read(file, bytes, new Passwords().secret(), BackupProgress.NONE);
     }
 
     /** @param tokenSecret the key for tokens, which the format has no place for */
-    static KvStateMachine read(Path file, long bytes, byte[] tokenSecret) throws IOException {
+    static KvStateMachine read(Path file, long bytes, byte[] tokenSecret, BackupProgress progress) throws IOException {
         try (BoltReader database = new BoltReader(file, bytes)) {
             StoreBuilder draft = new StoreBuilder(compacted(database));
             database.read(LEASES, (id, value) -> {
@@ -87,7 +87,7 @@ public final class EtcdSnapshot {
                 draft.addLease(lease.getID(), ttl);
             });
             Revision current = new Revision(draft);
-            readKeys(database, current::add);
+            readKeys(database, progress, current::add);
             current.flush();
             EtcdUsers.read(database, draft, tokenSecret);
             return draft.finish();
@@ -108,7 +108,7 @@ public final class EtcdSnapshot {
             long[] newest = {Math.max(1, compacted)};
             LongObjectHashMap<Boolean> present = new LongObjectHashMap<>();
             MessageDigest digest = Backup.sha256();
-            readKeys(database, (at, key, pair) -> {
+            readKeys(database, BackupProgress.NONE, (at, key, pair) -> {
                 newest[0] = Math.max(newest[0], at);
                 long hash = ByteBuffer.wrap(digest.digest(key.toByteArray())).getLong();
                 Boolean unused = pair == null ? present.remove(hash) : present.put(hash, Boolean.TRUE);
@@ -150,8 +150,10 @@ public final class EtcdSnapshot {
         void visit(long revision, ByteString key, KeyValue pair);
     }
 
-    private static void readKeys(BoltReader database, ChangeVisitor visitor) throws IOException {
+    private static void readKeys(BoltReader database, BackupProgress progress, ChangeVisitor visitor)
+            throws IOException {
         boolean found = database.read(KEYS, (revision, value) -> {
+            progress.add("loading the backup", value.length);
             var pair = dev.seaworthy.etcd.mvccpb.KeyValue.parseFrom(value);
             long at = revision(revision);
             if (revision.length > REVISION_BYTES || value.length == 0) {

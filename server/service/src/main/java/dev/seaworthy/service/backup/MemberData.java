@@ -2,6 +2,7 @@ package dev.seaworthy.service.backup;
 
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.FoundingState;
 import dev.seaworthy.server.recovery.LogReplay;
@@ -14,6 +15,7 @@ import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The data with which a member of a new cluster starts. All members of the cluster must be given the same state and the
@@ -44,11 +46,11 @@ public record MemberData(
      * @throws StoreException if the directory exists or cannot be written
      */
     public void writeTo(Path data, LogStoreKind logStore) {
-        writeTo(data, logStore, DatabaseSource.NONE);
+        writeTo(data, logStore, DatabaseSource.NONE, BackupProgress.NONE);
     }
 
     /** The same for a state that may {@linkplain CompositeStateMachine#databaseIndex need a database}. */
-    public void writeTo(Path data, LogStoreKind logStore, DatabaseSource database) {
+    public void writeTo(Path data, LogStoreKind logStore, DatabaseSource database, BackupProgress progress) {
         if (Files.exists(data)) {
             throw new StoreException("no data directory is made at " + data + ", because something is there already");
         }
@@ -57,7 +59,11 @@ public record MemberData(
             Directories.delete(draft);
             DataDirectory.init(draft, identity, configuration, logStore);
             try (DataDirectory directory = DataDirectory.open(draft, identity)) {
-                directory.log().write(FoundingState.save(state, last, configuration, directory.snapshots()::save));
+                String step = "writing the data of node " + identity.member().nodeId();
+                FoundingState.SnapshotWriter counted = (entry, nanos, index, members, view) -> directory
+                        .snapshots()
+                        .save(entry, nanos, index, members, out -> view.writeTo(progress.writing(step, out)));
+                directory.log().write(FoundingState.save(state, last, configuration, counted));
             }
             if (state.databaseIndex() > 0) {
                 StateDirectory files = new StateDirectory(draft.resolve(StateDirectory.NAME));
@@ -80,14 +86,29 @@ public record MemberData(
      * @throws StoreException if the directory is in use or unreadable, or contains another kind of state
      */
     public static EntryId replay(Path data, CompositeStateMachine state) {
+        return replay(data, state, BackupProgress.NONE);
+    }
+
+    /** The same with a report of its progress. */
+    public static EntryId replay(Path data, CompositeStateMachine state, BackupProgress progress) {
         try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data), 0)) {
-            return openLog(directory, state).applyTo(state);
+            return openLog(directory, state, progress).applyTo(state);
         } catch (IOException | IllegalArgumentException e) {
             throw new StoreException("the state in " + data + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    static LogReplay openLog(DataDirectory directory, CompositeStateMachine state) throws IOException {
-        return new LogReplay(directory.log().restored(), directory.snapshots()::open, directory.log()::read, state);
+    static LogReplay openLog(DataDirectory directory, CompositeStateMachine state, BackupProgress progress)
+            throws IOException {
+        return new LogReplay(
+                directory.log().restored(),
+                snapshot -> progress.reading(
+                        "loading the snapshot", directory.snapshots().open(snapshot)),
+                (first, last) -> {
+                    List<LogEntry> entries = directory.log().read(first, last);
+                    entries.forEach(entry -> progress.add("replaying the log", entry.payload().length));
+                    return entries;
+                },
+                state);
     }
 }

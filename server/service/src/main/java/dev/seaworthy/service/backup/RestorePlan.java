@@ -53,7 +53,8 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
      *
      * @throws StoreException if the directory holds data or is in use; it is then unchanged
      */
-    public static void prepare(Path data, Path backup, long revisionBump, Optional<Members> members)
+    public static void prepare(
+            Path data, Path backup, long revisionBump, Optional<Members> members, BackupProgress progress)
             throws IOException {
         if (!FormationDirectory.isUnformed(data)) {
             throw notEmpty(data);
@@ -67,10 +68,14 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
             Directories.keepPrivate(folder);
             Files.deleteIfExists(folder.resolve(PLAN));
             Directories.sync(folder);
-            Files.copy(backup, folder.resolve(BACKUP), StandardCopyOption.REPLACE_EXISTING);
+            try (InputStream in = progress.reading("copying the backup", Files.newInputStream(backup))) {
+                Files.copy(in, folder.resolve(BACKUP), StandardCopyOption.REPLACE_EXISTING);
+            }
+            Directories.keepPrivate(folder.resolve(BACKUP));
             Directories.sync(folder.resolve(BACKUP));
             Directories.replace(
-                    folder.resolve(PLAN), new RestorePlan(digestOf(secretOf(backup)), revisionBump, members).encode());
+                    folder.resolve(PLAN),
+                    new RestorePlan(digestOf(secretOf(backup, progress)), revisionBump, members).encode());
             Directories.giveToOwner(data);
         }
     }
@@ -104,7 +109,7 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
         Properties plan = new Properties();
         try (InputStream in = Files.newInputStream(backupIn(data).resolveSibling(PLAN))) {
             plan.load(in);
-            String digest = digestOf(secretOf(backupIn(data)));
+            String digest = digestOf(secretOf(backupIn(data), BackupProgress.NONE));
             if (!digest.equals(plan.getProperty("digest"))) {
                 throw incomplete(data);
             }
@@ -133,10 +138,12 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
     }
 
     /** A key that all members derive alike. It differs from the file's plain checksum, which is often published. */
-    private static byte[] secretOf(Path backup) throws IOException {
+    private static byte[] secretOf(Path backup, BackupProgress progress) throws IOException {
         MessageDigest hash = Backup.sha256();
         hash.update("seaworthy tokens".getBytes(StandardCharsets.US_ASCII));
-        Files.copy(backup, new DigestOutputStream(OutputStream.nullOutputStream(), hash));
+        Files.copy(
+                backup,
+                progress.writing("hashing the backup", new DigestOutputStream(OutputStream.nullOutputStream(), hash)));
         return hash.digest();
     }
 
@@ -149,13 +156,18 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
             throws IOException, InterruptedException {
         Path file = backupIn(configured.data());
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
-        Backup backup = Backup.read(file, state, /* skipChecksum= */ true, secretOf(file));
+        Backup backup = Backup.read(
+                file, state, /* skipChecksum= */ true, secretOf(file, BackupProgress.NONE), BackupProgress.NONE);
         FoundingState.bumpRevision(state, revisionBump);
         EntryId last = FoundingState.restore(state, backup.last());
         try {
             ClusterFormation.run(applyTo(configured), (data, identity, initial) -> {
                 new MemberData(identity, initial, last, state)
-                        .writeTo(data, logStore, target -> CheckpointArchive.extract(file, backup, target));
+                        .writeTo(
+                                data,
+                                logStore,
+                                target -> CheckpointArchive.extract(file, backup, target, BackupProgress.NONE),
+                                BackupProgress.NONE);
                 members.ifPresent(it -> new AddressFile(data).write(it.peers()));
                 afterFormat.accept(data);
             });

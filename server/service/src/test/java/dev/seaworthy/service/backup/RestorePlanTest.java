@@ -65,7 +65,7 @@ class RestorePlanTest {
         Path backup = backupWithUsers();
         List<byte[]> states = new ArrayList<>();
         for (Path data : List.of(home.resolve("a"), home.resolve("b"))) {
-            RestorePlan.prepare(data, backup, 100, Optional.empty());
+            RestorePlan.prepare(data, backup, 100, Optional.empty(), BackupProgress.NONE);
             start(data);
             CompositeStateMachine state = new CompositeStateMachine(records -> {});
             MemberData.replay(data, state);
@@ -84,12 +84,12 @@ class RestorePlanTest {
     @ValueSource(strings = {"backup", "plan.properties"})
     void interruptedRestoreFormsNoClusterUntilItIsRepeated(String cutFile) throws Exception {
         Path data = home.resolve("data");
-        RestorePlan.prepare(data, backupWithUsers(), 0, Optional.empty());
+        RestorePlan.prepare(data, backupWithUsers(), 0, Optional.empty(), BackupProgress.NONE);
         Files.write(data.resolve("restored").resolve(cutFile), new byte[0]);
         assertTrue(assertThrows(StoreException.class, () -> start(data))
                 .getMessage()
                 .contains("repeat"));
-        RestorePlan.prepare(data, backupWithUsers(), 0, Optional.empty());
+        RestorePlan.prepare(data, backupWithUsers(), 0, Optional.empty(), BackupProgress.NONE);
         start(data);
     }
 }
