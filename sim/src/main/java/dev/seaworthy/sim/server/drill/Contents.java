@@ -9,6 +9,7 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.compaction.NewClusterMarker;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -33,6 +34,7 @@ record Contents(TreeMap<String, Object> parts) {
                 "leases",
                 store.leases().stream()
                         .filter(lease -> lease.id() != Lease.STANDBY)
+                        .sorted(Comparator.comparingLong(Lease::id))
                         .map(lease -> List.of(lease.id(), lease.ttlSeconds()))
                         .toList());
         parts.put(STANDBY, store.lease(Lease.STANDBY) != null);
