@@ -65,8 +65,8 @@ final class Transfers {
 
     /**
      * Hands over if this leader's disk is slow while the other voters commit quickly: after it has lagged behind them
-     * for {@code diskStallNanos} more than it has kept up, or at once if its queue is full. Such a leader takes no more
-     * writes than its disk does, and one with a database answers only when its own copy is durable.
+     * for {@code diskStallNanos} more than it has kept up, or for two heartbeats if its queue is full. Such a leader
+     * takes no more writes than its disk does, and one with a database answers only when its own copy is durable.
      */
     void leaveSlowDisk(Leader leader) {
         if (state.nowNanos < leader.heartbeatDeadlineNanos) {
@@ -81,7 +81,9 @@ final class Transfers {
                 && syncNanos > SLOWER_FACTOR * commitNanos;
         long stepNanos = state.limits().heartbeatNanos();
         leader.diskLagNanos = Math.max(0, leader.diskLagNanos + (lags ? stepNanos : -stepNanos));
-        if (lags && (leader.diskLagNanos > state.limits().diskStallNanos() || state.disk == DiskCondition.BUSY)) {
+        long patienceNanos =
+                state.disk == DiskCondition.BUSY ? stepNanos : state.limits().diskStallNanos();
+        if (lags && leader.diskLagNanos > patienceNanos) {
             leader.diskLagNanos = 0;
             if (begin(HardState.NOBODY).isAccepted()) {
                 state.probes.hit(ReplicaProbe.TRANSFER_FOR_SLOW_DISK);

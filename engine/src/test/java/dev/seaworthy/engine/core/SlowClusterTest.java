@@ -5,7 +5,6 @@ import static dev.seaworthy.engine.core.CoreHarness.member;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -156,16 +155,12 @@ class SlowClusterTest {
     }
 
     @Test
-    void slowLeaderHandsOverAtOnceIfItsQueueIsFull() {
+    void slowLeaderHandsOverSoonerIfItsQueueIsFull() {
         CoreHarness leader = CoreHarness.leader(3);
         commitWithoutLeader(leader);
         leader.disk(DiskCondition.BUSY);
-        leader.timer();
-        assertNull(leader.core.status().transferTarget());
 
-        leader.pass(2 * LIMITS.heartbeatNanos());
-        commitWithoutLeader(leader);
-        leader.timer();
+        syncSlowly(leader);
 
         assertNotNull(leader.core.status().transferTarget());
     }
