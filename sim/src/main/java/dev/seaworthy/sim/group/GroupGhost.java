@@ -96,6 +96,9 @@ final class GroupGhost implements DurableView, ViolationSink {
 
     private Runnable trigger = () -> {};
 
+    /** By node, when a leader's frame last reached it after a later bundle. */
+    private final TreeMap<Integer, Long> overtakenNanos = new TreeMap<>();
+
     GroupGhost(HostCluster cluster, long id, Configuration founders) {
         this.cluster = cluster;
         world = cluster.world();
@@ -163,6 +166,16 @@ final class GroupGhost implements DurableView, ViolationSink {
         onActivity();
         changedNanos = world.now();
         service.model.disturb(node);
+    }
+
+    /** A frame of a leader reaches a host after a later bundle. */
+    void onOvertaken(int node) {
+        overtakenNanos.put(node, world.now());
+    }
+
+    /** A follower does not rely on the host of a leader whose last frame was overtaken, so its timeout may pass. */
+    boolean wasHeartbeatOvertaken(int node) {
+        return overtakenNanos.getOrDefault(node, Long.MIN_VALUE) >= world.now() - world.timeoutNanos();
     }
 
     /** The catalog has committed this placement; null for a deletion. */

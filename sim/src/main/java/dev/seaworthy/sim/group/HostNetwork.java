@@ -28,6 +28,11 @@ final class HostNetwork implements BundleTransport {
     private final int from;
     private final Map<Integer, SimLink> links = new TreeMap<>();
 
+    /** By receiver, the highest number of a bundle that has arrived. */
+    private final Map<Integer, Long> newestArrived = new TreeMap<>();
+
+    private long bundles;
+
     HostNetwork(HostCluster cluster, HostProcess process) {
         this.cluster = cluster;
         world = cluster.world();
@@ -58,7 +63,11 @@ final class HostNetwork implements BundleTransport {
     private int transmit(int to, OutboundFrame bundle) {
         ByteBuffer frame = InFlightFrame.joined(bundle.parts());
         SimLink.Transmission sent = new SimLink.Transmission(frame, frame.remaining(), 0, true, frame.remaining());
+        long number = ++bundles;
         int copies = SimLink.transmit(world, from, to, sent, (bytes, damaged) -> {
+            if (newestArrived.merge(to, number, Math::max) > number) {
+                noteOvertaken(to, frame);
+            }
             cluster.host(to).receive(bytes);
             return true;
         });
@@ -78,6 +87,15 @@ final class HostNetwork implements BundleTransport {
             }
         }
         return copies;
+    }
+
+    private void noteOvertaken(int to, ByteBuffer bundle) {
+        for (Bundle.Frame frame : SimLink.framesIn(bundle)) {
+            GroupGhost group = cluster.groups.get(frame.groupId());
+            if (group != null && frame.leaderTerm() != 0) {
+                group.onOvertaken(to);
+            }
+        }
     }
 
     private int culpritOfDelay(int to) {

@@ -16,6 +16,7 @@ import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.Replica;
@@ -291,6 +292,13 @@ final class ReplicaMonitor implements ReplicaObserver {
         }
         noteUndeliveredTransfer();
         cluster.timing.onSent(group, node, message);
+    }
+
+    @Override
+    public void onProbe(Enum<?> probe) {
+        if (probe == ReplicaProbe.TRANSFER_FOR_SLOW_DISK) {
+            group.onChange();
+        }
     }
 
     /** The request is sent once. If the network has lost it, the group is disturbed until the transfer times out. */

@@ -32,7 +32,9 @@ final class TimingOracle {
             group.onActivity();
             return;
         }
-        if (message instanceof Message.PreVote && group.flooders == 0 && !mayCampaign(group, node)) {
+        if (message instanceof Message.PreVote && group.wasHeartbeatOvertaken(node)) {
+            group.onChange(node);
+        } else if (message instanceof Message.PreVote && group.flooders == 0 && !mayCampaign(group, node)) {
             group.report(
                     ISOLATION,
                     "NEEDLESS_ELECTION",

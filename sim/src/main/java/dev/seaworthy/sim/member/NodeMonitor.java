@@ -10,6 +10,7 @@ import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.RoleName;
 import dev.seaworthy.engine.core.SnapshotMeta;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.InitialMembersDigest;
 import dev.seaworthy.engine.host.ReplicaObserver;
@@ -314,6 +315,9 @@ final class NodeMonitor implements ReplicaObserver {
     @Override
     public void onProbe(Enum<?> probe) {
         world.probes().hit(probe);
+        if (probe == ReplicaProbe.TRANSFER_FOR_SLOW_DISK) {
+            cluster.service().disturb(node.id());
+        }
     }
 
     @Override
