@@ -142,7 +142,7 @@ final class NodeMonitor implements ReplicaObserver {
         fetchedNanos = world.now();
     }
 
-    /** Whether that has happened since this time. */
+    /** Whether that has happened since this time, or a checkpoint was installed, which may have needed no part. */
     boolean hasFetchedSince(long nanos) {
         return fetchedNanos >= nanos;
     }
@@ -439,6 +439,9 @@ final class NodeMonitor implements ReplicaObserver {
     }
 
     private void onEvent(TriggerEvent event) {
+        if (event == TriggerEvent.SNAPSHOT_INSTALLED && cluster.processes().hasDatabase(node.id())) {
+            fetchedNanos = world.now();
+        }
         cluster.onEvent(event, node.id());
     }
 

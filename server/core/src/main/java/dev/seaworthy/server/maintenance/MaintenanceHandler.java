@@ -10,7 +10,6 @@ import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.ActiveCall;
 import dev.seaworthy.server.read.ReplicaRead;
 import dev.seaworthy.server.state.ServerContext;
-import java.util.function.Consumer;
 
 /** Serves the {@link MaintenanceRequest}s. */
 public final class MaintenanceHandler {
@@ -90,30 +89,37 @@ public final class MaintenanceHandler {
 
     /** Takes a snapshot, however long that takes. */
     public void takeSnapshot(MaintenanceRequest.TakeSnapshot request, ActiveCall<Long> call) {
-        // A full member cannot catch up, and the snapshot lets it compact its log.
-        whenCurrent(
-                call,
-                /* allowStale= */ server.raft().status().disk() == DiskCondition.FULL,
-                stale -> server.replica()
-                        .takeSnapshot(index -> call.end(
-                                index.isPresent()
-                                        ? server.done(index.getAsLong())
-                                        : new Outcome.Rejected<>(Cause.STOPPED))));
+        Runnable take = () -> server.replica()
+                .takeSnapshot(index -> call.end(
+                        index.isPresent() ? server.done(index.getAsLong()) : new Outcome.Rejected<>(Cause.STOPPED)));
+        if (server.raft().status().disk() == DiskCondition.FULL && server.view().hasPairs()) {
+            // The member may be unable to catch up until this snapshot has let it compact its log. So it tries once.
+            server.replica().read(ReplicaRead.BARRIER, outcome -> {
+                if (!call.isEnded() && isRoot(call)) {
+                    take.run();
+                }
+            });
+        } else {
+            whenCurrent(call, take);
+        }
     }
 
     /** Captures the state for a backup. */
     public void capture(MaintenanceRequest.Capture request, ActiveCall<MaintenanceRequest.Captured> call) {
-        whenCurrent(call, request.allowStale(), stale -> backups.capture(call, stale));
-    }
-
-    /** @param ifRoot gets whether the state may be stale, because the barrier has failed */
-    private void whenCurrent(ActiveCall<?> call, boolean allowStale, Consumer<Boolean> ifRoot) {
         ReplicaRead.detachedBarrier(server, read -> {
-            boolean stale = allowStale
+            boolean stale = request.allowStale()
                     && (read.cause() == Cause.NO_LEADER || read.cause() == Cause.TIMED_OUT)
                     && server.view().hasPairs();
             if (!call.isEnded() && (stale || AccessRules.permits(call, read.cause())) && isRoot(call)) {
-                ifRoot.accept(stale);
+                backups.capture(call, stale);
+            }
+        });
+    }
+
+    private void whenCurrent(ActiveCall<?> call, Runnable ifRoot) {
+        ReplicaRead.detachedBarrier(server, read -> {
+            if (!call.isEnded() && AccessRules.permits(call, read.cause()) && isRoot(call)) {
+                ifRoot.run();
             }
         });
     }
