@@ -2,10 +2,13 @@ package dev.seaworthy.server.call;
 
 /** Measures the time that this member spends on commands that it applies in several steps. Not thread-safe. */
 public final class ApplyClock {
+    /** A longer time between two steps is a pause of the process, and must not postpone leases for as long again. */
+    private static final long STEP_NANOS_MAX = 200_000_000;
+
     private final Timers timers;
     private long begun;
     private long ended;
-    private long begunNanos;
+    private long commandNanos;
     private long lastStepNanos;
     private long spentNanos;
     private long graceEndNanos;
@@ -20,13 +23,14 @@ public final class ApplyClock {
         long now = timers.now();
         if (begun > ended) {
             spentNanos += now - lastStepNanos;
+            commandNanos += Math.min(now - lastStepNanos, STEP_NANOS_MAX);
             if (complete) {
                 ended++;
-                graceEndNanos = Math.max(graceEndNanos, now + (now - begunNanos));
+                graceEndNanos = Math.max(graceEndNanos, now + commandNanos);
             }
         } else if (!complete) {
             begun++;
-            begunNanos = now;
+            commandNanos = 0;
         }
         lastStepNanos = now;
     }
