@@ -7,6 +7,7 @@ import dev.seaworthy.kv.Identity;
 import dev.seaworthy.kv.Lease;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.server.api.KvRequest;
 import dev.seaworthy.sim.oracle.FencingOracle;
@@ -228,7 +229,9 @@ public final class ServerOracles {
 
     /** A call that a member relays meets the limits of the leader, too. */
     void shareLimits(CallRecord<?> ended) {
-        if (ended.call.relayed() && ended.outcome.cause() != null && ended.metLimit) {
+        // The leader's clock may have jumped past the deadline of a call in a queue.
+        boolean expiredInQueue = ended.rejection() == Cause.TOO_MANY_REQUESTS && ended.hasTimedOut(cluster);
+        if (ended.call.relayed() && ended.outcome.cause() != null && (ended.metLimit || expiredInQueue)) {
             relayLimitNanos = cluster.now();
             locks.relayMetLimit(ended);
         }
