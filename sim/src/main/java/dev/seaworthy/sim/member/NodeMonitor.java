@@ -280,6 +280,9 @@ final class NodeMonitor implements ReplicaObserver {
                 : !(message instanceof Message.AppendEntries);
         aboutRead = message instanceof Message.ReadIndex || message instanceof Message.ReadIndexReply;
         unconfirmedReads = message instanceof Message.ReadIndexReply ? 0 : unconfirmedReads;
+        if (message instanceof Message.ReadIndex ask && cluster.served() != null) {
+            world.outcomes().confirmationAsked(node.id(), ask.sequence(), world.now());
+        }
         triggers.onSent(message);
         if (world.isTraced()) {
             world.emit(emitter.sent(message));
@@ -292,6 +295,8 @@ final class NodeMonitor implements ReplicaObserver {
         if (message instanceof Message.ReadIndex && triggers.isLeading()) {
             unconfirmedNanos = unconfirmedReads == 0 ? world.now() : unconfirmedNanos;
             unconfirmedReads++;
+        } else if (message instanceof Message.ReadIndexReply reply && cluster.served() != null) {
+            world.outcomes().confirmationArrived(node.id(), reply.sequence(), world.now());
         }
         cluster.oracles().onReceived(node.id(), message);
         if (conformance != null) {

@@ -5,6 +5,7 @@ import static dev.seaworthy.sim.event.Sentence.node;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -38,6 +39,9 @@ public final class OutcomeOracle {
     private final long[] endedReadSince;
 
     private final long[] longestRead;
+
+    /** By node and sequence, when the unanswered requests for a confirmation were first sent. */
+    private final TreeMap<Integer, TreeMap<Long, Long>> askedNanos = new TreeMap<>();
 
     private record Transfer(Request request, LongSupplier allowanceNanos) {}
 
@@ -119,6 +123,7 @@ public final class OutcomeOracle {
         reads[node].clear();
         others[node].clear();
         transfers[node].clear();
+        askedNanos.remove(node);
         longestRead[node] = 0;
         endedReadSince[node] = Long.MAX_VALUE;
     }
@@ -149,6 +154,18 @@ public final class OutcomeOracle {
         if (oldest(reads[node]) == null) {
             longestRead[node] = Math.max(longestRead[node], nanos);
         }
+    }
+
+    /** A follower asks its leader to confirm a read, which may be one of its server that this oracle does not see. */
+    public void confirmationAsked(int node, long sequence, long now) {
+        askedNanos.computeIfAbsent(node, first -> new TreeMap<>()).putIfAbsent(sequence, now);
+    }
+
+    /** The confirmation arrives. If it is late, that doubles the timeout of the next reads. */
+    public void confirmationArrived(int node, long sequence, long now) {
+        TreeMap<Long, Long> asked = askedNanos.getOrDefault(node, new TreeMap<>());
+        longestRead[node] = Math.max(longestRead[node], now - asked.getOrDefault(sequence, now));
+        asked.headMap(sequence, true).clear();
     }
 
     /** The node's process, which is not paused, has handled an event. */
