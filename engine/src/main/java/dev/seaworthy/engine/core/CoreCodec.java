@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /** Encodes a core's state in canonical form, which forks, digests and comparisons rely on, and decodes it. */
 final class CoreCodec {
-    private static final long VERSION = 4;
+    private static final long VERSION = 5;
 
     /** A flag beside the number of the disk's condition. */
     private static final long USES_HEADROOM = 1 << 5;
@@ -30,6 +30,7 @@ final class CoreCodec {
         state.backoff.encode(out);
         out.writeLong(state.commitIndex).writeLong(state.electionDeadlineNanos).writeLong(state.promisedUntilNanos);
         out.writeLong(state.nowNanos).writeLong(state.randomState).writeBoolean(state.halted);
+        out.writeBoolean(state.blocksElection);
         out.writeLong(state.disk.number()
                 | (state.usesHeadroom ? USES_HEADROOM : 0)
                 | (long) state.fullFollowers.size() << FULL_FOLLOWERS_SHIFT);
@@ -65,6 +66,7 @@ final class CoreCodec {
         state.nowNanos = in.readLong();
         state.randomState = in.readLong();
         state.halted = in.readBoolean();
+        state.blocksElection = in.readBoolean();
         long disk = in.readLong();
         state.disk = DiskCondition.of(disk & (USES_HEADROOM - 1));
         state.usesHeadroom = (disk & USES_HEADROOM) != 0;

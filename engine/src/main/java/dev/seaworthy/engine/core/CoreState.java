@@ -49,6 +49,9 @@ final class CoreState {
     /** The snapshot being received; null if there is none. */
     IncomingSnapshot incoming;
 
+    /** Whether this learner blocks a candidate that counts it as a voter. Holds until there is a leader. */
+    boolean blocksElection;
+
     long electionDeadlineNanos;
     /** Until this time, the replica does not help to replace the leader it last heard from (thesis §4.2.3). */
     long promisedUntilNanos = Long.MIN_VALUE;

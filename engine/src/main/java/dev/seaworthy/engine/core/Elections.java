@@ -64,6 +64,7 @@ final class Elections {
 
     void onPreVote(Message.PreVote message) {
         boolean granted = mayVoteFor(message.last());
+        state.blocksElection |= !granted && isPromotedOnlyIn(message.last());
         state.send(new Message.PreVoteReply(state.self(), message.from(), state.term(), granted));
     }
 
@@ -155,7 +156,9 @@ final class Elections {
     }
 
     private boolean mayCampaign() {
-        return isVoterOrStillNeeded() && !state.hardState.recovering() && !state.isDiskStalled();
+        return (isVoterOrStillNeeded() || state.blocksElection)
+                && !state.hardState.recovering()
+                && !state.isDiskStalled();
     }
 
     /**
@@ -169,6 +172,19 @@ final class Elections {
                 || !state.isConfigurationCommitted()
                         && !configurations.active().voters().isEmpty()
                         && configurations.at(configurations.activeIndex() - 1).isVoter(state.self());
+    }
+
+    /**
+     * Whether a candidate whose log ends here asks this learner because of a promotion that a later leader has
+     * overwritten. That candidate needs a vote that it cannot get, and may refuse its own to the other voters. So this
+     * learner campaigns, without a vote of its own. If it wins, it leads until its first commit, as a removed voter
+     * does.
+     */
+    private boolean isPromotedOnlyIn(EntryId candidateLast) {
+        return state.configuration().learners().contains(state.self())
+                && candidateLast.index() > state.log.base().index()
+                && !isUpToDate(candidateLast)
+                && !state.log.contains(candidateLast);
     }
 
     private Reason whyNoCampaign() {

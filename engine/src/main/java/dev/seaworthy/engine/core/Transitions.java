@@ -138,6 +138,7 @@ final class Transitions {
     private void become(Role role, Reason reason) {
         state.askedReads.failAll(reason, state.effects);
         state.role = role;
+        state.blocksElection &= role.leader() == null;
         state.effects.add(new Effect.ChangeRole(role.roleName(), state.term(), role.leaderId(), reason));
     }
 }
