@@ -35,7 +35,12 @@ public final class RetryPolicy {
      * yet.
      */
     public static boolean retriesAsRoot(Outcome<?> outcome) {
-        return retriesIdempotent(outcome) || STALE_CREDENTIALS.contains(outcome.cause());
+        return retriesIdempotent(outcome) || isRootStale(outcome);
+    }
+
+    /** Whether such a request was rejected because root has changed since this member made it. */
+    public static boolean isRootStale(Outcome<?> outcome) {
+        return STALE_CREDENTIALS.contains(outcome.cause());
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.api.Outcome;
 import dev.seaworthy.server.call.ActiveCall;
+import dev.seaworthy.server.call.RetryPolicy;
 import dev.seaworthy.server.forward.MemberListCodec;
 import dev.seaworthy.server.leader.LeaderTask;
 import dev.seaworthy.server.read.ReplicaRead;
@@ -71,7 +72,7 @@ public final class MemberHandler {
             } else if (!certified.isEmpty() && !certified.contains(nodeId.get())) {
                 call.reject(Cause.PERMISSION_DENIED);
             } else {
-                bind(new Member(nodeId.get(), request.diskId()), call);
+                bind(request, new Member(nodeId.get(), request.diskId()), call);
             }
         });
     }
@@ -95,9 +96,13 @@ public final class MemberHandler {
                 .peerUrls();
     }
 
-    private void bind(Member joining, ActiveCall<MemberList> call) {
+    private void bind(MemberRequest.Join request, Member joining, ActiveCall<MemberList> call) {
         MemberRequest.Rebind rebind = new MemberRequest.Rebind(joining.nodeId(), joining.diskId());
         writer.write(call.scope(), write(rebind, AccessRules.root(server.view().auth())), outcome -> {
+            if (RetryPolicy.isRootStale(outcome)) {
+                join(request, call);
+                return;
+            }
             Outcome<MemberList> own = outcome.map(list -> new MemberList(
                     list.members().stream()
                             .filter(it -> it.member().equals(joining))
