@@ -172,7 +172,7 @@ class DisasterDrillTest {
         runInSmallHeap("snapshot save backup --group 7 --allow-stale --data " + data(1));
         startHost(1);
         run("group list --endpoints " + addresses.get(0)).expect(0);
-        runInSmallHeap("snapshot restore backup --replace --hosts 1 --timeout 2m --endpoints " + endpoints);
+        runInSmallHeap("snapshot restore backup --replace --hosts 1 --lost 3 --timeout 2m --endpoints " + endpoints);
         assertEquals(List.of("2", "2"), addToBothGroups());
         assertEquals(LARGE_BYTES, Files.size(data(1).resolve("state/7-3/current/large")));
     }
