@@ -92,10 +92,10 @@ public final class MaintenanceHandler {
         Runnable take = () -> server.replica()
                 .takeSnapshot(index -> call.end(
                         index.isPresent() ? server.done(index.getAsLong()) : new Outcome.Rejected<>(Cause.STOPPED)));
-        if (server.raft().status().disk() == DiskCondition.FULL && server.view().hasPairs()) {
+        if (server.raft().status().disk() == DiskCondition.FULL) {
             // The member may be unable to catch up until this snapshot has let it compact its log. So it tries once.
             server.replica().read(ReplicaRead.BARRIER, outcome -> {
-                if (!call.isEnded() && isRoot(call)) {
+                if (isRoot(call)) {
                     take.run();
                 }
             });
