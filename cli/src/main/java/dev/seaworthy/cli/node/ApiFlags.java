@@ -16,9 +16,6 @@ import picocli.CommandLine.TypeConversionException;
 final class ApiFlags {
     private static final Pattern TOKEN_TTL = Pattern.compile(",\\s*ttl=([^,\\s]+)");
 
-    /** etcd's default. */
-    private static final Duration JWT_TTL = Duration.ofMinutes(5);
-
     @Option(
             names = "--watch-progress-notify-interval",
             paramLabel = "DURATION",
@@ -98,27 +95,12 @@ final class ApiFlags {
         return options;
     }
 
-    /**
-     * With only a public key, etcd accepts the tokens of another issuer, and no passwords. A node does the opposite.
-     */
-    static void requireSigningKey(EtcdFlags etcd) {
-        Optional<Setting> token = etcd.get("auth-token");
-        String options = token.map(Setting::text).orElse("");
-        if (options.contains("pub-key=") && !options.contains("priv-key=")) {
-            throw token.orElseThrow()
-                    .error("tokens of another issuer cannot be verified; remove pub-key, and let clients use"
-                            + " passwords or certificates");
-        }
-    }
-
     /** @param tokenOptions such as {@code jwt,sign-method=RS256,ttl=10m} */
     private Duration shortestTtl(String tokenOptions) {
         Duration own = Duration.ofSeconds(authTokenTtlSeconds);
         Matcher ttl = TOKEN_TTL.matcher(tokenOptions);
         try {
-            Duration unnamed = tokenOptions.startsWith("jwt") ? JWT_TTL : own;
-            return Collections.min(
-                    List.of(own, ttl.find() ? new GoDurationConverter().convert(ttl.group(1)) : unnamed));
+            return ttl.find() ? Collections.min(List.of(own, new GoDurationConverter().convert(ttl.group(1)))) : own;
         } catch (TypeConversionException e) {
             throw new IllegalArgumentException("ttl: " + e.getMessage(), e);
         }

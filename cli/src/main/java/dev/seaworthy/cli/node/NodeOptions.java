@@ -231,7 +231,6 @@ final class NodeOptions {
         ServiceOptions options = member.options(directory, member.cluster().nodeId());
         if (!member.cluster().existing()) {
             // Only for a new cluster, because release 0.3.0 has run with these values.
-            ApiFlags.requireSigningKey(etcd);
             etcd.rootPassword().ifPresent(RootPassword::read);
         }
         FirstStart firstStart = member.firstStart(options, peerRoutes.byNode());

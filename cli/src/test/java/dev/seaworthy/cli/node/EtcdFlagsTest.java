@@ -133,7 +133,8 @@ class EtcdFlagsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --bcrypt-cost=12 --auth-token=jwt,ttl=10m,sign-method=RS256 | 12 | 600
-            --auth-token=jwt,priv-key=key.pem,sign-method=RS256         | 10 | 300
+            --auth-token=jwt,priv-key=key.pem,sign-method=RS256         | 10 | 3600
+            --auth-token=jwt,pub-key=key.pem,sign-method=RS256          | 10 | 3600
             --bcrypt-cost=4 --auth-token=simple                         | 10 | 3600
             --auth-token=jwt,ttl=10m --auth-token-ttl=60                | 10 | 60
             """)
@@ -158,7 +159,6 @@ class EtcdFlagsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ETCD_AUTH_TOKEN         | jwt,pub-key=key.pem,sign-method=RS256
             ETCD_ROOT_PASSWORD_FILE | no-such-file
             ETCD_ROOT_PASSWORD      | 73-bytes-0123456789012345678901234567890123456789012345678901234567890123
             """)
