@@ -52,8 +52,8 @@ public final class Health {
     public static HealthReport ofMember(MemberHealth now) {
         Status replica = now.replica();
         DiskCondition disk = now.disk();
-        List<HealthCheckResult> checks =
-                new ArrayList<>(List.of(replica(now), member(replica), leader(replica), disk(disk)));
+        List<HealthCheckResult> checks = new ArrayList<>(
+                List.of(replica(now), member(replica, now.toVote()), leader(replica, now.provisional()), disk(disk)));
         checks.addAll(ofEtcd(now));
         return new HealthReport(checks, disk == DiskCondition.FULL || now.storeFull());
     }
@@ -108,9 +108,18 @@ public final class Health {
                 new HealthCheckResult("non_learner", learner ? "it is a learner" : ""));
     }
 
-    private static HealthCheckResult member(Status replica) {
+    private static HealthCheckResult member(Status replica, boolean toVote) {
         if (replica.recovering()) {
             return new HealthCheckResult("member", "its disk has lost entries that it is being given back");
+        }
+        // A rolling restart would count on its vote. Its record is not known before the change is committed.
+        if (replica.configuration().learners().contains(replica.self())
+                && (toVote || !replica.configurationCommitted())) {
+            return new HealthCheckResult(
+                    "member",
+                    toVote
+                            ? "it is a learner that has yet to be promoted"
+                            : "it is a learner, and the members are being changed");
         }
         return member(replica.self(), replica.configuration());
     }
@@ -123,10 +132,13 @@ public final class Health {
                         "node " + self.nodeId() + " on disk " + self.diskId() + " is no member, as far as it knows");
     }
 
-    private static HealthCheckResult leader(Status replica) {
-        return replica.leaderId() == 0
-                ? new HealthCheckResult("leader", "no leader is known in term " + replica.term())
-                : HealthCheckResult.passed("leader");
+    /** The probe's own read can succeed before the one that ends the provisional state. */
+    private static HealthCheckResult leader(Status replica, boolean provisional) {
+        if (replica.leaderId() == 0) {
+            return new HealthCheckResult("leader", "no leader is known in term " + replica.term());
+        }
+        return new HealthCheckResult(
+                "leader", provisional ? "it has not caught up with its leader since its start" : "");
     }
 
     private static HealthCheckResult disk(DiskCondition disk) {

@@ -10,6 +10,7 @@ import dev.seaworthy.engine.core.Status;
  * @param running whether its loop runs
  * @param halt null unless its replica has halted
  * @param provisional whether it rejects local reads, because it has not caught up since its start
+ * @param toVote whether it is to be promoted, if it is a learner
  */
 public record MemberHealth(
         Status replica,
@@ -18,4 +19,5 @@ public record MemberHealth(
         HaltCode halt,
         boolean storeFull,
         boolean databaseDamaged,
-        boolean provisional) {}
+        boolean provisional,
+        boolean toVote) {}

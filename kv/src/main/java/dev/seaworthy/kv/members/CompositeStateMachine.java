@@ -44,7 +44,7 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
     private final Application application;
     private final StoreLimits limits;
     private KvStateMachine store;
-    private MemberDirectory directory = MemberDirectory.NONE;
+    private volatile MemberDirectory directory = MemberDirectory.NONE;
     private long lastApplied;
     private long timeNanos;
 
@@ -282,6 +282,7 @@ public final class CompositeStateMachine implements StateMachine, IncrementalWor
         return timeNanos;
     }
 
+    /** The records of the members. May be called by any thread. */
     public MemberDirectory directory() {
         return directory;
     }

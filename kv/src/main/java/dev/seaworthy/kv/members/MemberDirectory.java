@@ -1,5 +1,6 @@
 package dev.seaworthy.kv.members;
 
+import dev.seaworthy.engine.core.Member;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +25,12 @@ public record MemberDirectory(long lastNodeId, SortedMap<Long, MemberRecord> rec
     /** Returns the record of a node, or null if there is none. */
     public MemberRecord of(long nodeId) {
         return records.get(nodeId);
+    }
+
+    /** Whether the record of this member's node asks for a promotion, in case it is a learner. */
+    public boolean isToVote(Member member) {
+        MemberRecord record = of(member.nodeId());
+        return record != null && record.toVote();
     }
 
     /** Returns a directory in which this record replaces the node's previous one, if any. */

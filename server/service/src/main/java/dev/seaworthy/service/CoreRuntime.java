@@ -3,6 +3,7 @@ package dev.seaworthy.service;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.kv.members.CompositeStateMachine;
+import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.node.RaftNodeBuilder;
 import dev.seaworthy.node.ServiceChannel;
 import dev.seaworthy.node.transport.HostPort;
@@ -34,6 +35,7 @@ final class CoreRuntime implements AutoCloseable {
     private final ServerCore core;
     private final ServiceChannel channel;
     private final CoreCalls calls;
+    private final CompositeStateMachine machine;
     private final CoreEvents events;
     private final WatchDispatcher watches;
     private final RelayChannels relays;
@@ -52,7 +54,7 @@ final class CoreRuntime implements AutoCloseable {
         ServerThreads threads = member.threads();
         MemberAddresses addresses = member.addresses();
         long clusterId = member.identity().clusterId();
-        CompositeStateMachine machine = new CompositeStateMachine(addresses::onConfiguration, application);
+        machine = new CompositeStateMachine(addresses::onConfiguration, application);
         StoreView empty = machine.store().view();
         WatchLimits watchLimits = WatchLimits.of(
                 tuning.api().maxRequestBytes(),
@@ -124,6 +126,11 @@ final class CoreRuntime implements AutoCloseable {
     /** The store after the last command applied. */
     StoreView view() {
         return events.view();
+    }
+
+    /** The records of the members. May be called by any thread. */
+    MemberDirectory records() {
+        return machine.directory();
     }
 
     /** See {@link CoreEvents#isProvisional}. */

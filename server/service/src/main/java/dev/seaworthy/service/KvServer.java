@@ -198,7 +198,8 @@ public final class KvServer implements AutoCloseable {
             ops.onStarted(
                     node,
                     () -> application instanceof DurableApplication durable && durable.hasFailedVerification(),
-                    core::isProvisional);
+                    core::isProvisional,
+                    core::records);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             throw e;

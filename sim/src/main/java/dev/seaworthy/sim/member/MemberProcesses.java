@@ -118,9 +118,20 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
 
     @Override
     public boolean mustServe(int node) {
+        SimNode member = cluster.node(node);
+        // The first read after a start takes as long as any call.
+        long readNanos = member.process().isProvisional() ? cluster.service().bounds().callNanos() : 0;
         // Under a load that saturates it, a sound disk is rightly reported as stalled.
-        return cluster.service().excuse(node, world.now()) == null
-                && cluster.node(node).storage().waitedNanos() <= StorageLimits.DEFAULT.stalledNanos();
+        return cluster.service().excuse(node, world.now() - readNanos) == null
+                && member.storage().waitedNanos() <= StorageLimits.DEFAULT.stalledNanos()
+                && !isUnsettledLearner(member);
+    }
+
+    /** Such a learner serves, but must not let a rolling restart go on. */
+    private static boolean isUnsettledLearner(SimNode node) {
+        RaftCore core = node.core();
+        return core.configuration().learners().contains(core.self())
+                && (node.process().isToVote() || core.configurationIndex() > core.commitIndex());
     }
 
     @Override

@@ -214,8 +214,18 @@ final class NodeProcess {
                         null,
                         false,
                         false,
-                        false)),
+                        isProvisional(),
+                        isToVote())),
                 0);
+    }
+
+    boolean isProvisional() {
+        return server != null && server.isProvisional();
+    }
+
+    /** Whether the store's records say that this member is to be promoted. */
+    boolean isToVote() {
+        return server != null && server.machine().directory().isToVote(node.member());
     }
 
     private boolean exitsOrderly() {

@@ -62,6 +62,8 @@ public final class SimServer {
     private long busyUntilNanos;
     private long workersHeldUntilNanos;
 
+    private boolean provisional = true;
+
     /** @param incarnation how many processes the machine has had, this one included */
     public SimServer(Environment world, int node, int incarnation) {
         this.world = world;
@@ -133,6 +135,11 @@ public final class SimServer {
         return Capabilities.ALL
                 | Capabilities.FULL_DISK_NOTICES
                 | core.capabilities() & ~(relays ? Capabilities.FORWARDING : Capabilities.NONE);
+    }
+
+    /** Whether it has yet to catch up for the first time. */
+    public boolean isProvisional() {
+        return provisional;
     }
 
     /** The current state of the store. */
@@ -280,6 +287,11 @@ public final class SimServer {
     }
 
     private final class Observer implements ServerObserver {
+        @Override
+        public void onCaughtUp() {
+            provisional = false;
+        }
+
         @Override
         public void onLeadershipGained(long term) {
             world.oracles().leadership().gained(node, term);

@@ -3,7 +3,6 @@ package dev.seaworthy.sim.service;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.health.ProcessHealth;
-import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.sim.event.OperatorEvent;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
@@ -122,8 +121,6 @@ public final class RollingRestart {
         } else if (before.configurationIndex() != replicas.oracles().committedConfigurationIndex()
                 || !processes.groups().contains(before.group())) {
             excuse = "the members have changed";
-        } else if (isChanging(replicas, stopping)) {
-            excuse = "the members are being changed";
         } else if (!members.isQuorum(stays)) {
             excuse = "the group has too few voters";
         }
@@ -132,13 +129,6 @@ public final class RollingRestart {
             replicas.report(
                     QUORUM_LOST, "all are ready, but no quorum has caught up without ", Sentence.node(stopping));
         }
-    }
-
-    /** A learner that is about to replace a lost voter is ready in its place. */
-    private static boolean isChanging(ReplicaSet replicas, int node) {
-        Replica replica = replicas.replica(node);
-        return replica != null
-                && replica.core().configurationIndex() > replicas.oracles().committedConfigurationIndex();
     }
 
     private boolean canCommit(Committed before, Member member) {

@@ -65,8 +65,7 @@ public final class MemberReconciler {
     private void promoteLearner(MemberDirectory records) {
         List<Member> learners = server.raft().configuration().learners();
         for (PeerStatus peer : server.raft().status().peers()) {
-            MemberRecord record = records.of(peer.member().nodeId());
-            if (peer.caughtUp() && learners.contains(peer.member()) && record != null && record.toVote()) {
+            if (peer.caughtUp() && learners.contains(peer.member()) && records.isToVote(peer.member())) {
                 server.observer().onPromoting(peer.member().nodeId());
                 change(new MemberRequest.Promote(peer.member().nodeId(), 0), failure -> {});
                 return;

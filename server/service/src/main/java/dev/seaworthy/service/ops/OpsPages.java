@@ -3,6 +3,7 @@ package dev.seaworthy.service.ops;
 import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.health.HealthReport;
 import dev.seaworthy.engine.health.MemberHealth;
+import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.transport.Diagnosis;
@@ -21,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * One member's probes and metrics as HTTP pages: {@code /livez}, {@code /readyz}, {@code /health}, {@code /metrics} and
@@ -115,7 +117,11 @@ public final class OpsPages implements PageProvider, AutoCloseable {
     }
 
     /** Called when the member has started. */
-    public void onStarted(RaftNode node, BooleanSupplier isDatabaseDamaged, BooleanSupplier isProvisional) {
+    public void onStarted(
+            RaftNode node,
+            BooleanSupplier isDatabaseDamaged,
+            BooleanSupplier isProvisional,
+            Supplier<MemberDirectory> records) {
         probes.onStarted(new HealthProbes.Subject<>(
                 node::status,
                 STATUS_MILLIS,
@@ -123,11 +129,13 @@ public final class OpsPages implements PageProvider, AutoCloseable {
                         now,
                         subject.store().get().footprint() > StoreQuota.BYTES_MAX,
                         isDatabaseDamaged.getAsBoolean(),
-                        isProvisional.getAsBoolean()),
+                        isProvisional.getAsBoolean(),
+                        records.get().isToVote(now.replica().self())),
                 Optional.of(() -> node.read(subject.question()))));
     }
 
-    static HealthReport judge(NodeStatus now, boolean storeFull, boolean databaseDamaged, boolean provisional) {
+    static HealthReport judge(
+            NodeStatus now, boolean storeFull, boolean databaseDamaged, boolean provisional, boolean toVote) {
         return Health.ofMember(new MemberHealth(
                 now.replica(),
                 now.storage().condition(),
@@ -135,7 +143,8 @@ public final class OpsPages implements PageProvider, AutoCloseable {
                 now.halt() == null ? null : now.halt().code(),
                 storeFull,
                 databaseDamaged,
-                provisional));
+                provisional,
+                toVote));
     }
 
     /** Called when the member begins to stop: it is no longer ready. */

@@ -55,8 +55,31 @@ class HealthTest {
     }
 
     @Test
+    void learnerIsReadyOnlyIfItIsToStayOne() {
+        Configuration members =
+                Configuration.ofVoters(List.of(new Member(2, 22))).withLearner(SELF);
+        NodeStatus learner = status(members, 2, false, DiskCondition.OK, null);
+
+        assertEquals("", troubles(learner));
+        assertEquals(
+                "member: it is a learner that has yet to be promoted",
+                troubles(OpsPages.judge(learner, false, false, false, true)));
+        assertEquals(
+                "",
+                troubles(OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, false, false, true)));
+    }
+
+    @Test
+    void memberIsNotReadyWhileItRejectsSerializableReads() {
+        assertEquals(
+                "leader: it has not caught up with its leader since its start",
+                troubles(OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, false, true, false)));
+    }
+
+    @Test
     void damagedDatabaseIsReportedWithoutTakingTheMemberOutOfService() {
-        HealthReport report = OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, true, false);
+        HealthReport report =
+                OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, true, false, false);
 
         assertTrue(report.checks()
                 .contains(new HealthCheckResult("data_corruption", "a checkpoint of its database is damaged")));
@@ -115,7 +138,7 @@ class HealthTest {
     }
 
     private static String troubles(NodeStatus now) {
-        return troubles(OpsPages.judge(now, false, false, false));
+        return troubles(OpsPages.judge(now, false, false, false, false));
     }
 
     private static String troubles(HealthReport report) {
