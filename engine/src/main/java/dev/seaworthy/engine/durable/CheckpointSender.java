@@ -30,6 +30,7 @@ final class CheckpointSender implements CheckpointListener {
 
     private static final class Receiver {
         private long wantedIndex;
+        private long matchIndex;
         private long smallestLag = Long.MAX_VALUE;
         private int idleChecks;
         private int stalledChecks;
@@ -71,10 +72,12 @@ final class CheckpointSender implements CheckpointListener {
         this.transfers = transfers;
     }
 
-    /** Whether members will need the entries after the current snapshot. */
-    boolean needsLog() {
+    /** Whether members will need entries that a snapshot up to this index would drop. */
+    boolean needsLog(long snapshotIndex) {
         return (creating || manifest != null)
-                && receivers.values().stream().anyMatch(receiver -> receiver.stalledChecks < stalledChecksMax);
+                && receivers.values().stream()
+                        .anyMatch(receiver ->
+                                receiver.stalledChecks < stalledChecksMax && receiver.matchIndex < snapshotIndex);
     }
 
     /** Whether a checkpoint has failed its verification recently. The cause may pass, so this expires. */
@@ -89,6 +92,7 @@ final class CheckpointSender implements CheckpointListener {
         }
         Receiver receiver = receivers.computeIfAbsent(from, member -> new Receiver());
         receiver.wantedIndex = wantedIndex;
+        receiver.matchIndex = 0;
         receiver.idleChecks = 0;
         receiver.smallestLag = Long.MAX_VALUE;
         checkedNanos = Math.min(checkedNanos, host.now());
@@ -188,6 +192,7 @@ final class CheckpointSender implements CheckpointListener {
     }
 
     private boolean isCatchingUp(Receiver receiver, PeerStatus peer) {
+        receiver.matchIndex = peer.matchIndex();
         long lag = host.core().commitIndex() - peer.matchIndex();
         receiver.idleChecks = lag < receiver.smallestLag ? 0 : receiver.idleChecks + 1;
         receiver.smallestLag = Math.min(lag, receiver.smallestLag);

@@ -31,6 +31,9 @@ final class DurableExtension implements ExternalState {
     /** Saves the replica's snapshot; null unless that waits for members to catch up. */
     private Runnable postponedSave;
 
+    /** The last entry of that snapshot. */
+    private long postponedIndex;
+
     /** The index that a requested snapshot must cover. */
     private long requestedIndex;
 
@@ -105,9 +108,10 @@ final class DurableExtension implements ExternalState {
     @Override
     public void beforeSnapshot(Runnable save) {
         receiver.deleteLeftovers();
+        postponedIndex = host.replica().appliedIndex();
         scheduler.sync(() -> {
             postponedSave = save;
-            if (sender.needsLog()) {
+            if (sender.needsLog(postponedIndex)) {
                 host.probe(DurableProbe.COMPACTION_POSTPONED);
             }
         });
@@ -132,7 +136,7 @@ final class DurableExtension implements ExternalState {
                 sender.onBlockRequest(from, Block.read(in), Encodable.readBytes(in), Encodable.readBytes(in));
             case BLOCK_REPLY ->
                 receiver.onBlock(from, Block.read(in), Encodable.readBytes(in), Encodable.readBytes(in));
-            case VERSION_REQUEST, VERSION_REPLY, DISK_NOTICE, WRITES_RESTRICTED -> {}
+            default -> {}
         }
     }
 
@@ -142,7 +146,8 @@ final class DurableExtension implements ExternalState {
         receiver.afterRun();
         scheduler.startWaiting();
         if (postponedSave != null
-                && (!sender.needsLog() || requestedIndex > host.core().status().snapshotIndex())) {
+                && (!sender.needsLog(postponedIndex)
+                        || requestedIndex > host.core().status().snapshotIndex())) {
             postponedSave.run();
             postponedSave = null;
         }
