@@ -403,6 +403,6 @@ public final class RaftNodeBuilder {
 
     int capabilities() {
         int ofEngine = leaseClock == null ? Capabilities.ALL & ~Capabilities.LEASE : Capabilities.ALL;
-        return ofEngine | Capabilities.FULL_DISK_NOTICES | ofStateMachine;
+        return ofEngine | Capabilities.FULL_DISK_NOTICES | Capabilities.LATENCY_PROBES | ofStateMachine;
     }
 }

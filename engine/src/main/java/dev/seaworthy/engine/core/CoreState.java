@@ -80,6 +80,29 @@ final class CoreState {
         this.askedReads = new ForwardedReads(nextRandom());
     }
 
+    /** The state of a replica that continues from what its disk holds. */
+    static CoreState restored(CoreOptions options, CoreStart start) {
+        RaftLog log = new RaftLog(start.base());
+        ConfigurationHistory configurations =
+                new ConfigurationHistory(start.configurationIndex(), start.configuration());
+        for (int i = 0; i < start.log().count(); i++) {
+            log.append(start.log().term(i), start.log().bytes(i));
+            if (start.log().kind(i) == EntryKind.CONFIGURATION && log.lastIndex() > configurations.activeIndex()) {
+                configurations.append(log.lastIndex(), start.log().configuration(i));
+            }
+        }
+        if (log.last().term() > start.hardState().term()) {
+            throw new IllegalArgumentException(
+                    "the log ends in term " + log.last().term() + ", but the hard state only knows term "
+                            + start.hardState().term());
+        }
+        CoreState state = new CoreState(options, log, configurations);
+        state.hardState = start.hardState();
+        state.snapshot = start.snapshot();
+        state.commitIndex = start.commitIndex();
+        return state;
+    }
+
     Member self() {
         return options.self();
     }

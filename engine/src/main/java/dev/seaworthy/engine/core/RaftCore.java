@@ -30,7 +30,7 @@ public final class RaftCore {
 
     /** Creates a core that continues from its durable state. It does nothing before {@link #onStart}. */
     public RaftCore(CoreOptions options, CoreStart start) {
-        this(restored(options, start));
+        this(CoreState.restored(options, start));
     }
 
     private RaftCore(CoreState state) {
@@ -44,28 +44,6 @@ public final class RaftCore {
         membership = new Membership(state, transitions, replication, transfers);
         currentTerm = new CurrentTermHandler(elections, replication, commitment, snapshots);
         earlierTerm = new StaleTermHandler(state, elections, replication, snapshots);
-    }
-
-    private static CoreState restored(CoreOptions options, CoreStart start) {
-        RaftLog log = new RaftLog(start.base());
-        ConfigurationHistory configurations =
-                new ConfigurationHistory(start.configurationIndex(), start.configuration());
-        for (int i = 0; i < start.log().count(); i++) {
-            log.append(start.log().term(i), start.log().bytes(i));
-            if (start.log().kind(i) == EntryKind.CONFIGURATION && log.lastIndex() > configurations.activeIndex()) {
-                configurations.append(log.lastIndex(), start.log().configuration(i));
-            }
-        }
-        if (log.last().term() > start.hardState().term()) {
-            throw new IllegalArgumentException(
-                    "the log ends in term " + log.last().term() + ", but the hard state only knows term "
-                            + start.hardState().term());
-        }
-        CoreState state = new CoreState(options, log, configurations);
-        state.hardState = start.hardState();
-        state.snapshot = start.snapshot();
-        state.commitIndex = start.commitIndex();
-        return state;
     }
 
     /** Reports each probe that this core hits from now on. A fork does not inherit this. */
@@ -175,6 +153,16 @@ public final class RaftCore {
         Admission admission = transfers.begin(nodeId);
         finish();
         return admission;
+    }
+
+    /**
+     * A quorum has found the leader of this term much slower than itself. Ends the term, so that another is elected.
+     */
+    public void onSlowLeader(long nowNanos) {
+        if (!refusesEvents(nowNanos)) {
+            transitions.leaveSlowLeader();
+            finish();
+        }
     }
 
     /** The host has taken a snapshot of the state machine after an applied entry, and made it durable. */
@@ -423,6 +411,11 @@ public final class RaftCore {
     /** How long a leader should wait for a quorum's replies, in nanoseconds: more in a slow cluster. */
     public long quorumTimeoutNanos() {
         return state.limits().electionTimeoutMaxNanos() + state.quorumAllowanceNanos();
+    }
+
+    /** How long a sync of another member may take, judged by this replica's last one, in nanoseconds; 0 if fast. */
+    public long syncAllowanceNanos() {
+        return state.syncAllowanceNanos();
     }
 
     /** How long a change to this configuration should wait for its roll call, in nanoseconds. */

@@ -94,7 +94,10 @@ public enum Reason {
     /** This host knows no group with the id. It may not have learned of a new one yet: check the id, or retry. */
     UNKNOWN_GROUP("this host knows no such group"),
     /** The group was deleted. A retry would be refused, too. */
-    GROUP_DELETED("the group was deleted");
+    GROUP_DELETED("the group was deleted"),
+
+    /** A role changed, because the leader's links or state machine were slow. Wait for the next leader, and retry. */
+    SLOW_LEADER("the leader was much slower than a quorum of its followers");
 
     private final String sentence;
 

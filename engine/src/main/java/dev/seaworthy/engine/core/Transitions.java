@@ -12,6 +12,7 @@ import java.util.List;
  *   any but Leader--LEADER_FOUND------> Follower of that leader
  *   Follower      --ELECTION_TIMEOUT--> Follower of nobody, if it may not campaign
  *   any           --HIGHER_TERM-------> Follower of nobody, in the higher term
+ *   Follower, Leader --SLOW_LEADER----> Follower of nobody, in the next term
  *   Candidate, PreCandidate --ELECTION_TIMEOUT--> PreCandidate
  *   Candidate, PreCandidate --ELECTION_LOST-----> Follower of nobody
  *   Leader        --QUORUM_LOST, DISK_STALLED, REMOVED--> Follower of nobody
@@ -41,6 +42,21 @@ final class Transitions {
         becomeFollower(null, Reason.HIGHER_TERM);
         if (wasLeader) {
             resetElectionDeadline();
+        }
+    }
+
+    /**
+     * Moves on to the next term, in which the messages that a slow leader has queued count for nothing. The promise to
+     * that leader still holds. The leader itself lets the others campaign first.
+     */
+    void leaveSlowLeader() {
+        saveHardState(state.hardState.inTerm(state.term() + 1));
+        boolean wasLeader = state.role instanceof Leader;
+        becomeFollower(null, Reason.SLOW_LEADER);
+        if (wasLeader) {
+            resetElectionDeadline();
+            state.electionDeadlineNanos = Math.max(
+                    state.electionDeadlineNanos, state.nowNanos + state.limits().electionTimeoutMaxNanos());
         }
     }
 

@@ -122,6 +122,11 @@ final class Group implements Transport {
         return liveness.isFollowedBy(peer);
     }
 
+    /** See {@link ReplicaControl#distrusts}. */
+    boolean distrusts(Member member) {
+        return control.distrusts(member, host.now);
+    }
+
     /** Why it has halted, or what was wrong with its data; empty otherwise. */
     String detail() {
         return detail;
@@ -337,7 +342,10 @@ final class Group implements Transport {
             limits = limits.withTrailingEntries(length.entries());
             internal = internal.withTrailingBytesMax(length.bytes());
         }
-        int capabilities = Capabilities.ALL | Capabilities.FULL_DISK_NOTICES | application.capabilities();
+        int capabilities = Capabilities.ALL
+                | Capabilities.FULL_DISK_NOTICES
+                | Capabilities.LATENCY_PROBES
+                | application.capabilities();
         CoreOptions core = new CoreOptions(id.member(), limits, host.nextSeed(), 0, null, capabilities, internal);
         // This also sizes the batches in which the log is replayed, which all groups do at once after a restart.
         long share = host.options.memoryPartBytes() / host.groups.all().size();

@@ -50,7 +50,7 @@ final class LeaderBalancer {
         for (int i = host.groups.all().size(); i > 0 && left > 0 && !quotas.isEmpty(); i--) {
             Group group = host.groups.after(lastGroupId);
             lastGroupId = group.groupId();
-            long target = group.leads() && (host.draining || mayMove(group)) ? target(group, quotas) : 0;
+            long target = group.leads() && (host.draining || mayMove(group)) ? target(group, quotas, host.draining) : 0;
             if (target != 0) {
                 left--;
                 quotas.computeIfPresent(target, (id, quota) -> quota == 1 ? null : quota - 1);
@@ -94,7 +94,7 @@ final class LeaderBalancer {
     }
 
     /** The up-to-date voter whose host has the largest quota; 0 if there is none. */
-    private static long target(Group group, TreeMap<Long, Integer> quotas) {
+    private static long target(Group group, TreeMap<Long, Integer> quotas, boolean draining) {
         Status status = group.core().status();
         long best = 0;
         for (PeerStatus peer : status.peers()) {
@@ -102,6 +102,7 @@ final class LeaderBalancer {
             // A restarted replica ignores the transfer until it knows its leader, and proposals wait meanwhile.
             if (peer.caughtUp()
                     && group.isFollowedBy(peer)
+                    && (draining || !group.distrusts(peer.member()))
                     && status.configuration().voters().contains(peer.member())
                     && quotas.getOrDefault(nodeId, 0) > quotas.getOrDefault(best, 0)) {
                 best = nodeId;

@@ -67,6 +67,11 @@ public final class ExtensionHost {
         return parts.applier().isLoading();
     }
 
+    /** Whether the state machine can be used, and reflects the entries up to this index. */
+    boolean hasApplied(long index) {
+        return !isLoading() && replica.appliedIndex() >= index;
+    }
+
     /** Reports the proposals of an ended leadership as unknown, because their results will not be computed here. */
     public void abandonProposals() {
         parts.waiting().onLeadershipLost();

@@ -21,7 +21,15 @@ public enum ExtensionMessage {
     /** A follower reports whether its disk is full. */
     DISK_NOTICE,
     /** The answer of a leader that appends only entries that lead to free space. */
-    WRITES_RESTRICTED;
+    WRITES_RESTRICTED,
+    /** A leader's work is delayed, so the voters that it lists should measure whether the cause is the leader. */
+    LEADER_DELAYED,
+    /** A follower asks for an answer as soon as the receiver has applied an entry. */
+    LATENCY_PROBE,
+    /** That answer, and whether its sender finds the leader slow. */
+    LATENCY_REPLY,
+    /** A follower ends the term, because a quorum finds the leader slow. */
+    LEADER_REPLACED;
 
     private static final List<ExtensionMessage> BY_CODE = List.of(values());
 

@@ -47,6 +47,7 @@ public final class Replica {
     private final List<ReplicaExtension> extensions;
     private final ExtensionHost host;
     private final FullDiskPolicy fullDisks;
+    private final SlowLeaderPolicy slowLeaders = new SlowLeaderPolicy();
     private final EffectRunner.Parts parts;
     private final EffectRunner effects;
     private final RequestedChanges changes;
@@ -66,8 +67,10 @@ public final class Replica {
     /** The same with extensions, which are not part of the supported API. */
     public Replica(ReplicaOptions options, Ports ports, Restored restored, List<ReplicaExtension> extensions) {
         fullDisks = new FullDiskPolicy(ports.store(), List.copyOf(extensions));
-        this.extensions =
-                Stream.concat(extensions.stream(), Stream.of(fullDisks)).toList();
+        this.extensions = Stream.concat(
+                        extensions.stream(),
+                        Stream.of(fullDisks, new LatencyProbes(slowLeaders::suspectsLeader), slowLeaders))
+                .toList();
         this.options = options;
         this.ports = ports;
         outbox = new Outbox(ports.transport(), ports.observer(), options.core().capabilities());
@@ -336,6 +339,10 @@ public final class Replica {
 
     FullDiskPolicy fullDisks() {
         return fullDisks;
+    }
+
+    SlowLeaderPolicy slowLeaders() {
+        return slowLeaders;
     }
 
     Effect.Halt haltCause() {

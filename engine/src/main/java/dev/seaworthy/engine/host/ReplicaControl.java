@@ -2,6 +2,7 @@ package dev.seaworthy.engine.host;
 
 import dev.seaworthy.engine.core.Effect;
 import dev.seaworthy.engine.core.HaltCode;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RaftCore;
 
 /**
@@ -46,6 +47,11 @@ public final class ReplicaControl {
     /** See {@link ExternalState#hasFailedVerification}. */
     public boolean hasDamagedDatabase() {
         return replica.parts().applier().external().hasFailedVerification();
+    }
+
+    /** Whether this member was recently replaced as leader for being slow, and so should not lead again yet. */
+    public boolean distrusts(Member member, long now) {
+        return replica.slowLeaders().distrusts(member, now);
     }
 
     /** Whether the state machine must not be used, because it has yet to load a snapshot. */

@@ -2,6 +2,7 @@ package dev.seaworthy.engine.link;
 
 import dev.seaworthy.engine.group.Bundle;
 import dev.seaworthy.engine.group.BundleTransport;
+import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.wire.FrameRank;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -72,8 +73,7 @@ public final class SendQueue {
     /** Adds a frame, which {@link #poll} returns as it is. */
     public void add(OutboundFrame frame) {
         ByteBuffer[] parts = frame.parts();
-        add(new Entry(
-                ++added, FrameRank.of(parts[0]), frame.bytes(), ChunksInFlight.Key.of(0, parts), new Whole(frame)));
+        add(new Entry(++added, rankOf(parts), frame.bytes(), ChunksInFlight.Key.of(0, parts), new Whole(frame)));
     }
 
     /** See {@link BundleTransport#send}. */
@@ -86,16 +86,17 @@ public final class SendQueue {
             if (item instanceof Bundle.Frame frame) {
                 ChunksInFlight.Key chunk = ChunksInFlight.Key.of(frame.groupId(), frame.parts());
                 add(new Entry(
-                        ++added,
-                        chunk == null ? FrameRank.of(frame.parts()[0]) : FrameRank.DATA,
-                        item.bytes(),
-                        chunk,
-                        part));
+                        ++added, chunk == null ? rankOf(frame.parts()) : FrameRank.DATA, item.bytes(), chunk, part));
             } else {
                 // Hosts repeat these, too.
                 add(new Entry(++added, FrameRank.HEARTBEAT, item.bytes(), null, part));
             }
         }
+    }
+
+    /** A leader's report of a delay matters just when its queue is full. */
+    private static FrameRank rankOf(ByteBuffer[] parts) {
+        return ExtensionMessage.LEADER_DELAYED.isTypeOf(parts) ? FrameRank.ONCE : FrameRank.of(parts[0]);
     }
 
     private void add(Entry entry) {

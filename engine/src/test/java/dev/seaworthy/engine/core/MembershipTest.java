@@ -122,6 +122,24 @@ class MembershipTest {
         assertTrue(world.core(4).configuration().learners().contains(CoreHarness.member(4)));
     }
 
+    @Test
+    void learnerCampaignsOnlyIfItHasOverwrittenTheEndOfACandidatesLog() {
+        assertEquals(RoleName.PRE_CANDIDATE, learnersRoleAfterPreVote(new EntryId(1, 2)));
+        assertEquals(RoleName.FOLLOWER, learnersRoleAfterPreVote(new EntryId(1, 1)));
+        assertEquals(RoleName.FOLLOWER, learnersRoleAfterPreVote(new EntryId(2, 3)));
+    }
+
+    /** The learner has entry 1 of term 1, and entry 2 of term 2. */
+    private static RoleName learnersRoleAfterPreVote(EntryId candidateLast) {
+        Member self = CoreHarness.member(4);
+        Configuration members = Configuration.ofVoters(CoreHarness.members(3)).withLearner(self);
+        CoreHarness learner =
+                CoreHarness.restored(4, members, HardState.INITIAL.inTerm(2), 0, TestEntries.ofTerms(1, 2));
+        learner.receive(new Message.PreVote(CoreHarness.member(1), self, 2, candidateLast));
+        learner.timeOut();
+        return learner.core.role();
+    }
+
     private static TestWorld withLearner() {
         return TestWorld.ledByNode1(3)
                 .run("join 4 4", "change 1 1,2,3+4", "settle 1 2 3 4", "heartbeat 1", "settle 1 2 3 4")

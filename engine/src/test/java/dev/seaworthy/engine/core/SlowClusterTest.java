@@ -31,6 +31,29 @@ class SlowClusterTest {
     }
 
     @Test
+    void followerThatLeavesASlowLeaderKeepsItsPromise() {
+        CoreHarness node = CoreHarness.restored(2, 3, HardState.INITIAL.inTerm(1));
+        node.receive(new Message.AppendEntries(member(1), member(2), 1, EntryId.ZERO, 0, 0, -1, Entries.NONE));
+
+        node.core.onSlowLeader(node.now);
+        node.drain();
+        node.receive(new Message.RequestVote(member(3), member(2), 3, EntryId.ZERO, false));
+
+        assertEquals(List.of(2L, 0L), List.of(node.core.term(), node.core.leaderId()));
+        assertEquals(Reason.LEADER_ALIVE, node.ignored());
+    }
+
+    @Test
+    void slowLeaderLetsTheOthersCampaignFirst() {
+        CoreHarness node = CoreHarness.leader(3);
+
+        node.core.onSlowLeader(node.now);
+
+        assertEquals(RoleName.FOLLOWER, node.core.role());
+        assertEquals(node.now + MAX, node.core.nextDeadlineNanos());
+    }
+
+    @Test
     void singleLongStallLengthensTheTimeoutOnlyUpToABound() {
         CoreHarness node = CoreHarness.started(1, 3);
         becomeCandidate(node);

@@ -298,6 +298,8 @@ final class ReplicaMonitor implements ReplicaObserver {
     public void onProbe(Enum<?> probe) {
         if (probe == ReplicaProbe.TRANSFER_FOR_SLOW_DISK) {
             group.onChange();
+        } else if (probe == ReplicaProbe.SLOW_LEADER_REPLACED) {
+            group.service.elections.onSlowLeaderReplaced(node);
         }
     }
 

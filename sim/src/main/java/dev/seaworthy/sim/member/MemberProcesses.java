@@ -120,7 +120,7 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     public boolean mustServe(int node) {
         SimNode member = cluster.node(node);
         // The first read after a start takes as long as any call.
-        long readNanos = member.process().isProvisional() ? cluster.service().bounds().callNanos() : 0;
+        long readNanos = member.process().isProvisional() ? cluster.service().callNanos() : 0;
         // Under a load that saturates it, a sound disk is rightly reported as stalled.
         return cluster.service().excuse(node, world.now() - readNanos) == null
                 && member.storage().waitedNanos() <= StorageLimits.DEFAULT.stalledNanos()

@@ -114,6 +114,7 @@ final class NodeProcess {
     void restore(Restored restored) {
         cluster.oracles().onStarted(id, node.storage().durable().withAllPayloads(restored), node.capabilities());
         int capabilities = server != null && node.isNewest() ? server.capabilities() : node.capabilities();
+        capabilities |= node.isNewest() ? Capabilities.LATENCY_PROBES : Capabilities.NONE;
         StateMachine hosted = stateMachine == null ? machine : stateMachine;
         List<ReplicaExtension> extensions = core == null ? List.of() : core.extensions();
         if (applicationServer != null) {

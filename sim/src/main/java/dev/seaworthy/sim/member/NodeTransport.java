@@ -13,6 +13,7 @@ import dev.seaworthy.sim.network.InFlightFrame;
 import dev.seaworthy.sim.world.SimLink;
 import dev.seaworthy.sim.world.World;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -20,6 +21,13 @@ import java.util.TreeMap;
 final class NodeTransport implements Transport {
     /** The assumed size of an application's frames, whose real size depends on its files. */
     private static final int EXTENSION_FRAME_BYTES = 500;
+
+    /** These are no part of a request. */
+    private static final List<ExtensionMessage> STATUS_MESSAGES = List.of(
+            ExtensionMessage.DISK_NOTICE,
+            ExtensionMessage.LATENCY_PROBE,
+            ExtensionMessage.LATENCY_REPLY,
+            ExtensionMessage.LEADER_REPLACED);
 
     private record Outgoing(ByteBuffer[] parts, int bytes, long number, long identity, boolean rare, boolean aboutRead)
             implements OutboundFrame {}
@@ -60,7 +68,7 @@ final class NodeTransport implements Transport {
             enqueue(
                     (int) to.nodeId(),
                     new Outgoing(new ByteBuffer[] {whole}, size, cluster.nextFrame(), identity, true, false));
-            if (!ExtensionMessage.DISK_NOTICE.isTypeOf(whole)) {
+            if (STATUS_MESSAGES.stream().noneMatch(type -> type.isTypeOf(whole))) {
                 monitor.serviceFrameSent();
             }
         } else {
@@ -79,7 +87,7 @@ final class NodeTransport implements Transport {
     /** Without newer capabilities, which would change the fate of every frame in a saved scenario. */
     private int checksumOf(ByteBuffer frame) {
         try {
-            int capabilities = process.capabilities() & ~Capabilities.FULL_DISK_NOTICES;
+            int capabilities = process.capabilities() & ~(Capabilities.FULL_DISK_NOTICES | Capabilities.LATENCY_PROBES);
             return ServiceFrame.decode(frame).encode(capabilities)[0].getInt(Integer.BYTES);
         } catch (FrameException e) {
             throw new IllegalStateException("a replica has sent a malformed frame", e);

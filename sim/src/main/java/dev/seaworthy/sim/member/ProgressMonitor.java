@@ -39,6 +39,10 @@ final class ProgressMonitor {
         elections.onEvent(event);
     }
 
+    void onSlowLeaderReplaced(int follower) {
+        elections.onSlowLeaderReplaced(follower);
+    }
+
     /** A leader that was elected at this time steps down because of its disk. */
     void steppedDownForItsDisk(int node, long electedNanos) {
         if (world.disturbances().calmNanos() > world.now() - electedNanos && cluster.judgesCauses()) {

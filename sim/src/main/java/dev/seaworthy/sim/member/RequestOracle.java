@@ -93,7 +93,7 @@ final class RequestOracle {
     /** Before the first command of a version, a server waits a while to hear what each member supports. */
     private long boundNanos() {
         ServerSpec server = world.scenario().server();
-        return cluster.service().bounds().callNanos()
+        return cluster.service().callNanos()
                 + (server == null
                         ? 0
                         : server.limits().calls().capabilityWaitNanos()

@@ -236,6 +236,11 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public long callNanos() {
+        return cluster.service().callNanos();
+    }
+
+    @Override
     public long logFullNanos() {
         return refusedNanos < 0
                 ? refusedNanos

@@ -8,8 +8,9 @@ import dev.seaworthy.sim.scenario.Scenario;
  * @param electionNanos until it has a working leader
  * @param settleNanos from when a member follows that leader closely until its calls must succeed
  * @param callNanos until a call has succeeded
+ * @param noisyCallNanos the same while messages get lost or are slow
  */
-public record ServiceBounds(long electionNanos, long settleNanos, long callNanos) {
+public record ServiceBounds(long electionNanos, long settleNanos, long callNanos, long noisyCallNanos) {
     /** The property that calls succeed. */
     public static final String AVAILABILITY = "Availability";
 
@@ -31,6 +32,7 @@ public record ServiceBounds(long electionNanos, long settleNanos, long callNanos
                                         && unitNanos == scenario.limits().electionTimeoutMaxNanos()
                                 ? CALL_UNITS
                                 : NOISY_CALL_UNITS)
-                        * unitNanos);
+                        * unitNanos,
+                NOISY_CALL_UNITS * unitNanos);
     }
 }

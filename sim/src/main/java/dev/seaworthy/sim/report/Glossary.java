@@ -202,6 +202,7 @@ final class Glossary {
     static String of(FaultKind kind) {
         return switch (kind) {
             case CRASH -> "the machine loses power, and with it unsynced writes";
+            case SLOW_DATABASE -> "every call of the database takes long";
             case STALL_DATABASE -> "no call of the database returns";
             case LOSE_FILES -> "one kind of files is lost, or replaced by an older copy";
             case LOW_SPACE -> "data fills the disk up to its reserve";

@@ -79,11 +79,11 @@ public final class ApplicationScenarios {
                 && dice.chance(50)
                 && plan.allows(FaultKind.STALL_DATABASE)) {
             plan.faults().clear();
-            stallDatabase(drawn.healNanos());
+            impairDatabase(drawn.healNanos());
             return;
         }
         if (dice.chance(30)) {
-            stallDatabase(dice.between(1_000_000, 8 * plan.electionNanos()));
+            impairDatabase(dice.between(1_000_000, 8 * plan.electionNanos()));
         }
         if (dice.chance(30)) {
             Coincidences.loseFiles(dice, plan);
@@ -120,10 +120,10 @@ public final class ApplicationScenarios {
         }
     }
 
-    private void stallDatabase(long forNanos) {
+    private void impairDatabase(long forNanos) {
         plan.on(
                 new Trigger(TriggerEvent.DATABASE_WRITING, 0, dice.between(1, 20), 0),
-                FaultKind.STALL_DATABASE,
+                dice.oneOf(FaultKind.STALL_DATABASE, FaultKind.SLOW_DATABASE),
                 null,
                 forNanos);
     }

@@ -51,7 +51,8 @@ final class Dice {
         MAINTENANCE(54),
         SERVED_MAINTENANCE(55),
         LOST_FILES(56),
-        COINCIDENCES(57);
+        COINCIDENCES(57),
+        SLOW_LEADER(58);
 
         private final int code;
 

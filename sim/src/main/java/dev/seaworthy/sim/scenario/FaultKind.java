@@ -110,11 +110,13 @@ public enum FaultKind {
      * Data fills the disk up to its reserve, until the fault ends or the operator has {@linkplain ActionKind#FREE_SPACE
      * freed space}.
      */
-    LOW_SPACE;
+    LOW_SPACE,
+    /** Every call of a durable state machine takes much longer, while the log's disk is fast. */
+    SLOW_DATABASE;
 
     /** Whether it is drawn only together with the circumstances that it needs. */
     boolean isAimed() {
-        return this == STALL_DATABASE || this == LOSE_FILES || this == LOW_SPACE;
+        return this == STALL_DATABASE || this == SLOW_DATABASE || this == LOSE_FILES || this == LOW_SPACE;
     }
 
     /** Whether this is a phase of the whole run, which is long and is drawn apart from the other faults. */

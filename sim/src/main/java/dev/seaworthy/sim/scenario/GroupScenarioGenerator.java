@@ -117,6 +117,8 @@ public final class GroupScenarioGenerator {
             PartitionShape.MUTE,
             PartitionShape.DEAF,
             PartitionShape.ISOLATE_FROM_PEERS,
+            FaultKind.LOSS,
+            FaultKind.BANDWIDTH,
             FaultKind.STALL_DISK,
             FaultKind.SLOW_DISK,
             FaultKind.FULL_DISK);
@@ -318,7 +320,9 @@ public final class GroupScenarioGenerator {
         long groupId = durable ? 1 : anyGroup();
         steps.add(new Planned(
                 fromNanos,
-                durable ? FaultKind.STALL_DATABASE : draws.oneOf(LASTING),
+                durable
+                        ? draws.oneOf(List.of(FaultKind.STALL_DATABASE, FaultKind.SLOW_DATABASE))
+                        : draws.oneOf(LASTING),
                 HostStep.LEADER,
                 groupId,
                 forNanos,

@@ -109,6 +109,7 @@ public final class Hazards {
                     SNAPSHOT_ERROR,
                     FILE_SHORTAGE,
                     STALL_DATABASE,
+                    SLOW_DATABASE,
                     LOSE_FILES,
                     LOW_SPACE -> "disk";
             case CLOCK_JUMP -> "clock";

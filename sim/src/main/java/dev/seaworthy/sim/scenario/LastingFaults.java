@@ -50,6 +50,15 @@ final class LastingFaults {
         }
     }
 
+    /** Makes the links of the first leader slow or lossy. */
+    void slowDownLeader() {
+        plan.on(
+                new Trigger(TriggerEvent.BECAME_LEADER, 0, 1, random.between(1, 2 * plan.electionNanos())),
+                random.oneOf(FaultKind.LOSS, FaultKind.BANDWIDTH),
+                null,
+                plan.healNanos());
+    }
+
     private void flap(long fromNanos, FaultKind kind, PartitionShape shape, int node) {
         long periodNanos = random.between(plan.electionNanos(), 4 * plan.electionNanos());
         for (long atNanos = fromNanos; atNanos < plan.healNanos(); atNanos += periodNanos) {

@@ -41,6 +41,9 @@ public final class ScenarioGenerator {
     /** Of the mixture's seeds that have no recipe and are not slow. */
     private static final int DEGRADED_PERCENT = 55;
 
+    /** Of the degraded ones. These last twice as long, so that a slow leader that stays has to serve. */
+    private static final int SLOW_LEADER_PERCENT = 8;
+
     /** The storm before the lasting faults takes this part of a run. */
     private static final int STORM_PART = 6;
 
@@ -226,6 +229,7 @@ public final class ScenarioGenerator {
             timeouts = latencies.stretch(limits);
         }
         long healNanos = randomFor(Dice.Part.DURATION).between(profile == Profile.DEGRADED ? 26 : 14, 30)
+                * (hasSlowLeader() ? 2L : 1L)
                 * timeouts.electionTimeoutMaxNanos();
         FaultPlan plan = new FaultPlan(nodes, voters, timeouts, healNanos, hazards);
         addFaults(plan);
@@ -319,9 +323,14 @@ public final class ScenarioGenerator {
         return name.toString().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
+    private boolean hasSlowLeader() {
+        return profile == Profile.DEGRADED && randomFor(Dice.Part.SLOW_LEADER).chance(SLOW_LEADER_PERCENT);
+    }
+
     private WorkloadSpec workload(Limits limits, long healNanos, boolean slow) {
         Dice random = randomFor(Dice.Part.WORKLOAD);
         int operations = slow ? random.between(10, 30) : random.logUniform(profile == Profile.DEGRADED ? 130 : 40, 160);
+        operations *= hasSlowLeader() ? 2 : 1;
         long electionNanos = limits.electionTimeoutMaxNanos();
         int clients = random.between(2, 4);
         int keys = random.between(1, 4);
@@ -404,8 +413,13 @@ public final class ScenarioGenerator {
             }
             case DEGRADED -> {
                 FaultPlan storm = plan.until(plan.healNanos() / STORM_PART);
-                new TimedFaults(random, storm).add(random.between(0, 3), someKinds(random));
-                new LastingFaults(randomFor(Dice.Part.LASTING_FAULTS), plan).add(storm.healNanos());
+                LastingFaults lasting = new LastingFaults(randomFor(Dice.Part.LASTING_FAULTS), plan);
+                if (hasSlowLeader()) {
+                    lasting.slowDownLeader();
+                } else {
+                    new TimedFaults(random, storm).add(random.between(0, 3), someKinds(random));
+                    lasting.add(storm.healNanos());
+                }
                 if (acting.chance(30)) {
                     actions.add(1);
                 }

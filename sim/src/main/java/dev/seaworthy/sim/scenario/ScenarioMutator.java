@@ -97,6 +97,7 @@ final class ScenarioMutator {
                     FILE_SHORTAGE,
                     MALFORMED_COMMANDS,
                     STALL_DATABASE,
+                    SLOW_DATABASE,
                     LOSE_FILES,
                     LOW_SPACE -> kind;
         };

@@ -19,6 +19,8 @@ public final class ElectionMonitor {
             new FailureSignature(ServiceBounds.AVAILABILITY, "NO_WORKING_LEADER");
 
     private static final FailureSignature SLOW_LEADER = new FailureSignature(ServiceBounds.AVAILABILITY, "SLOW_LEADER");
+    private static final FailureSignature HEALTHY_LEADER_REPLACED =
+            new FailureSignature(ServiceBounds.AVAILABILITY, "HEALTHY_LEADER_REPLACED");
 
     private final World world;
     private final ServiceModel service;
@@ -35,7 +37,10 @@ public final class ElectionMonitor {
     /** The leader's last index at the last check. */
     private long lastIndex;
 
-    /** At how many more checks the leader's slow disk has lagged behind a quorum than it has kept up. */
+    /** The last of those entries that its window for replication then let it send. */
+    private long sentIndex;
+
+    /** At how many more checks a slow leader has lagged behind a quorum than it has kept up. */
     private int laggingChecks;
 
     public ElectionMonitor(World world, ServiceModel service) {
@@ -65,6 +70,23 @@ public final class ElectionMonitor {
         }
     }
 
+    /** A follower is about to end the term, because it finds its leader slow. */
+    public void onSlowLeaderReplaced(int follower) {
+        int leader = (int) replicas.replica(follower).core().leaderId();
+        // A leader may still be applying the entries that it missed before its election.
+        long sinceNanos = electedNanos - service.bounds().electionNanos();
+        if (world.disturbances().healthyNanos(leader) >= world.now() - Math.max(0, sinceNanos)
+                && !world.network().hasStalled(sinceNanos)) {
+            replicas.report(
+                    HEALTHY_LEADER_REPLACED,
+                    Sentence.node(follower),
+                    " replaces ",
+                    Sentence.node(leader),
+                    " for being slow, although that has had no fault");
+        }
+        service.disturb(Disturbances.ALL);
+    }
+
     /** Called twice per election timeout. */
     public void check() {
         for (int node = 1; node <= world.scenario().nodes(); node++) {
@@ -73,8 +95,7 @@ public final class ElectionMonitor {
         int leader = replicas.oracles().leader();
         Replica leading = leader == 0 ? null : replicas.replica(leader);
         if (!world.judges(Check.LEADER_ELECTED, canElect() ? null : "no majority is healthy")
-                || leading != null && hasLasted() && canLead(leader, leading)
-                || leading == null && hearsFormerLeader()) {
+                || leading != null && hasLasted() && canLead(leader, leading)) {
             ledNanos = world.now();
         } else if (world.now() - ledNanos > service.bounds().electionNanos()) {
             replicas.report(
@@ -84,23 +105,38 @@ public final class ElectionMonitor {
                     " ms");
         }
         if (leading != null) {
-            checkSlowDisk(leader, leading.core());
+            checkSlowLeader(leader, leading);
             lastIndex = leading.core().lastEntry().index();
+            sentIndex = Math.min(
+                    lastIndex,
+                    leading.core().commitIndex() + world.scenario().limits().inflightMessagesMax());
         }
     }
 
-    /** A leader whose disk alone is slow has as long to hand over as one whose disk hangs. */
-    private void checkSlowDisk(int node, RaftCore leading) {
-        boolean lags = leading.durableIndex() < lastIndex
-                && lastIndex <= leading.commitIndex()
-                && world.faults().suffers(node, FaultKind.SLOW_DISK::equals)
-                && othersWork(node, leading)
-                && leading.configuration().members().stream()
-                        .allMatch(it -> replicas.runsNewestRelease((int) it.nodeId()));
+    /** A leader that alone is slow has as long to be replaced as one whose disk hangs. */
+    private void checkSlowLeader(int node, Replica leading) {
+        boolean lags = (lagsForItsDisk(node, leading.core()) || delaysCalls(node, leading))
+                && leading.core().configuration().members().stream()
+                        .allMatch(it -> !service.runs(it) || replicas.runsNewestRelease((int) it.nodeId()));
         laggingChecks = Math.max(0, laggingChecks + (lags ? 1 : -1));
         if (laggingChecks * world.timeoutNanos() / 2 > service.bounds().electionNanos()) {
-            replicas.report(SLOW_LEADER, Sentence.node(node), " stays leader, although only its own disk is slow");
+            replicas.report(SLOW_LEADER, Sentence.node(node), " stays leader, although it alone is slow");
         }
+    }
+
+    private boolean lagsForItsDisk(int node, RaftCore leading) {
+        return leading.durableIndex() < lastIndex
+                && lastIndex <= leading.commitIndex()
+                && world.faults().suffers(node, FaultKind.SLOW_DISK::equals)
+                && othersWork(node, leading);
+    }
+
+    /** Whether its links or its database have held up an entry since the last check, while a quorum is fast. */
+    private boolean delaysCalls(int node, Replica leading) {
+        return leading.appliedIndex() < sentIndex
+                && world.faults().suffers(node, ServiceModel.DELAYING::contains)
+                && world.scenario().progressUnitNanos() == world.timeoutNanos()
+                && service.hasHealthyQuorum(leading.core().configuration());
     }
 
     private boolean othersWork(int node, RaftCore leading) {
@@ -117,13 +153,6 @@ public final class ElectionMonitor {
                         .mapToObj(node -> replicas.replica(node).core().configuration())
                         .allMatch(own ->
                                 own.equals(committed) || own.voters().isEmpty() || service.hasHealthyQuorum(own));
-    }
-
-    /** The heartbeats that a leader has queued on a slow link still arrive after it has stepped down. */
-    private boolean hearsFormerLeader() {
-        return healthy.stream()
-                .map(node -> (int) replicas.replica(node).core().leaderId())
-                .anyMatch(former -> former != 0 && world.faults().suffers(former, FaultKind.BANDWIDTH::equals));
     }
 
     /** Leaders that follow each other too quickly never have to serve. */

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Which members must serve, and since when. Every bound on time before the end of a run refers to this.
@@ -27,6 +28,9 @@ public final class ServiceModel {
 
     /** A leader with these faults may stay, and then has to let the others serve. */
     private static final Set<FaultKind> TOLERABLE = EnumSet.of(FaultKind.SLOW_DISK, FaultKind.FILE_SHORTAGE);
+
+    /** These may slow a leader down so much that it has to be replaced. If it stays, it has to let the others serve. */
+    static final Set<FaultKind> DELAYING = EnumSet.of(FaultKind.LOSS, FaultKind.BANDWIDTH, FaultKind.SLOW_DATABASE);
 
     /** For how many progress units the frames that another fault has delayed may still arrive. */
     private static final int AFTEREFFECT_UNITS = 4;
@@ -49,6 +53,9 @@ public final class ServiceModel {
 
     private int leader;
 
+    /** Until when calls may end that a leader with a {@linkplain #DELAYING delaying} fault has served. */
+    private long delayedUntilNanos;
+
     /** The leader's last index at the last check, and at the one before. */
     private long lastIndex;
 
@@ -67,6 +74,11 @@ public final class ServiceModel {
 
     public ServiceBounds bounds() {
         return bounds;
+    }
+
+    /** Within how long a call that ends now must have succeeded. */
+    public long callNanos() {
+        return world.now() < delayedUntilNanos ? bounds.noisyCallNanos() : bounds.callNanos();
     }
 
     public boolean isHealthy(int node) {
@@ -157,6 +169,9 @@ public final class ServiceModel {
         leader = replicas.oracles().leader();
         Replica leading = leader == 0 ? null : replicas.replica(leader);
         boolean isLed = leading != null && isSteady(leading.core());
+        if (isLed && leadsInSpiteOfDelays()) {
+            delayedUntilNanos = world.now() + bounds.noisyCallNanos();
+        }
         for (int node = 1; node < followsSinceNanos.length; node++) {
             followsSinceNanos[node] = isLed && follows(node) ? Math.min(followsSinceNanos[node], world.now()) : NEVER;
         }
@@ -167,7 +182,7 @@ public final class ServiceModel {
 
     /** During a transfer, the leader rejects writes. Other oracles bound how long it may take. */
     private boolean isSteady(RaftCore leading) {
-        return (isHealthy(leader) || leadsInSpiteOfItsDisk())
+        return (isHealthy(leader) || leadsInSpiteOfItsDisk() || leadsInSpiteOfDelays())
                 && !leading.configuration().isJoint()
                 && leading.status().transferTarget() == null
                 && leading.configurationIndex() == replicas.oracles().committedConfigurationIndex();
@@ -182,6 +197,14 @@ public final class ServiceModel {
                                 leader,
                                 TOLERABLE,
                                 AFTEREFFECT_UNITS * world.scenario().progressUnitNanos());
+    }
+
+    private boolean leadsInSpiteOfDelays() {
+        return !isHealthy(leader)
+                && world.now() - Math.max(disturbedNanos[leader], disturbedNanos[Disturbances.ALL])
+                        > bounds.electionNanos()
+                && IntStream.range(1, disturbedNanos.length).allMatch(replicas::runsNewestRelease)
+                && world.faults().hasSufferedOnly(leader, DELAYING, bounds.electionNanos());
     }
 
     private boolean follows(int node) {

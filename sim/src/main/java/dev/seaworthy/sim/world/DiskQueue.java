@@ -13,6 +13,7 @@ public final class DiskQueue {
     private final ArrayDeque<Work> held = new ArrayDeque<>();
     private boolean stalled;
     private long stallEndedNanos;
+    private long delayNanos;
     private int life;
 
     /** An operation in progress, the life of the process that started it, and its continuation. */
@@ -62,9 +63,18 @@ public final class DiskQueue {
         });
     }
 
-    /** Runs an action now, or when the stall has ended. */
+    /** Runs an action now, or when the stall or the delay of a fault has ended. */
     public void unlessStalled(Runnable action) {
-        onDone(new Work(life, 0, action));
+        if (delayNanos > 0) {
+            after(delayNanos, action);
+        } else {
+            onDone(new Work(life, 0, action));
+        }
+    }
+
+    /** Makes {@link #unlessStalled} wait for so long. */
+    void setDelayNanos(long nanos) {
+        delayNanos = nanos;
     }
 
     /** Completes an operation; false if its process has ended, or if the disk is stalled. */

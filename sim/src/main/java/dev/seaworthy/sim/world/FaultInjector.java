@@ -176,6 +176,16 @@ public final class FaultInjector {
                 machine.work().stall();
             }
             case STALL_DATABASE -> machine.database().stall();
+            case SLOW_DATABASE ->
+                machine.database()
+                        .setDelayNanos(world.draws()
+                                .logUniform(
+                                        1 + world.timeoutNanos() / 20,
+                                        2 * world.timeoutNanos(),
+                                        RandomStream.STORM,
+                                        fault.id(),
+                                        0,
+                                        0));
             case READ_ERROR, WRITE_ERROR, SNAPSHOT_ERROR -> arm(fault, id);
             case FULL_DISK, LOW_SPACE -> {
                 // Completely, or until only the reserve for writes in progress is left.
@@ -256,6 +266,7 @@ public final class FaultInjector {
         switch (kind) {
             case STALL_DISK -> machine.work().endStall();
             case STALL_DATABASE -> machine.database().endStall();
+            case SLOW_DATABASE -> machine.database().setDelayNanos(0);
             case FULL_DISK, LOW_SPACE -> {
                 if (machine.volume().usableBytes() < Long.MAX_VALUE
                         && !suffers(id, it -> it == FaultKind.FULL_DISK || it == FaultKind.LOW_SPACE)) {
@@ -295,7 +306,12 @@ public final class FaultInjector {
         victims(0).forEach(id -> {
             Node node = cluster.node(id);
             disarm(id);
-            Stream.of(FaultKind.STALL_DISK, FaultKind.STALL_DATABASE, FaultKind.FULL_DISK, FaultKind.FILE_SHORTAGE)
+            Stream.of(
+                            FaultKind.STALL_DISK,
+                            FaultKind.STALL_DATABASE,
+                            FaultKind.SLOW_DATABASE,
+                            FaultKind.FULL_DISK,
+                            FaultKind.FILE_SHORTAGE)
                     .forEach(kind -> repair(kind, id));
             node.prepareRestart(true);
             repair(FaultKind.SUSPEND, id);

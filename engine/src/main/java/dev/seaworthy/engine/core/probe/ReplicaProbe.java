@@ -59,5 +59,7 @@ public enum ReplicaProbe {
     /** A leader begins a transfer because its state machine is still loading a snapshot. */
     TRANSFER_FOR_SNAPSHOT_LOAD,
     /** A leader accepts only what leads to free space, because it has no quorum without full disks. */
-    WRITES_RESTRICTED
+    WRITES_RESTRICTED,
+    /** A follower ends the term, because the leader is much slower than a quorum without it. */
+    SLOW_LEADER_REPLACED
 }

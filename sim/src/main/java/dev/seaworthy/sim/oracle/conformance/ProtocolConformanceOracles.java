@@ -188,6 +188,7 @@ public final class ProtocolConformanceOracles {
             campaigns.extendDeadline();
             process.hardState = saved.state();
         } else if (effect instanceof Effect.ChangeRole change) {
+            grants.onRoleChange(change);
             campaigns.onRoleChange(change.role());
             flow = change.role() == RoleName.LEADER ? new FlowOracle(process) : null;
             leader = flow != null && judgesEvidence ? LeaderOracles.of(process) : null;
@@ -202,6 +203,7 @@ public final class ProtocolConformanceOracles {
             return;
         }
         replies.handled();
+        grants.requireNoUnheardTerm();
         process.cause = null;
         if (flow != null) {
             flow.onDeadline(deadlineNanos);

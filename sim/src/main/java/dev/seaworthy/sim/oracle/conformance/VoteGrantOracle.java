@@ -24,6 +24,9 @@ final class VoteGrantOracle {
     private final ProcessGhostState process;
     private long promisedUntilNanos = Long.MIN_VALUE;
 
+    /** The term that the replica has just entered without a message of it; 0 if there is none. */
+    private long unheardTerm;
+
     VoteGrantOracle(ProcessGhostState process) {
         this.process = process;
         // Thesis §6.4.1: a lease may rest on what the previous process promised.
@@ -68,10 +71,27 @@ final class VoteGrantOracle {
         }
     }
 
+    /** A replica may end the term of a slow leader by itself. Another oracle checks that the leader had a fault. */
+    void onRoleChange(Effect.ChangeRole change) {
+        if (change.reason() == Reason.SLOW_LEADER) {
+            unheardTerm = 0;
+        }
+        requireNoUnheardTerm();
+    }
+
+    void requireNoUnheardTerm() {
+        if (unheardTerm != 0) {
+            process.report(VOTE_GRANTED, "TERM_UNHEARD_OF", " went to ", term(unheardTerm), " without a message of it");
+        }
+    }
+
     private void onNewTerm(long newTerm) {
         Message cause = process.cause;
         if (cause == null || cause.term() != newTerm) {
-            process.report(VOTE_GRANTED, "TERM_UNHEARD_OF", " went to ", term(newTerm), " without a message of it");
+            unheardTerm = newTerm;
+            if (newTerm > process.hardState.term() + 1 || process.leaderId == 0) {
+                requireNoUnheardTerm();
+            }
         } else if (mustTurnAway(cause)) {
             process.report(
                     VOTE_GRANTED,

@@ -57,12 +57,10 @@ final class AvailabilityOracle {
 
     private final ClusterFacts cluster;
     private final CommittedLog log;
-    private final ServiceBounds bounds;
 
     AvailabilityOracle(ClusterFacts cluster, CommittedLog log) {
         this.cluster = cluster;
         this.log = log;
-        bounds = ServiceBounds.of(cluster.scenario());
     }
 
     void ended(CallRecord<?> call) {
@@ -78,7 +76,7 @@ final class AvailabilityOracle {
                     CallFormatter.of(call.outcome));
         }
         long retryNanos = cluster.now()
-                - bounds.callNanos()
+                - cluster.callNanos()
                 - cluster.spec().limits().calls().pauseNanos();
         if (call.request() instanceof KvRequest.Write
                 && call.rejection() == Cause.NO_LEADER
@@ -119,7 +117,7 @@ final class AvailabilityOracle {
     }
 
     private long boundNanos(CallRecord<?> call) {
-        long nanos = bounds.callNanos() + JOB_MEANS * cluster.spec().workerMeanNanos();
+        long nanos = cluster.callNanos() + JOB_MEANS * cluster.spec().workerMeanNanos();
         if (call.request() instanceof LeaseRequest.KeepAlive) {
             nanos += BATCH_INTERVALS * cluster.spec().limits().leases().batchIntervalNanos();
         } else if (call.request() instanceof MemberRequest.Change) {

@@ -58,6 +58,9 @@ public interface ClusterFacts extends ViolationSink {
     /** Why a call that has arrived at this time need not succeed; null if it must. */
     String excuse(int node, long arrivedNanos);
 
+    /** Within how long a call that ends now must have succeeded, besides its own work. */
+    long callNanos();
+
     /** When a log last had so many pending writes that it has refused more; negative if none ever had. */
     long logFullNanos();
 
