@@ -52,8 +52,12 @@ public final class Health {
     public static HealthReport ofMember(MemberHealth now) {
         Status replica = now.replica();
         DiskCondition disk = now.disk();
-        List<HealthCheckResult> checks = new ArrayList<>(
-                List.of(replica(now), member(replica, now.toVote()), leader(replica, now.provisional()), disk(disk)));
+        List<HealthCheckResult> checks =
+                new ArrayList<>(List.of(replica(now), member(replica, now.toVote()), leader(replica), disk(disk)));
+        if (now.provisional() && replica.leaderId() != 0) {
+            // The probe's own read could succeed before the one that ends the provisional state.
+            checks.add(new HealthCheckResult(LINEARIZABLE_READ, "it has not caught up since its start"));
+        }
         checks.addAll(ofEtcd(now));
         return new HealthReport(checks, disk == DiskCondition.FULL || now.storeFull());
     }
@@ -132,13 +136,10 @@ public final class Health {
                         "node " + self.nodeId() + " on disk " + self.diskId() + " is no member, as far as it knows");
     }
 
-    /** The probe's own read can succeed before the one that ends the provisional state. */
-    private static HealthCheckResult leader(Status replica, boolean provisional) {
-        if (replica.leaderId() == 0) {
-            return new HealthCheckResult("leader", "no leader is known in term " + replica.term());
-        }
-        return new HealthCheckResult(
-                "leader", provisional ? "it has not caught up with its leader since its start" : "");
+    private static HealthCheckResult leader(Status replica) {
+        return replica.leaderId() == 0
+                ? new HealthCheckResult("leader", "no leader is known in term " + replica.term())
+                : HealthCheckResult.passed("leader");
     }
 
     private static HealthCheckResult disk(DiskCondition disk) {

@@ -75,7 +75,10 @@ class ScenarioGeneratorTest {
         WorkloadSpec workload = scenario.workload();
         boolean served = scenario.server() != null;
         assertEquals(served, scenario.effectiveServer() != null);
-        int percent = served ? 60 : 100;
+        // A run with a slow leader is twice as long.
+        boolean isLong = scenario.profile().contains("degraded")
+                && scenario.healNanos() > 50 * scenario.limits().electionTimeoutMaxNanos();
+        int percent = (served ? 60 : 100) * (isLong ? 2 : 1);
         assertTrue(isWithin(workload.clients(), 2, 4));
         assertTrue(isWithin(
                 workload.operationsPerClient(), (slow ? 10 : 40) * percent / 100, (slow ? 30 : 160) * percent / 100));
@@ -87,7 +90,7 @@ class ScenarioGeneratorTest {
         long thinkingNanos = workload.thinkMeanNanos() * workload.operationsPerClient();
         assertTrue(isWithin(thinkingNanos, scenario.healNanos() * 4 / 10, lastNanos), () -> "thinking of " + seed);
         assertTrue(
-                isWithin(scenario.healNanos(), 500_000_000, slow ? 200_000_000_000L : 27_000_000_000L),
+                isWithin(scenario.healNanos(), 500_000_000, slow ? 200_000_000_000L : 27_000_000_000L * (isLong ? 2 : 1)),
                 () -> "length of " + seed);
         assertTrue(
                 isWithin(scenario.faults().size(), 0, 600),
@@ -241,6 +244,6 @@ class ScenarioGeneratorTest {
         for (long seed = 0; seed < 200; seed++) {
             digest.add(ScenarioJson.write(ScenarioGenerator.generate(seed, 0)).getBytes(StandardCharsets.UTF_8));
         }
-        assertEquals("38e0d22c339e3eb52a6d9439e34e418c", digest.hex());
+        assertEquals("b0627aa43859b74504305d0c198aacad", digest.hex());
     }
 }

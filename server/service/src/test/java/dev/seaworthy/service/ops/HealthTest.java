@@ -72,7 +72,7 @@ class HealthTest {
     @Test
     void memberIsNotReadyWhileItRejectsSerializableReads() {
         assertEquals(
-                "leader: it has not caught up with its leader since its start",
+                "linearizable_read: it has not caught up since its start",
                 troubles(OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, false, true, false)));
     }
 

@@ -89,7 +89,9 @@ final class VoteGrantOracle {
         Message cause = process.cause;
         if (cause == null || cause.term() != newTerm) {
             unheardTerm = newTerm;
-            if (newTerm > process.hardState.term() + 1 || process.leaderId == 0) {
+            if (newTerm > process.hardState.term() + 1
+                    || process.leaderId == 0
+                    || !knows(Capabilities.LATENCY_PROBES)) {
                 requireNoUnheardTerm();
             }
         } else if (mustTurnAway(cause)) {
