@@ -115,6 +115,10 @@ public final class Connection {
         }
         broken = true;
         closedNanos = noticedNanos();
+        // A reset shows only with the next message, which may be a write that has just been relayed.
+        if (isRelaying() && world.server(toServer.from) != null) {
+            world.server(toServer.from).oracle().relayedOnBrokenConnection(closedNanos);
+        }
         world.schedule(closedNanos, 0, () -> {
             closed = true;
             disturbRelay();
@@ -129,9 +133,13 @@ public final class Connection {
 
     /** A fault that may be long over has broken a relay's connection, and only now has an effect. */
     private void disturbRelay() {
-        if (toServer.from <= world.scenario().nodes() && !calls.isEmpty()) {
+        if (isRelaying()) {
             world.disturb(toServer.from);
         }
+    }
+
+    private boolean isRelaying() {
+        return toServer.from <= world.scenario().nodes() && !calls.isEmpty();
     }
 
     private long noticedNanos() {

@@ -48,6 +48,12 @@ final class AuthorizationOracle {
         return cause == Cause.INVALID_TOKEN || cause == Cause.NOT_AUTHENTICATED || cause == Cause.PERMISSION_DENIED;
     }
 
+    /** These remedies must work without a quorum, so the member judges by the users that it knows. */
+    private static boolean mayUseOwnState(CallRecord<?> call) {
+        return call.done().value() instanceof MaintenanceRequest.Captured backup && backup.stale()
+                || call.request() instanceof MaintenanceRequest.TakeSnapshot && call.metFullDisk;
+    }
+
     void opened(CallRecord<?> call, Credentials.Verified caller) {
         if (caller.invalidToken()
                 ? logins.areValid(call)
@@ -67,7 +73,7 @@ final class AuthorizationOracle {
                 call.report(sink, AUTHORIZATION, "EXPIRED_TOKEN_ACCEPTED", "succeeded for ", who(call));
             }
             if (needsCurrentPrivilege(call.request())
-                    && !(call.done().value() instanceof MaintenanceRequest.Captured backup && backup.stale())
+                    && !mayUseOwnState(call)
                     && !wasPermittedAfterArrival(call)) {
                 call.report(sink, AUTHORIZATION, "NO_LONGER_PERMITTED", "succeeded for ", who(call));
             }

@@ -82,6 +82,9 @@ public final class CallRecord<R> {
     /** Whether a queue or a budget of its member may have been exhausted while it was open. */
     boolean metLimit;
 
+    /** Whether a disk was full during the call. */
+    boolean metFullDisk;
+
     /** How many times the writes before it fill the forwarding window of its member. */
     long windowsAhead;
 

@@ -126,6 +126,7 @@ public final class ProcessOracle {
                 && outcome.cause() == Cause.TOO_MANY_REQUESTS
                 && databaseQueries > 0
                 && (hasExpired || !cluster.spec().hasAmpleCapacity());
+        call.metFullDisk = cluster.diskFullNanos() >= call.arrivedNanos;
         call.metBrokenRelay = call.arrivedNanos <= relayClosedNanos && !call.onlyReads();
         oracles.shareLimits(call);
         open.remove(call);
