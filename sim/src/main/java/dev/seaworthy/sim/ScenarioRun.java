@@ -102,6 +102,9 @@ public final class ScenarioRun {
             while (!cluster.isFinished() && world.violation() == null) {
                 step();
             }
+            if (world.violation() == null) {
+                cluster.fireRemainingTimers();
+            }
         } finally {
             cluster.close();
         }

@@ -6,9 +6,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.Iterator;
+import java.util.stream.StreamSupport;
 
 /** The pending timers of an application. Immutable. */
-public final class TimerTable {
+public final class TimerTable implements Iterable<TimerTable.Timer> {
     /** @param deadlineNanos in cluster time */
     public record Timer(long deadlineNanos, String id) {}
 
@@ -35,6 +37,14 @@ public final class TimerTable {
     /** The timer that fires next; null if there is none. */
     public Timer first() {
         return size() == 0 ? null : byDeadline.first().value();
+    }
+
+    /** The timers in the order in which they fire. */
+    @Override
+    public Iterator<Timer> iterator() {
+        return StreamSupport.stream(byDeadline.spliterator(), false)
+                .map(SortedTree.Entry::value)
+                .iterator();
     }
 
     /** Whether there may ever have been a timer, and thus a log entry that fires it. */

@@ -72,7 +72,7 @@ public class CallRecorder implements CommandHandler {
         @Override
         public void cancel(String timerId) {
             inner.cancel(timerId);
-            timers.put(timerId, "cancelled");
+            timers.put(timerId, HandlerCall.CANCELLED);
         }
 
         @Override

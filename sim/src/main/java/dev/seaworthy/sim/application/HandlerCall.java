@@ -10,9 +10,12 @@ import java.util.SortedMap;
  * What one call of {@code apply} or {@code onTimer} did, apart from changing the state.
  *
  * @param timerId null for a command
- * @param timers by id, the last delay that was scheduled, or "cancelled"
+ * @param timers by id, the last delay that was scheduled, or {@link #CANCELLED}
  */
 public record HandlerCall(String timerId, ByteBuffer result, SortedMap<String, String> timers, List<Event> events) {
+    /** In place of the delay of a timer. */
+    public static final String CANCELLED = "cancelled";
+
     /** A published event. */
     public record Event(String topic, ByteBuffer payload) {
         @Override

@@ -56,6 +56,16 @@ public enum Mistake {
             "DurableState",
             "open keeps state of an earlier instance",
             "release all connections and caches in close(), and read only the directory's files in open"),
+    RECORD_SLOTS_CONFUSED(
+            "DurableState",
+            "commit or readRecord confuses slots",
+            "keep a record for each slot from 0 to 65,535, and return null for one that was never used"),
+    RECORD_NOT_REPLACED(
+            "DurableState", "commit keeps the earlier record of a slot", "replace the record instead of adding it"),
+    RECORD_CHANGED(
+            "DurableState",
+            "commit or readRecord changes a record",
+            "store all its bytes as they are, also if they are many megabytes"),
     CHECKPOINT_LATE(
             "Checkpoint",
             "a checkpoint includes later batches",

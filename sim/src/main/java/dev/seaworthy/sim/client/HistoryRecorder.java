@@ -15,6 +15,7 @@ import dev.seaworthy.checker.Witness;
 import dev.seaworthy.checker.WitnessChecker;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
@@ -296,6 +297,11 @@ public final class HistoryRecorder {
             executedBy(index, operation.client(), operation.number());
             specification.executed(index, operation.client(), operation.number(), operation.encode(), new byte[0]);
         }
+    }
+
+    /** See {@link Specification#called}. */
+    public void called(HandlerCall call) {
+        specification.called(call);
     }
 
     /** Whether the history is searched even if its witness holds. */

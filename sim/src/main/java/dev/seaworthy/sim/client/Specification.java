@@ -2,6 +2,7 @@ package dev.seaworthy.sim.client;
 
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
+import dev.seaworthy.sim.application.HandlerCall;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -42,6 +43,11 @@ public interface Specification {
      * @param result the answer of the state machine
      */
     void executed(long index, int client, long number, byte[] command, byte[] result);
+
+    /** A call of the application did this. Follows {@link #executed}, if the call is an operation. */
+    default void called(HandlerCall call) {
+        // Most specifications know only answers.
+    }
 
     /** A client got an answer to a command that was executed at this index; 0 if no execution is known. */
     void answered(ClientOperation operation, long index, Object answer);

@@ -18,12 +18,18 @@ import java.util.TreeMap;
 public final class ReferenceDatabase {
     private final Workspace workspace;
     private final ExecutionLog log;
+    private final int recordBytes;
     private final TreeMap<Long, String> states = new TreeMap<>();
     private ScratchDatabase database;
     private boolean hasChanged;
 
-    /** Opens the instance, or reports a violation. */
-    public ReferenceDatabase(Workspace workspace, ExecutionLog log) {
+    /**
+     * Opens the instance, or reports a violation.
+     *
+     * @param recordBytes for the {@link RecordContract}; 0 if that is not to be checked
+     */
+    public ReferenceDatabase(Workspace workspace, ExecutionLog log, int recordBytes) {
+        this.recordBytes = recordBytes;
         this.workspace = workspace;
         this.log = log;
         try {
@@ -52,6 +58,10 @@ public final class ReferenceDatabase {
             recordState(entry.index());
             if (before != null && hasChanged) {
                 checkTornCommit(before, entry.index());
+                // Only now is it known that instances share no state.
+                if (recordBytes > 0) {
+                    RecordContract.check(workspace, recordBytes);
+                }
             }
         } catch (Exception e) {
             workspace.reportFailure(e, "while applying the command at ", Sentence.index(entry.index()));

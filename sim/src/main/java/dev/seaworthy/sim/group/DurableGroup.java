@@ -8,6 +8,7 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.ExecutionLog;
+import dev.seaworthy.sim.application.RemainingTimers;
 import dev.seaworthy.sim.durable.ReferenceDatabase;
 import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.kernel.DrawSequence;
@@ -21,7 +22,7 @@ final class DurableGroup implements AutoCloseable {
     private final ExecutionLog log;
     private long referenceIndex;
 
-    DurableGroup(GroupGhost group, ApplicationCode.Durable code, DrawSequence draws) {
+    DurableGroup(GroupGhost group, ApplicationCode.Durable code, DrawSequence draws, int recordBytes) {
         this.group = group;
         DurableLimits limits = new DurableLimits(
                 (int) draws.logUniform(1, 64),
@@ -32,8 +33,8 @@ final class DurableGroup implements AutoCloseable {
                 (int) draws.logUniform(1, 4),
                 (int) draws.logUniform(2, 16));
         workspace = new Workspace(code, CommandPrefix.NONE, ApplicationLimits.OF_GROUPS, limits, group);
-        log = new ExecutionLog(execution -> group.history.onExecuted(execution.entry(), execution.result()));
-        reference = new ReferenceDatabase(workspace, log);
+        log = new ExecutionLog(group.history::onExecuted);
+        reference = new ReferenceDatabase(workspace, log, recordBytes);
     }
 
     /** The reference executes each command before any replica does. */
@@ -45,6 +46,10 @@ final class DurableGroup implements AutoCloseable {
                 reference.apply(entry);
             }
         }
+    }
+
+    void fireRemainingTimers() {
+        RemainingTimers.fire(log, referenceIndex, reference::apply);
     }
 
     /** A replica has no result for a command that its database held when it started. */

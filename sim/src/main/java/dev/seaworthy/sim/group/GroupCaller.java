@@ -56,6 +56,7 @@ final class GroupCaller {
         this.group = group;
         int id = group.history.addClient();
         script = cluster.subject.script(id, WORKLOAD, group.history.random);
+        group.history.subscribe(script);
         draws = world.draws(RandomStream.CALL, group.id, id);
         ownsClient = !draws.percent(sharedPercent);
         client = ownsClient

@@ -7,12 +7,17 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.application.ExecutionLog;
+import dev.seaworthy.sim.application.ReferenceMachine;
+import dev.seaworthy.sim.application.RemainingTimers;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.durable.JournaledStore;
+import dev.seaworthy.sim.durable.RecordContract;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.kernel.DrawSequence;
@@ -82,6 +87,10 @@ final class GroupGhost implements DurableView, ViolationSink {
     /** When its leader, members or load last changed. */
     long changedNanos;
 
+    /** Null unless its state is in memory and has timers and events. */
+    private final ReferenceMachine reference;
+
+    private final ExecutionLog executions;
     private final World world;
     private final HostCluster cluster;
 
@@ -115,7 +124,13 @@ final class GroupGhost implements DurableView, ViolationSink {
                 ? smallSessionTable(draws)
                 : ApplicationLimits.OF_GROUPS;
         history = isCatalog() ? null : new GroupHistory(cluster, this);
-        durable = code instanceof ApplicationCode.Durable onDisk ? new DurableGroup(this, onDisk, draws) : null;
+        durable = code instanceof ApplicationCode.Durable onDisk
+                ? new DurableGroup(this, onDisk, draws, id == 1 ? RecordContract.recordBytesOf(world.scenario()) : 0)
+                : null;
+        reference = code instanceof ApplicationCode.InMemory
+                ? new ReferenceMachine(cluster.subject.stateMachine(), limits, this)
+                : null;
+        executions = reference == null ? null : new ExecutionLog(history::onExecuted);
         service = new GroupServiceOracle(cluster, this);
         calm = new GroupCalmMonitor(cluster, this);
         calm.start();
@@ -137,6 +152,24 @@ final class GroupGhost implements DurableView, ViolationSink {
                 && Boolean.TRUE.equals(world.scenario().durable())
                 && id == 1;
         return onDisk ? JournaledStore.code(false) : cluster.subject.application();
+    }
+
+    /** A replica whose state is in memory is the first to execute a command. */
+    void onExecuted(LogEntry entry, byte[] result) {
+        if (reference == null) {
+            history.onExecuted(entry, result);
+        } else {
+            reference.apply(entry, executions);
+        }
+    }
+
+    /** See {@link RemainingTimers}. */
+    void fireRemainingTimers() {
+        if (durable != null) {
+            durable.fireRemainingTimers();
+        } else if (reference != null) {
+            RemainingTimers.fire(executions, oracles.committedIndex(), entry -> reference.apply(entry, executions));
+        }
     }
 
     boolean isCatalog() {

@@ -9,8 +9,11 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.session.SessionReply;
+import dev.seaworthy.sim.application.Execution;
+import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.client.Client;
 import dev.seaworthy.sim.client.ClientOperation;
+import dev.seaworthy.sim.client.Script;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.Sentence;
@@ -72,7 +75,9 @@ final class GroupHistory {
     private final List<Invocation> recorded = new ArrayList<>();
     private final List<Proposal> proposed = new ArrayList<>();
     private final TreeMap<EntryId, Proposal> appended = new TreeMap<>();
+    private final List<Script> scripts = new ArrayList<>();
     private int clients;
+    private long timers;
 
     GroupHistory(HostCluster cluster, GroupGhost group) {
         this.cluster = cluster;
@@ -85,6 +90,11 @@ final class GroupHistory {
     /** The number of a new client. */
     int addClient() {
         return ++clients;
+    }
+
+    /** Passes the group's events from now on to a client. */
+    void subscribe(Script script) {
+        scripts.add(script);
     }
 
     Invocation invoke(ClientOperation operation) {
@@ -117,6 +127,34 @@ final class GroupHistory {
                 appended.put(new EntryId(entry.term(), entry.index()), proposed.remove(i));
                 return;
             }
+        }
+    }
+
+    /** An application has executed a command for the first time. */
+    void onExecuted(Execution execution) {
+        LogEntry entry = execution.entry();
+        onExecuted(entry, execution.result());
+        for (HandlerCall call : execution.calls()) {
+            if (call.timerId() != null) {
+                onTimer(entry, cluster.subject.timerOperation(call.timerId(), timers++));
+            }
+            specification.called(call);
+            call.events()
+                    .forEach(event ->
+                            scripts.forEach(it -> it.onEvent(event.topic(), HandlerCall.bytes(event.payload()))));
+        }
+    }
+
+    /** @param operation null if the model ignores the timer */
+    private void onTimer(LogEntry entry, ClientOperation operation) {
+        specification.timed(entry.index(), entry.timeNanos());
+        if (operation != null) {
+            Invocation invocation = invoke(operation);
+            invocation.position = 2 * entry.index();
+            specification.executed(
+                    entry.index(), operation.client(), operation.number(), operation.encode(), new byte[0]);
+            history.ok(invocation.number, null);
+            emitEnd(invocation, () -> "fired", entry.index());
         }
     }
 

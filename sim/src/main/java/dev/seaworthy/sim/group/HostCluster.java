@@ -204,6 +204,11 @@ public final class HostCluster implements Cluster, ServedHosts {
     }
 
     @Override
+    public void fireRemainingTimers() {
+        groups.values().forEach(GroupGhost::fireRemainingTimers);
+    }
+
+    @Override
     public Counts finish(BiConsumer<History, int[]> judged) {
         List<Operation> operations = new ArrayList<>();
         for (GroupGhost group : groups.tailMap(GroupCatalog.GROUP_ID, false).values()) {

@@ -377,7 +377,7 @@ final class ReplicaMonitor implements ReplicaObserver {
         } else if (result != null && group.isCatalog()) {
             cluster.catalog.onExecuted(CatalogBatch.decode(entry.payload()), placements());
         } else if (result != null && group.durable == null) {
-            group.history.onExecuted(entry, result);
+            group.onExecuted(entry, result);
         }
     }
 

@@ -73,7 +73,10 @@ final class SnapshotRateOracle {
             frame.body().get(body);
             ExtensionMessage type = ExtensionMessage.of(body[0]);
             if (type == ExtensionMessage.BLOCK_REPLY) {
-                onSent(group, frame.to(), body.length - BLOCK_HEADER_BYTES);
+                // A block that the receiver has already is progress, too, although it has no content.
+                group.chunks[(int) frame.to().nodeId()]++;
+                chunks++;
+                checkRate(body.length - BLOCK_HEADER_BYTES);
             } else if (type == ExtensionMessage.MANIFEST_REPLY) {
                 Manifest manifest =
                         Manifest.read(new DataInputStream(new ByteArrayInputStream(body, 1, body.length - 1)));
@@ -108,6 +111,10 @@ final class SnapshotRateOracle {
 
     void onSent(int bytes) {
         chunks += bytes > 0 ? 1 : 0;
+        checkRate(bytes);
+    }
+
+    private void checkRate(int bytes) {
         excessBytes -= bytesPerNano * (double) (world.now() - sentNanos);
         // The limit applies when a chunk is read. A pause or a slow disk holds the reads up, and they then end
         // together.

@@ -22,6 +22,9 @@ final class StepRunner {
     /** A slow command takes this part of an election timeout. Each step of another group's request may wait for one. */
     private static final int SLOW_COMMAND_DIVISOR = 24;
 
+    /** The memory for a user's commands is too large to fill with simulated clients. */
+    private static final long FLOOD_BYTES_MAX = 16_384;
+
     private final World world;
     private final HostCluster cluster;
     private final GroupOperator operator;
@@ -127,7 +130,8 @@ final class StepRunner {
         flooding = true;
         boolean slow = step.kind() == HostStep.Kind.SLOW_GROUP;
         group.commandNanos = slow ? world.timeoutNanos() / SLOW_COMMAND_DIVISOR : 0;
-        group.flooders = (int) (3 * cluster.spec.options().memoryPartBytes() / 2 / FairShare.REQUEST_OVERHEAD_BYTES);
+        long bytes = Math.min(FLOOD_BYTES_MAX, cluster.spec.options().memoryPartBytes());
+        group.flooders = (int) (3 * bytes / 2 / FairShare.REQUEST_OVERHEAD_BYTES);
         for (int left = group.flooders; left > 0; left--) {
             addClient(group, slow ? 2 : 1, world.untilHeal(step.forNanos()), 0, () -> {
                 group.onChange();

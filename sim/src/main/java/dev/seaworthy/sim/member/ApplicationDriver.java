@@ -13,7 +13,10 @@ import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.ExecutionLog;
 import dev.seaworthy.sim.application.HandlerCall;
+import dev.seaworthy.sim.application.ReferenceMachine;
+import dev.seaworthy.sim.application.RemainingTimers;
 import dev.seaworthy.sim.client.Clients;
+import dev.seaworthy.sim.durable.RecordContract;
 import dev.seaworthy.sim.durable.ReferenceDatabase;
 import dev.seaworthy.sim.durable.Workspace;
 import dev.seaworthy.sim.event.Sentence;
@@ -79,7 +82,7 @@ final class ApplicationDriver {
         clients = ofRun;
         if (code instanceof ApplicationCode.Durable durable) {
             workspace = new Workspace(durable, prefix(), limits, durableLimits, world);
-            reference = new ReferenceDatabase(workspace, log);
+            reference = new ReferenceDatabase(workspace, log, RecordContract.recordBytesOf(world.scenario()));
         }
         cluster.nodes().forEach(node -> nodes.add(new NodeApplication(node, cluster, reference)));
     }
@@ -167,6 +170,7 @@ final class ApplicationDriver {
                                 entry.timeNanos(),
                                 number -> cluster.subject().timerOperation(call.timerId(), number));
             }
+            cluster.recorder().called(call);
             call.events().forEach(event -> clients.onEvent(event.topic(), HandlerCall.bytes(event.payload())));
         }
     }
@@ -226,6 +230,20 @@ final class ApplicationDriver {
                             "the cluster's version has not followed that of its members");
         }
         return stopped;
+    }
+
+    /** See {@link RemainingTimers}. */
+    void fireRemainingTimers() {
+        long lastIndex = cluster.oracles().committedIndex();
+        if (reference != null) {
+            RemainingTimers.fire(log, lastIndex, reference::apply);
+        } else if (log.view().timers().size() > 0) {
+            ReferenceMachine machine =
+                    new ReferenceMachine(cluster.subject().stateMachine(world.probes()), limits, world);
+            ExecutionLog replayed = new ExecutionLog(execution -> {});
+            log.between(0, lastIndex).forEach(execution -> machine.apply(execution.entry(), replayed));
+            RemainingTimers.fire(log, lastIndex, entry -> machine.apply(entry, log));
+        }
     }
 
     private boolean hasTimerToFire() {

@@ -231,6 +231,13 @@ public final class MemberCluster implements Cluster {
     }
 
     @Override
+    public void fireRemainingTimers() {
+        if (application != null) {
+            application.fireRemainingTimers();
+        }
+    }
+
+    @Override
     public void close() {
         if (application != null) {
             application.close();

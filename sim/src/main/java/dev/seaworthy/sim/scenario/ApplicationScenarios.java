@@ -12,7 +12,7 @@ public final class ApplicationScenarios {
     public static final String OF_USER = "own state machine";
 
     /** The files of real databases have 100 kB even with little data. */
-    private static final int USER_BLOCK_BYTES_MIN = 64 << 10;
+    static final int USER_BLOCK_BYTES_MIN = 64 << 10;
 
     private static final int STORE_BLOCK_BYTES_MIN = 1_000;
     private static final int STORE_UPGRADE_PERCENT = 30;

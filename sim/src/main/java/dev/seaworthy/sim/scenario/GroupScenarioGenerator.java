@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.scenario;
 
+import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.KeyedRandom;
 import dev.seaworthy.sim.kernel.RandomStream;
@@ -148,7 +149,7 @@ public final class GroupScenarioGenerator {
     private final HostSettingsGenerator settings;
     private final long timeoutNanos;
 
-    private GroupScenarioGenerator(long seed, int groupsMax) {
+    private GroupScenarioGenerator(long seed, int groupsMax, HostSettingsGenerator.Sizes sizes) {
         this.seed = seed;
         draws = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 0, 0);
         hosts = draws.oneOf(List.of(3, 3, 3, 4, 4, 5));
@@ -157,7 +158,8 @@ public final class GroupScenarioGenerator {
         fragileHost = draws.percent(30) ? 1 + draws.below(founders) : 0;
         drawKinds();
         details = new DrawSequence(new KeyedRandom(seed), RandomStream.SCENARIO, 2, 0);
-        settings = new HostSettingsGenerator(draws, details, hosts, groups, kinds.contains(FaultKind.LOSE_SUFFIX));
+        settings =
+                new HostSettingsGenerator(draws, details, hosts, groups, kinds.contains(FaultKind.LOSE_SUFFIX), sizes);
         timeoutNanos = settings.limits.electionTimeoutMaxNanos();
     }
 
@@ -179,7 +181,15 @@ public final class GroupScenarioGenerator {
 
     /** The scenario of a seed, with up to so many groups at its start. Not part of the supported API. */
     public static Scenario generate(long seed, int groupsMax, String profile) {
-        return new GroupScenarioGenerator(seed, groupsMax).generate(profile);
+        return new GroupScenarioGenerator(seed, groupsMax, HostSettingsGenerator.Sizes.SMALL).generate(profile);
+    }
+
+    /** The same for a user's state machine, whose commands and files are larger. Not part of the supported API. */
+    public static Scenario forUser(long seed, int groupsMax, boolean durable) {
+        HostSettingsGenerator.Sizes sizes = new HostSettingsGenerator.Sizes(
+                HostOptions.DEFAULT.limits().entryBytesMax(), durable ? ApplicationScenarios.USER_BLOCK_BYTES_MIN : 1);
+        return new GroupScenarioGenerator(seed, groupsMax, sizes)
+                .generate(ApplicationScenarios.OF_USER + Profile.GROUPS.word());
     }
 
     private Scenario generate(String profile) {

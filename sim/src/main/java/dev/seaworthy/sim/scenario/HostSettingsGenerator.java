@@ -28,13 +28,19 @@ final class HostSettingsGenerator {
     private final long wakeNanos;
     private final long jobNanos;
 
+    /** What the state machine needs. The memory of a host grows with its largest entry. */
+    record Sizes(int entryBytesMax, int chunkBytesMin) {
+        static final Sizes SMALL = new Sizes(2_048, 1);
+    }
+
     /** @param details for the settings on which the steps do not depend */
-    HostSettingsGenerator(DrawSequence draws, DrawSequence details, int hosts, int groups, boolean exactMarks) {
-        limits = drawLimits(draws);
+    HostSettingsGenerator(
+            DrawSequence draws, DrawSequence details, int hosts, int groups, boolean exactMarks, Sizes sizes) {
+        limits = drawLimits(draws, sizes);
         long heartbeatNanos = limits.heartbeatNanos();
         replica = new ReplicaSpec(
                 (int) draws.logUniform(2, 30), ReplicaSpec.PLAIN.logCacheBytesMax(), ReplicaSpec.NO_LEASES);
-        memoryBytesMax = 3 * draws.logUniform(8_192, 16_384);
+        memoryBytesMax = 3 * draws.logUniform(4L * sizes.entryBytesMax(), 8L * sizes.entryBytesMax());
         snapshotBytesPerSecond = limits.chunkBytesMax() * draws.logUniform(1, 40) * 500_000_000L / heartbeatNanos;
         groupsPerHostMax = draws.percent(10) ? 1 + draws.below(groups) : 1_000;
         balancesLeaders = draws.percent(70);
@@ -57,7 +63,7 @@ final class HostSettingsGenerator {
                 0,
                 draws.percent(60),
                 frameNanos,
-                details.logUniform(memoryBytesMax, 1 << 20));
+                details.logUniform(memoryBytesMax, Math.max(memoryBytesMax, 1 << 20)));
         packBytesMax = details.percent(70) ? (int) details.logUniform(128, 1_024) : 0;
         for (int i = 0; i < hosts; i++) {
             machines.add(new MachineSpec(
@@ -70,7 +76,7 @@ final class HostSettingsGenerator {
         disk = new DiskSpec(0, 0, 0, 0, mergeBytesMax, null, null, lateMarkNanos, store);
     }
 
-    private static Limits drawLimits(DrawSequence draws) {
+    private static Limits drawLimits(DrawSequence draws, Sizes sizes) {
         long electionMinNanos = draws.logUniform(100_000_000, 500_000_000);
         long electionMaxNanos = electionMinNanos * draws.between(140, 200) / 100;
         long heartbeatNanos = electionMinNanos * draws.between(20, 40) / 100;
@@ -84,8 +90,8 @@ final class HostSettingsGenerator {
                 small ? 1 + draws.below(4) : 64,
                 draws.logUniform(500, 1 << 20),
                 draws.logUniform(2_000, 1 << 20),
-                2_048,
-                (int) draws.logUniform(40, 1_000),
+                sizes.entryBytesMax(),
+                Math.max(sizes.chunkBytesMin(), (int) draws.logUniform(40, 1_000)),
                 draws.percent(70) ? draws.below(5) : draws.below(60),
                 electionMaxNanos * draws.between(100, 300) / 100,
                 draws.percent(50) ? draws.logUniform(1, heartbeatNanos) : 0);

@@ -7,14 +7,15 @@ import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.ScenarioRun;
+import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.campaign.CampaignResult;
 import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
-import dev.seaworthy.sim.scenario.Profile;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.shrink.UnrepeatableException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
@@ -30,13 +31,12 @@ import java.util.function.Supplier;
  * }</pre>
  *
  * <p>Every group has its own instances, clients and history, which the model judges separately. The other checks are
- * those of a {@link Simulation}, except that the model does not learn of timers and clients get no events. The scenario
- * of a {@link Failure} is shrunk already.
+ * those of a {@link Simulation}. The scenario of a {@link Failure} is shrunk already.
  *
  * <p>Immutable, and thread safe under the conditions of a {@link Simulation}.
  */
 @OutsideTheWorld
-public final class GroupSimulation {
+public final class GroupSimulation implements SeededSimulation {
     /** Each replica of a durable state machine takes a real directory. */
     private static final int DURABLE_GROUPS_MAX = 3;
 
@@ -80,6 +80,14 @@ public final class GroupSimulation {
         return with(subject.workload(), subject.closing(), Objects.requireNonNull(model, "model"));
     }
 
+    /** Like {@link Simulation#timers}, in every group. */
+    public GroupSimulation timers(Function<String, Call> timers) {
+        Objects.requireNonNull(timers, "timers");
+        UserSubject other =
+                new UserSubject(subject.machine(), timers, subject.workload(), subject.closing(), subject.model());
+        return new GroupSimulation(other, settings, groupsMax);
+    }
+
     private GroupSimulation with(Workload workload, List<Call> closing, Model<?> model) {
         UserSubject other = new UserSubject(subject.machine(), subject.timers(), workload, closing, model);
         return new GroupSimulation(other, settings, groupsMax);
@@ -98,6 +106,7 @@ public final class GroupSimulation {
     }
 
     /** Sets the range of seeds, both inclusive; 1 to 100 by default. */
+    @Override
     public GroupSimulation seeds(long from, long to) {
         return new GroupSimulation(subject, settings.withSeeds(from, to), groupsMax);
     }
@@ -108,6 +117,7 @@ public final class GroupSimulation {
     }
 
     /** Runs all seeds and blocks until they are done. Throws as {@link Simulation#run} does. */
+    @Override
     public SimulationResult run() {
         subject.requireWorkload();
         LongFunction<RunResult> runs = seed -> new ScenarioRun(scenario(seed), subject, null).run();
@@ -120,16 +130,20 @@ public final class GroupSimulation {
                 result.totals(), result.violations(), failures, result.totals().hash());
     }
 
-    private Scenario scenario(long seed) {
-        return GroupScenarioGenerator.generate(seed, groupsMax, Simulation.OWN + Profile.GROUPS.word());
+    /** The scenario of a seed in this simulation. */
+    @Override
+    public Scenario scenario(long seed) {
+        return GroupScenarioGenerator.forUser(
+                seed, groupsMax, subject.application() instanceof ApplicationCode.Durable);
     }
 
     private Failure explain(long seed) {
         Failure found = replay(scenario(seed)).orElseThrow(() -> new UnrepeatableException(seed));
-        return new Simulation(subject, settings).shrink(found, SHRINK_TRIES_MAX);
+        return shrink(found, SHRINK_TRIES_MAX);
     }
 
     /** Like {@link Simulation#replay}, for the scenario of a {@link Failure}. */
+    @Override
     public Optional<Failure> replay(Scenario scenario) {
         return new Simulation(subject, settings).replay(scenario);
     }
@@ -139,7 +153,14 @@ public final class GroupSimulation {
         return new Simulation(subject, settings).shrink(failure);
     }
 
+    /** Like {@link Simulation#shrink(Failure, long)}. */
+    @Override
+    public Failure shrink(Failure failure, long triesMax) {
+        return new Simulation(subject, settings).shrink(failure, triesMax);
+    }
+
     /** Like {@link Simulation#report}. The page shows the group in which the property was violated. */
+    @Override
     public String report(Failure failure, String command) {
         return new Simulation(subject, settings).report(failure, command);
     }

@@ -4,6 +4,7 @@ import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.checker.Outcome;
+import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.HistoryRecorder;
 import dev.seaworthy.sim.client.Specification;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -34,7 +36,17 @@ final class ModelReplay<S> implements Specification {
     /** By partition, the state after each index that changed it. */
     private final Map<Object, TreeMap<Long, S>> states = new LinkedHashMap<>();
 
-    ModelReplay(Model<S> model, ViolationSink sink) {
+    private final EffectComparison<S> effects;
+
+    /** The last operation, until its effects have been compared. */
+    private EffectComparison.Step<S> lastStep;
+
+    /** @param timers by its id, the operation of a timer; null if the model ignores it */
+    ModelReplay(Model<S> model, Function<String, UserOperation> timers, ViolationSink sink) {
+        effects = new EffectComparison<>(
+                model,
+                timers.andThen(timer -> timer == null ? null : completed(timer, timer.decodeAnswer(new byte[0]))),
+                sink);
         this.model = model;
         this.sink = sink;
     }
@@ -81,6 +93,9 @@ final class ModelReplay<S> implements Specification {
         Operation operation = completed(asked, observed);
         S before = stateAt(operation, index);
         S after = step(before, operation, index);
+        lastStep = after == null
+                ? null
+                : new EffectComparison.Step<>(asked.describe() + " at index " + index, operation, before, after);
         if (after == null && client == 0) {
             sink.report(
                     AS_SPECIFIED,
@@ -96,6 +111,12 @@ final class ModelReplay<S> implements Specification {
             states.computeIfAbsent(model.partitionOf(operation), partition -> new TreeMap<>())
                     .put(index, after);
         }
+    }
+
+    @Override
+    public void called(HandlerCall call) {
+        effects.onCall(call, lastStep);
+        lastStep = null;
     }
 
     @Override

@@ -71,7 +71,7 @@ import java.util.function.Supplier;
  * state and that the workload and the model are stateless.
  */
 @OutsideTheWorld
-public final class Simulation {
+public final class Simulation implements SeededSimulation {
     /** The maximum number of failures in a result; further violations are only counted. */
     public static final int FAILURES_MAX = 10;
 
@@ -200,6 +200,7 @@ public final class Simulation {
     }
 
     /** Sets the range of seeds, both inclusive. */
+    @Override
     public Simulation seeds(long from, long to) {
         return with(settings.withSeeds(from, to));
     }
@@ -263,6 +264,7 @@ public final class Simulation {
      * @throws IllegalStateException if there is no workload, or if the calling thread is interrupted, in which case its
      *     interrupt status remains set
      */
+    @Override
     public SimulationResult run() {
         requireWorkload();
         Hashing simulator = new Hashing();
@@ -278,6 +280,7 @@ public final class Simulation {
     }
 
     /** The scenario of a seed in this simulation. */
+    @Override
     public Scenario scenario(long seed) {
         if (subject instanceof UserSubject user) {
             return user.machine().scenario(seed, settings);
@@ -291,6 +294,7 @@ public final class Simulation {
      *
      * @throws IllegalStateException if there is no workload
      */
+    @Override
     public Optional<Failure> replay(Scenario scenario) {
         requireWorkload();
         ScenarioRun[] last = new ScenarioRun[1];
@@ -326,6 +330,7 @@ public final class Simulation {
      *
      * @param command the command line that runs the scenario again, as shown on the page
      */
+    @Override
     public String report(Failure failure, String command) {
         RunRecorder recorder = new RunRecorder(null);
         Optional<Violation> violation = runs().run(failure.scenario(), recorder);
@@ -353,6 +358,7 @@ public final class Simulation {
      *
      * @param triesMax the number of runs after which the search ends with the smallest failure found so far
      */
+    @Override
     public Failure shrink(Failure failure, long triesMax) {
         try {
             Failure small = new Shrinker(runs(), CandidateSearch.IN_TURN, ShrinkProgress.NONE, triesMax)

@@ -15,6 +15,9 @@ final class UserScript implements Script {
     /** The draw number for the local-read decision, beyond any number that a turn can reach. */
     private static final long LOCAL = Long.MAX_VALUE;
 
+    /** The default limit of the servers' client ports. */
+    private static final int COMMAND_BYTES_MAX = 3 << 19;
+
     private final int client;
     private final WorkloadSpec spec;
     private final KeyedRandom draws;
@@ -47,6 +50,12 @@ final class UserScript implements Script {
         }
         if (call == null) {
             throw new InvalidTestException("the workload returned null instead of a call for c" + client, null);
+        }
+        if (call.command() && call.bytes().length > COMMAND_BYTES_MAX) {
+            throw new InvalidTestException(
+                    "the workload returned a command '" + call.function() + "' of " + call.bytes().length
+                            + " bytes, but a server takes at most " + COMMAND_BYTES_MAX + ": divide it",
+                    null);
         }
         boolean local = !call.command() && draws.chance(spec.localPpm(), RandomStream.OPERATION, client, number, LOCAL);
         return new UserOperation(client, number, local, call);

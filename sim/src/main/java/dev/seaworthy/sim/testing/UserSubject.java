@@ -4,7 +4,6 @@ import dev.seaworthy.checker.Model;
 import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.sim.application.ApplicationCode;
-import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.Script;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.client.Subject;
@@ -57,7 +56,7 @@ record UserSubject(
     }
 
     @Override
-    public ClientOperation timerOperation(String timerId, long number) {
+    public UserOperation timerOperation(String timerId, long number) {
         Call call = timers.apply(timerId);
         // Whatever the call says, a timer is in the log and has no answer.
         return call == null
@@ -96,6 +95,6 @@ record UserSubject(
 
     @Override
     public Specification specification(ViolationSink sink) {
-        return new ModelReplay<>(model, sink);
+        return new ModelReplay<>(model, timerId -> timerOperation(timerId, 0), sink);
     }
 }

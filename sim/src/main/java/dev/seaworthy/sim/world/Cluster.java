@@ -36,6 +36,9 @@ public interface Cluster {
     /** Whether it has come to rest for the last time. */
     boolean isFinished();
 
+    /** Fires the application's timers that the run was too short for. Called once, if it ends without a violation. */
+    void fireRemainingTimers();
+
     /** Deletes the files of the run. Called also after an exception. */
     void close();
 

@@ -90,7 +90,10 @@ class ScenarioGeneratorTest {
         long thinkingNanos = workload.thinkMeanNanos() * workload.operationsPerClient();
         assertTrue(isWithin(thinkingNanos, scenario.healNanos() * 4 / 10, lastNanos), () -> "thinking of " + seed);
         assertTrue(
-                isWithin(scenario.healNanos(), 500_000_000, slow ? 200_000_000_000L : 27_000_000_000L * (isLong ? 2 : 1)),
+                isWithin(
+                        scenario.healNanos(),
+                        500_000_000,
+                        slow ? 200_000_000_000L : 27_000_000_000L * (isLong ? 2 : 1)),
                 () -> "length of " + seed);
         assertTrue(
                 isWithin(scenario.faults().size(), 0, 600),

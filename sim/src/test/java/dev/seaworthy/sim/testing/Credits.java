@@ -9,6 +9,8 @@ import dev.seaworthy.engine.machine.CommandHandler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** Credits by user, which a timer resets. Version 2 can double them. Subclasses store them. */
 abstract class Credits implements CommandHandler {
@@ -34,11 +36,20 @@ abstract class Credits implements CommandHandler {
         COUNTER_IN_FIELD,
         UNGATED,
         RANDOM_TIMER,
-        RANDOM_EVENT
+        RANDOM_EVENT,
+        SLOT_IN_A_BYTE,
+        RECORD_OF_64_KIB,
+        RECORD_OF_16_MIB,
+        FIRST_RECORD_KEPT,
+        TIMER_FORGOTTEN,
+        TIMER_KEPT,
+        EVENT_FORGOTTEN,
+        LATE_TIMER_THROWS
     }
 
     private static final List<String> USERS = List.of("ann", "bob");
     private static final String PERIODIC = "tick";
+    private static final String YEARLY = "year";
 
     final Bug bug;
     private final int version;
@@ -69,7 +80,10 @@ abstract class Credits implements CommandHandler {
         if (version == 2 && (bug == Bug.UNGATED || context.clusterVersion() == 2)) {
             put("last", context.index());
         }
-        context.schedule(user, Duration.ofMillis(300).plusNanos(bug == Bug.RANDOM_TIMER ? noise : 0));
+        if (bug != Bug.TIMER_FORGOTTEN && (credits > 0 || bug == Bug.TIMER_KEPT)) {
+            context.schedule(user, Duration.ofMillis(300).plusNanos(bug == Bug.RANDOM_TIMER ? noise : 0));
+        }
+        context.schedule(YEARLY, Duration.ofDays(365));
         context.schedule(PERIODIC, Duration.ofMillis(500));
         return bytes(credits);
     }
@@ -78,9 +92,13 @@ abstract class Credits implements CommandHandler {
     public void onTimer(CommandContext context, String timerId) throws IOException {
         if (timerId.equals(PERIODIC)) {
             context.schedule(PERIODIC, Duration.ofMillis(100));
+        } else if (timerId.equals(YEARLY)) {
+            put("years", bug == Bug.LATE_TIMER_THROWS ? Long.parseLong(timerId) : get("years") + 1);
         } else {
             put(timerId, 0);
-            context.publish(bug == Bug.RANDOM_EVENT ? "reset" + noise : "reset", bytes(timerId));
+            if (bug != Bug.EVENT_FORGOTTEN) {
+                context.publish(bug == Bug.RANDOM_EVENT ? "reset" + noise : "reset", bytes(timerId));
+            }
         }
     }
 
@@ -101,10 +119,24 @@ abstract class Credits implements CommandHandler {
     static Simulation checked(Simulation simulation) {
         return simulation
                 .workload(Credits::next)
-                .timers(timerId -> USERS.contains(timerId) ? Call.timer("reset").on(timerId) : null)
+                .timers(Credits::timer)
                 .closing(read("ann"), read("bob"))
                 .model(new CreditModel())
                 .clients(3, 40);
+    }
+
+    /** The same in many groups, with a model that also states the timers and events. */
+    static GroupSimulation checked(GroupSimulation simulation) {
+        return simulation
+                .workload(Credits::next)
+                .timers(Credits::timer)
+                .closing(read("ann"), read("bob"))
+                .model(new EffectsModel())
+                .groupsAtMost(2);
+    }
+
+    private static Call timer(String timerId) {
+        return USERS.contains(timerId) ? Call.timer("reset").on(timerId) : null;
     }
 
     static Call next(Turn turn) {
@@ -124,7 +156,22 @@ abstract class Credits implements CommandHandler {
         return Long.valueOf(text(answer));
     }
 
-    private static final class CreditModel implements Model<Long> {
+    /** Also states the timers and events. */
+    static final class EffectsModel extends CreditModel implements TimerModel<Long>, EventModel<Long> {
+        @Override
+        public Set<String> pendingTimers(Object user, Long credits) {
+            return credits > 0 ? Set.of((String) user) : Set.of();
+        }
+
+        @Override
+        public void publish(Long credits, Operation operation, BiConsumer<String, byte[]> events) {
+            if (operation.function().equals("reset")) {
+                events.accept("reset", bytes(operation.key()));
+            }
+        }
+    }
+
+    private static class CreditModel implements Model<Long> {
         @Override
         public Long step(Long credits, Operation operation) {
             Long next = switch (operation.function()) {

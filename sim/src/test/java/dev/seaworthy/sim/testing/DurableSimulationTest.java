@@ -43,7 +43,10 @@ class DurableSimulationTest {
 
     @Test
     void correctMachinePassesWithAndWithoutAnUpgrade() {
-        SimulationResult plain = simulation(Bug.NONE).seeds(1, 20).run();
+        SimulationResult plain = simulation(Bug.NONE)
+                .model(new Credits.EffectsModel())
+                .seeds(1, 20)
+                .run();
         SimulationResult upgraded = simulation(Bug.NONE)
                 .upgradingFrom(FileCredits.factory(Bug.NONE, 1))
                 .seeds(21, 40)
@@ -71,6 +74,10 @@ class DurableSimulationTest {
         "QUERY_WRITES, QUERY_CHANGED_STATE",
         "QUERY_WRITES_TO_BATCH, QUERY_CHANGED_STATE",
         "COUNTER_IN_FIELD, STATE_NOT_STORED",
+        "SLOT_IN_A_BYTE, RECORD_SLOTS_CONFUSED",
+        "RECORD_OF_64_KIB, RECORD_CHANGED",
+        "RECORD_OF_16_MIB, RECORD_CHANGED",
+        "FIRST_RECORD_KEPT, RECORD_NOT_REPLACED",
         "UNGATED, UNGATED_VERSION",
         "RANDOM_TIMER, NONDETERMINISTIC",
         "RANDOM_EVENT, NONDETERMINISTIC"

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
@@ -109,7 +110,12 @@ class FileCredits extends Credits implements DurableStateMachine {
 
     @Override
     public void commit(int slot, byte[] record) throws IOException {
-        batch.put("#" + slot, Base64.getEncoder().encodeToString(record));
+        int bytesMax = bug == Bug.RECORD_OF_64_KIB ? 1 << 16 : bug == Bug.RECORD_OF_16_MIB ? 1 << 24 : record.length;
+        if (bug != Bug.FIRST_RECORD_KEPT || !committed.containsKey(keyOf(slot))) {
+            batch.put(
+                    keyOf(slot),
+                    Base64.getEncoder().encodeToString(Arrays.copyOf(record, Math.min(bytesMax, record.length))));
+        }
         if (bug == Bug.DATA_THEN_RECORD || bug == Bug.RECORD_THEN_DATA) {
             store(bug == Bug.DATA_THEN_RECORD ? data(batch) : batch.headMap("a"));
         }
@@ -118,8 +124,12 @@ class FileCredits extends Credits implements DurableStateMachine {
 
     @Override
     public byte[] readRecord(int slot) {
-        String record = committed.get("#" + slot);
+        String record = committed.get(keyOf(slot));
         return record == null ? null : Base64.getDecoder().decode(record);
+    }
+
+    private String keyOf(int slot) {
+        return "#" + (bug == Bug.SLOT_IN_A_BYTE ? slot & 0xff : slot);
     }
 
     @Override

@@ -6,6 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.DurableStateMachine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -65,12 +70,53 @@ class GroupSimulationTest {
 
     @Test
     void durableMachineRunsInEveryGroup() {
-        SimulationResult result = GroupSimulation.ofDurable(FileCredits.factory(Credits.Bug.NONE, 2), FileCredits::dump)
-                .workload(Credits::next)
+        SimulationResult result = Credits.checked(
+                        GroupSimulation.ofDurable(FileCredits.factory(Credits.Bug.NONE, 2), FileCredits::dump))
                 .seeds(1, 4)
                 .run();
 
         assertTrue(result.isClean(), result::toString);
+    }
+
+    @Test
+    void databaseWithUnchangedPagesIsClean() {
+        byte[] pages = new byte[256 << 10];
+        DurableStateMachine.Factory paged = directory -> {
+            Files.write(directory.resolve("pages"), pages);
+            return new FileCredits(directory, Credits.Bug.NONE, 2, 0, new TreeMap<>()) {
+                @Override
+                public CheckpointWriter checkpoint(Path target) throws IOException {
+                    Files.write(target.resolve("pages"), pages);
+                    return super.checkpoint(target);
+                }
+            };
+        };
+        SimulationResult result = Credits.checked(GroupSimulation.ofDurable(paged, FileCredits::dump))
+                .seeds(1, 4)
+                .run();
+        assertTrue(result.isClean(), result::toString);
+    }
+
+    @Test
+    void commandsMayBeAsLargeAsAServerTakes() {
+        GroupSimulation simulation = GroupSimulation.of(() -> new CountingMachine() {
+                    @Override
+                    public byte[] apply(long index, long timeNanos, byte[] command) {
+                        return bytes(++count);
+                    }
+                })
+                .groupsAtMost(1)
+                .seeds(1, 2);
+        byte[] largest = new byte[3 << 19];
+        SimulationResult result = simulation
+                .workload(turn -> Call.command("add", turn.chance(10) ? largest : new byte[3_000]))
+                .run();
+        assertTrue(result.isClean(), result::toString);
+
+        InvalidTestException tooLarge = assertThrows(
+                InvalidTestException.class,
+                simulation.workload(turn -> Call.command("add", new byte[largest.length + 1]))::run);
+        assertTrue(tooLarge.getMessage().contains("at most 1572864"), tooLarge::getMessage);
     }
 
     @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class InMemorySimulationTest {
-    private static final class MemoryCredits extends Credits implements InMemoryStateMachine {
+    static final class MemoryCredits extends Credits implements InMemoryStateMachine {
         private TreeMap<String, String> values = new TreeMap<>();
 
         MemoryCredits(Bug bug, int version, int noise) {

@@ -4,6 +4,8 @@ import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.shrink.UnrepeatableException;
 import dev.seaworthy.sim.testing.Failure;
+import dev.seaworthy.sim.testing.GroupSimulation;
+import dev.seaworthy.sim.testing.SeededSimulation;
 import dev.seaworthy.sim.testing.Simulation;
 import dev.seaworthy.sim.testing.SimulationResult;
 import java.nio.file.Path;
@@ -63,6 +65,15 @@ public final class Trial {
      * @throws TestAbortedException if an earlier trial of the test has failed
      */
     public void run(Simulation simulation) {
+        runAny(simulation);
+    }
+
+    /** The same for many groups. */
+    public void run(GroupSimulation simulation) {
+        runAny(simulation);
+    }
+
+    private void runAny(SeededSimulation simulation) {
         hasRun = true;
         if (saved != null) {
             replay(simulation);
@@ -87,7 +98,7 @@ public final class Trial {
                 + (result.totals().seeds() == 1 ? " seed" : " seeds") + " failed.");
     }
 
-    private void replay(Simulation simulation) {
+    private void replay(SeededSimulation simulation) {
         Scenario scenario = ScenarioJson.read(saved);
         Optional<Failure> failure = simulation.replay(scenario);
         if (failure.isEmpty()) {

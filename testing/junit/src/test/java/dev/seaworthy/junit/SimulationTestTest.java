@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.checker.model.Models;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioJson;
+import dev.seaworthy.sim.testing.GroupSimulation;
 import dev.seaworthy.sim.testing.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +47,18 @@ class SimulationTestTest {
                     .closing(Adder.read())
                     .model(Models.counter())
                     .clients(2, 40));
+        }
+    }
+
+    /** The same in many groups. */
+    static class Sharded {
+        @SimulationTest(seeds = 1, shrinkTries = 20)
+        void counters(Trial trial) {
+            trial.run(GroupSimulation.of(() -> new Adder(broken))
+                    .workload(turn -> turn.chance(50) ? Adder.add(1 + turn.below(9)) : Adder.read())
+                    .closing(Adder.read())
+                    .model(Models.counter())
+                    .groupsAtMost(2));
         }
     }
 
@@ -90,6 +103,18 @@ class SimulationTestTest {
         assertTrue(message.contains("AsSpecified was violated"), message);
         assertTrue(
                 message.contains("The scenario is saved in " + folder.resolve("Simulated.aCounter-1.json")), message);
+    }
+
+    @Test
+    void failureOfManyGroupsIsSavedAndPassesAfterTheFix() throws IOException {
+        broken = true;
+        execute(Sharded.class);
+        assertEquals(List.of("Sharded.counters-1.html", "Sharded.counters-1.json"), kept());
+
+        broken = false;
+        reported.clear();
+        execute(Sharded.class);
+        assertEquals(List.of("SUCCESSFUL saved Sharded.counters-1.json", "SUCCESSFUL seeds 1 to 1"), reported);
     }
 
     @Test

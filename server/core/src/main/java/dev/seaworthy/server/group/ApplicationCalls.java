@@ -3,12 +3,15 @@ package dev.seaworthy.server.group;
 import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.core.DiskCondition;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Serves the commands and queries of the groups' applications. See {@link GroupServerCore} for the thread rule. */
@@ -73,12 +76,16 @@ public final class ApplicationCalls {
         String message =
                 "group " + groupId + " runs version " + application.view().version() + " of the state machine, not "
                         + version + ": upgrade all its hosts first";
-        return version > application.supportedVersion()
-                ? new GroupReply.Failed<>(GroupReply.Failure.REFUSED, message)
-                : new GroupReply.Failed<>(
-                        GroupReply.Failure.UNAVAILABLE,
-                        message,
-                        host.status(groupId).replica().leaderId());
+        if (version > application.supportedVersion()) {
+            return new GroupReply.Failed<>(GroupReply.Failure.REFUSED, message);
+        }
+        Status replica = host.status(groupId).replica();
+        List<Long> hosts =
+                replica.configuration().members().stream().map(Member::nodeId).toList();
+        return new GroupReply.Failed<>(
+                GroupReply.Failure.UNAVAILABLE,
+                message + ". Each of its hosts " + hosts + " must run; move the group off one that is lost or removed",
+                replica.leaderId());
     }
 
     /** Queries this host's replica. */

@@ -72,9 +72,7 @@ final class AuthorizationOracle {
             if (logins.hasExpired(call)) {
                 call.report(sink, AUTHORIZATION, "EXPIRED_TOKEN_ACCEPTED", "succeeded for ", who(call));
             }
-            if (needsCurrentPrivilege(call.request())
-                    && !mayUseOwnState(call)
-                    && !wasPermittedAfterArrival(call)) {
+            if (needsCurrentPrivilege(call.request()) && !mayUseOwnState(call) && !wasPermittedAfterArrival(call)) {
                 call.report(sink, AUTHORIZATION, "NO_LONGER_PERMITTED", "succeeded for ", who(call));
             }
             if (log.at(call.authenticatedIndex).store().auth().enabled() && privilege(call) != Privilege.NONE) {

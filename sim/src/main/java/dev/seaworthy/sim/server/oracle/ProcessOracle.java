@@ -121,7 +121,8 @@ public final class ProcessOracle {
         call.outcome = outcome;
         noteLimits();
         // A database's queue has a limit on the wait behind other queries, too.
-        boolean hasExpired = cluster.now() - call.arrivedNanos > cluster.scenario().limits().electionTimeoutMaxNanos();
+        boolean hasExpired =
+                cluster.now() - call.arrivedNanos > cluster.scenario().limits().electionTimeoutMaxNanos();
         call.metLimit |= call.request() instanceof ApplicationRequest.Query
                 && outcome.cause() == Cause.TOO_MANY_REQUESTS
                 && databaseQueries > 0

@@ -3,6 +3,7 @@ package dev.seaworthy.junit.jqwik;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
 import dev.seaworthy.sim.story.TracedRun;
+import dev.seaworthy.sim.testing.GroupSimulation;
 import dev.seaworthy.sim.testing.Simulation;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
@@ -31,6 +32,11 @@ public final class Scenarios {
      */
     public static Arbitrary<Scenario> of(Simulation simulation) {
         return of(simulation::scenario, scenario -> spelledOut(simulation, scenario));
+    }
+
+    /** Scenarios of a simulation of many groups. */
+    public static Arbitrary<Scenario> of(GroupSimulation simulation) {
+        return of(simulation::scenario, UnaryOperator.identity());
     }
 
     private static Arbitrary<Scenario> of(LongFunction<Scenario> ofSeed, UnaryOperator<Scenario> beforeShrinking) {

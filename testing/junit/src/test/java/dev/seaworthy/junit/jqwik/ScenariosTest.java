@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.kv.KvStateMachine;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.Scenario;
+import dev.seaworthy.sim.testing.GroupSimulation;
 import dev.seaworthy.sim.testing.Simulation;
 import java.util.Optional;
 import java.util.Random;
@@ -26,6 +28,16 @@ class ScenariosTest {
         assertEquals(0, scenario.actions().size());
         assertEquals(1, scenario.voters());
         assertEquals(0, scenario.network().lossPpm());
+    }
+
+    @Test
+    void scenarioOfManyGroupsShrinksAndKeepsItsHosts() {
+        Arbitrary<Scenario> scenarios =
+                Scenarios.of(GroupSimulation.of(KvStateMachine::new).groupsAtMost(2));
+        Scenario scenario = shrink(first(scenarios, ScenariosTest::hasPause), ScenariosTest::hasPause)
+                .value();
+        assertEquals(1, scenario.faults().size(), scenario::toString);
+        assertNotNull(scenario.hosts());
     }
 
     @Test
