@@ -66,6 +66,7 @@ public final class DiskQueue {
     /** Runs an action now, or when the stall or the delay of a fault has ended. */
     public void unlessStalled(Runnable action) {
         if (delayNanos > 0) {
+            stallEndedNanos = Math.max(stallEndedNanos, world.now() + delayNanos);
             after(delayNanos, action);
         } else {
             onDone(new Work(life, 0, action));
@@ -90,9 +91,9 @@ public final class DiskQueue {
         return true;
     }
 
-    /** The latest time at which the disk was stalled; 0 if it never was. */
+    /** The latest time at which the disk was stalled or delayed an action; 0 if it never did. */
     public long lastStalledNanos() {
-        return stalled ? world.now() : stallEndedNanos;
+        return stalled ? world.now() : Math.min(world.now(), stallEndedNanos);
     }
 
     void stall() {
@@ -101,7 +102,7 @@ public final class DiskQueue {
 
     /** Completes everything that the stall held up, in order. */
     void endStall() {
-        stallEndedNanos = lastStalledNanos();
+        stallEndedNanos = Math.max(stallEndedNanos, lastStalledNanos());
         stalled = false;
         while (!held.isEmpty()) {
             complete(world.now(), held.remove());
