@@ -5,6 +5,7 @@ import dev.seaworthy.checker.CheckResult;
 import dev.seaworthy.checker.Checker;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Witness;
+import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
@@ -133,7 +134,10 @@ final class GroupHistory {
     /** An application has executed a command for the first time. */
     void onExecuted(Execution execution) {
         LogEntry entry = execution.entry();
-        onExecuted(entry, execution.result());
+        // The entries that fire the remaining timers may have the ids of proposals that were never committed.
+        if (ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Submit) {
+            onExecuted(entry, execution.result());
+        }
         for (HandlerCall call : execution.calls()) {
             if (call.timerId() != null) {
                 onTimer(entry, cluster.subject.timerOperation(call.timerId(), timers++));
