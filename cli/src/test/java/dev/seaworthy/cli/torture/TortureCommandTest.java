@@ -91,7 +91,7 @@ class TortureCommandTest {
                         "--nodes",
                         "3",
                         "--time",
-                        "15s",
+                        "30s",
                         "--faults",
                         "kill,partition",
                         "--seed",
@@ -110,7 +110,7 @@ class TortureCommandTest {
             assertTrue(result.get("workloads").get(kind.word()).asLong() > 0, result::toString);
         }
         JsonNode schedule = new ObjectMapper().readTree(Files.readString(out.resolve("schedule.json")));
-        FaultSchedule drawn = FaultSchedule.generate(3, 3, 15_000, EnumSet.of(FaultKind.KILL, FaultKind.PARTITION));
+        FaultSchedule drawn = FaultSchedule.generate(3, 3, 30_000, EnumSet.of(FaultKind.KILL, FaultKind.PARTITION));
         assertEquals(drawn.toJson().toString(), schedule.toString());
         int faults = 0;
         for (JsonNode count : result.get("faults")) {
