@@ -33,9 +33,6 @@ final class SlowLeaderPolicy implements ReplicaExtension {
     /** A leader that commits this much is busy, not slow. */
     private static final long BUSY_BYTES_PER_SECOND = 256 << 10;
 
-    /** What an entry counts for besides its payload, so that many small ones keep a leader busy, too. */
-    private static final int ENTRY_BYTES = 64;
-
     /** A replacement counts as a success if no other follows within so many limits. */
     private static final int STABLE_LIMITS = 8;
 
@@ -91,7 +88,7 @@ final class SlowLeaderPolicy implements ReplicaExtension {
 
     /** Whether this follower has measured at least half the lag for which it would replace its leader. */
     boolean suspectsLeader() {
-        return term == host.core().term() && 2 * lagNanos >= LAG_TIMEOUTS * timeoutNanos();
+        return term == host.core().term() && 2 * lagNanos >= lagMaxNanos();
     }
 
     /** Whether this member was replaced for being slow, so recently that it should not lead again yet. */
@@ -217,7 +214,7 @@ final class SlowLeaderPolicy implements ReplicaExtension {
 
     /** How much time the entries explain that were committed since the last round. */
     private long busyNanos(RaftCore core) {
-        long bytes = (core.commitIndex() - countedIndex) * ENTRY_BYTES;
+        long bytes = (core.commitIndex() - countedIndex) * SnapshotSchedule.ENTRY_OVERHEAD_BYTES;
         for (long index = Math.max(countedIndex, core.baseEntry().index()) + 1; index <= core.commitIndex(); index++) {
             bytes += core.bytesAt(index);
         }
