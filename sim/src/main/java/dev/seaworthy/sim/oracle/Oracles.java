@@ -263,6 +263,11 @@ public final class Oracles {
         return family.commits.last();
     }
 
+    /** The term of that entry; 0 if nothing is committed. */
+    public long committedTerm() {
+        return committedIndex() == 0 ? 0 : ghost.tree().term(family.commits.at(committedIndex()));
+    }
+
     /** The entry at an index from 1 to {@link #committedIndex}. */
     public LogEntry committedEntry(long index) {
         return ghost.tree().entry(family.commits.at(index));

@@ -15,6 +15,7 @@ import dev.seaworthy.server.port.ServerLimits;
 import dev.seaworthy.sim.oracle.ServiceBounds;
 import dev.seaworthy.sim.oracle.ghost.Check;
 import dev.seaworthy.sim.scenario.DiskSpec;
+import dev.seaworthy.sim.scenario.NetworkSpec;
 import dev.seaworthy.sim.scenario.ServerSpec;
 import java.util.EnumSet;
 import java.util.List;
@@ -129,7 +130,7 @@ final class AvailabilityOracle {
             // Checkpoints are written one at a time.
             nanos += 2 * cluster.scenario().progressUnitNanos();
         }
-        nanos += capabilityWaitNanos(call) + backlogNanos(call) + forwardingNanos(call);
+        nanos += capabilityWaitNanos(call) + backlogNanos(call) + forwardingNanos(call) + chunksNanos(call);
         return call.request() instanceof MaintenanceRequest.TakeSnapshot
                 ? nanos + JOB_MEANS * cluster.scenario().disk().snapshotMeanNanos()
                 : nanos;
@@ -150,6 +151,22 @@ final class AvailabilityOracle {
         return call.windowsAhead > LAG_MAX
                 ? call.windowsAhead * cluster.scenario().progressUnitNanos() / 8
                 : 0;
+    }
+
+    /** A follower fetches a result with one round trip per chunk. A call that has failed may have had any result. */
+    private long chunksNanos(CallRecord<?> call) {
+        if (call.atLeader || call.onlyReads()) {
+            return 0;
+        }
+        int resultBytes = 0;
+        for (CommittedLog.State state : log.after(call.committedIndex)) {
+            if (call.done() == null || call.done().index() == state.index()) {
+                resultBytes = Math.max(resultBytes, state.resultBytes());
+            }
+        }
+        NetworkSpec network = cluster.scenario().network();
+        long roundTripNanos = 2 * (network.delayMinNanos() + network.delayMeanNanos());
+        return resultBytes / cluster.spec().limits().forwarding().chunkBytes() * roundTripNanos;
     }
 
     /** How many times the writes among these calls fill the window through which a follower forwards a new one. */

@@ -44,6 +44,7 @@ public final class CommittedLog {
             KvCommand command,
             Identity by,
             KvReply reply,
+            int resultBytes,
             KvReference.SavedState moment,
             StoreView store,
             MemberDirectory members,
@@ -71,7 +72,7 @@ public final class CommittedLog {
         reference = new KvReference(limits);
         this.sink = sink;
         states.add(new State(
-                0, null, null, null, reference.now(), new KvStateMachine().view(), records.directory(), 0, 0));
+                0, null, null, null, 0, reference.now(), new KvStateMachine().view(), records.directory(), 0, 0));
     }
 
     static Cause causeOf(KvReply reply) {
@@ -113,6 +114,7 @@ public final class CommittedLog {
                 unsigned,
                 by,
                 expected,
+                result.length,
                 reference.now(),
                 store,
                 records.directory(),
