@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.HostHealth;
 import dev.seaworthy.engine.group.HostStatus;
+import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.engine.host.ReadOutcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class Health {
         Status replica = now.replica();
         DiskCondition disk = now.disk();
         List<HealthCheckResult> checks =
-                new ArrayList<>(List.of(replica(now), member(replica, now.toVote()), leader(replica), disk(disk)));
+                new ArrayList<>(List.of(replica(now), member(replica, now.promotion()), leader(replica), disk(disk)));
         if (now.provisional() && replica.leaderId() != 0) {
             // The probe's own read could succeed before the one that ends the provisional state.
             checks.add(new HealthCheckResult(LINEARIZABLE_READ, "it has not caught up since its start"));
@@ -112,18 +113,18 @@ public final class Health {
                 new HealthCheckResult("non_learner", learner ? "it is a learner" : ""));
     }
 
-    private static HealthCheckResult member(Status replica, boolean toVote) {
+    private static HealthCheckResult member(Status replica, Promotion promotion) {
         if (replica.recovering()) {
             return new HealthCheckResult("member", "its disk has lost entries that it is being given back");
         }
-        // A rolling restart would count on its vote. Its record is not known before the change is committed.
-        if (replica.configuration().learners().contains(replica.self())
-                && (toVote || !replica.configurationCommitted())) {
-            return new HealthCheckResult(
-                    "member",
-                    toVote
-                            ? "it is a learner that has yet to be promoted"
-                            : "it is a learner, and the members are being changed");
+        // A rolling restart would count on its vote.
+        if (replica.configuration().learners().contains(replica.self())) {
+            if (promotion == Promotion.PENDING) {
+                return new HealthCheckResult("member", "it is a learner that has yet to be promoted");
+            }
+            if (promotion == Promotion.UNKNOWN && !replica.configurationCommitted()) {
+                return new HealthCheckResult("member", "it is a learner that is being added");
+            }
         }
         return member(replica.self(), replica.configuration());
     }

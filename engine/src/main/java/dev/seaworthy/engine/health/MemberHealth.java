@@ -10,7 +10,7 @@ import dev.seaworthy.engine.core.Status;
  * @param running whether its loop runs
  * @param halt null unless its replica has halted
  * @param provisional whether it rejects local reads, because it has not caught up since its start
- * @param toVote whether it is to be promoted, if it is a learner
+ * @param promotion matters only if it is a learner
  */
 public record MemberHealth(
         Status replica,
@@ -20,4 +20,12 @@ public record MemberHealth(
         boolean storeFull,
         boolean databaseDamaged,
         boolean provisional,
-        boolean toVote) {}
+        Promotion promotion) {
+    /** Whether a learner is to become a voter, according to its member record. */
+    public enum Promotion {
+        /** The member has not applied its record yet. */
+        UNKNOWN,
+        PENDING,
+        NONE
+    }
+}

@@ -1,6 +1,7 @@
 package dev.seaworthy.kv.members;
 
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,9 +29,12 @@ public record MemberDirectory(long lastNodeId, SortedMap<Long, MemberRecord> rec
     }
 
     /** Whether the record of this member's node asks for a promotion, in case it is a learner. */
-    public boolean isToVote(Member member) {
+    public Promotion promotionOf(Member member) {
         MemberRecord record = of(member.nodeId());
-        return record != null && record.toVote();
+        if (record != null && record.toVote()) {
+            return Promotion.PENDING;
+        }
+        return record != null && record.member().equals(member) ? Promotion.NONE : Promotion.UNKNOWN;
     }
 
     /** Returns a directory in which this record replaces the node's previous one, if any. */

@@ -3,6 +3,7 @@ package dev.seaworthy.sim.member;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.RaftCore;
 import dev.seaworthy.engine.health.Health;
+import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaControl;
@@ -131,7 +132,17 @@ record MemberProcesses(World world, MemberCluster cluster) implements ReplicaSet
     private static boolean isUnsettledLearner(SimNode node) {
         RaftCore core = node.core();
         return core.configuration().learners().contains(core.self())
-                && (node.process().isToVote() || core.configurationIndex() > core.commitIndex());
+                && switch (node.process().promotion()) {
+                    case PENDING -> true;
+                    case UNKNOWN -> core.configurationIndex() > core.commitIndex();
+                    case NONE -> false;
+                };
+    }
+
+    @Override
+    public boolean awaitsPromotion(int node) {
+        return isUnsettledLearner(cluster.node(node))
+                && cluster.node(node).process().promotion() == Promotion.PENDING;
     }
 
     @Override

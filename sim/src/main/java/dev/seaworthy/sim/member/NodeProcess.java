@@ -7,6 +7,7 @@ import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.health.MemberHealth;
+import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.engine.health.ProcessHealth;
 import dev.seaworthy.engine.host.Ports;
 import dev.seaworthy.engine.host.Replica;
@@ -216,7 +217,7 @@ final class NodeProcess {
                         false,
                         false,
                         isProvisional(),
-                        isToVote())),
+                        promotion())),
                 0);
     }
 
@@ -225,8 +226,8 @@ final class NodeProcess {
     }
 
     /** Whether the store's records say that this member is to be promoted. */
-    boolean isToVote() {
-        return server != null && server.machine().directory().isToVote(node.member());
+    Promotion promotion() {
+        return server == null ? Promotion.UNKNOWN : server.machine().directory().promotionOf(node.member());
     }
 
     private boolean exitsOrderly() {

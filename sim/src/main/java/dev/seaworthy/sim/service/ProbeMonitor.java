@@ -78,6 +78,9 @@ public final class ProbeMonitor {
             defect = "it hears from no other member";
             ableNanos[node] = Math.max(ableNanos[node], processes.heardNanos(node));
         }
-        return world.now() - ableNanos[node] > noticedNanos ? defect : null;
+        if (world.now() - ableNanos[node] > noticedNanos) {
+            return defect;
+        }
+        return processes.awaitsPromotion(node) ? "it has yet to be promoted" : null;
     }
 }

@@ -27,6 +27,11 @@ public interface Processes {
     /** Whether all its replicas must serve now. */
     boolean mustServe(int node);
 
+    /** Whether it is a learner that knows that it is to vote. */
+    default boolean awaitsPromotion(int node) {
+        return false;
+    }
+
     /** Whether this cause of later harm is reported. */
     boolean judgesCause(FailureSignature cause);
 }

@@ -2,6 +2,7 @@ package dev.seaworthy.server.membership;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.PeerStatus;
+import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.kv.members.MemberRecord;
 import dev.seaworthy.server.access.AccessRules;
@@ -65,7 +66,9 @@ public final class MemberReconciler {
     private void promoteLearner(MemberDirectory records) {
         List<Member> learners = server.raft().configuration().learners();
         for (PeerStatus peer : server.raft().status().peers()) {
-            if (peer.caughtUp() && learners.contains(peer.member()) && records.isToVote(peer.member())) {
+            if (peer.caughtUp()
+                    && learners.contains(peer.member())
+                    && records.promotionOf(peer.member()) == Promotion.PENDING) {
                 server.observer().onPromoting(peer.member().nodeId());
                 change(new MemberRequest.Promote(peer.member().nodeId(), 0), failure -> {});
                 return;

@@ -3,6 +3,7 @@ package dev.seaworthy.service.ops;
 import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.health.HealthReport;
 import dev.seaworthy.engine.health.MemberHealth;
+import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.kv.members.MemberDirectory;
 import dev.seaworthy.node.NodeStatus;
 import dev.seaworthy.node.RaftNode;
@@ -130,12 +131,12 @@ public final class OpsPages implements PageProvider, AutoCloseable {
                         subject.store().get().footprint() > StoreQuota.BYTES_MAX,
                         isDatabaseDamaged.getAsBoolean(),
                         isProvisional.getAsBoolean(),
-                        records.get().isToVote(now.replica().self())),
+                        records.get().promotionOf(now.replica().self())),
                 Optional.of(() -> node.read(subject.question()))));
     }
 
     static HealthReport judge(
-            NodeStatus now, boolean storeFull, boolean databaseDamaged, boolean provisional, boolean toVote) {
+            NodeStatus now, boolean storeFull, boolean databaseDamaged, boolean provisional, Promotion promotion) {
         return Health.ofMember(new MemberHealth(
                 now.replica(),
                 now.storage().condition(),
@@ -144,7 +145,7 @@ public final class OpsPages implements PageProvider, AutoCloseable {
                 storeFull,
                 databaseDamaged,
                 provisional,
-                toVote));
+                promotion));
     }
 
     /** Called when the member begins to stop: it is no longer ready. */

@@ -16,6 +16,7 @@ import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.health.Health;
 import dev.seaworthy.engine.health.HealthCheckResult;
 import dev.seaworthy.engine.health.HealthReport;
+import dev.seaworthy.engine.health.MemberHealth.Promotion;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.trace.Counters;
 import dev.seaworthy.node.NodeHalt;
@@ -63,23 +64,37 @@ class HealthTest {
         assertEquals("", troubles(learner));
         assertEquals(
                 "member: it is a learner that has yet to be promoted",
-                troubles(OpsPages.judge(learner, false, false, false, true)));
+                troubles(OpsPages.judge(learner, false, false, false, Promotion.PENDING)));
         assertEquals(
                 "",
-                troubles(OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, false, false, true)));
+                troubles(OpsPages.judge(
+                        status(ALONE, 1, false, DiskCondition.OK, null), false, false, false, Promotion.PENDING)));
+    }
+
+    @Test
+    void permanentLearnerStaysReadyDuringAChangeOfMembers() {
+        Configuration members =
+                Configuration.ofVoters(List.of(new Member(2, 22))).withLearner(SELF);
+        NodeStatus learner = status(replica(members, false, 2, false, DiskCondition.OK), null);
+
+        assertEquals("", troubles(OpsPages.judge(learner, false, false, false, Promotion.NONE)));
+        assertEquals(
+                "member: it is a learner that is being added",
+                troubles(OpsPages.judge(learner, false, false, false, Promotion.UNKNOWN)));
     }
 
     @Test
     void memberIsNotReadyWhileItRejectsSerializableReads() {
         assertEquals(
                 "linearizable_read: it has not caught up since its start",
-                troubles(OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, false, true, false)));
+                troubles(OpsPages.judge(
+                        status(ALONE, 1, false, DiskCondition.OK, null), false, false, true, Promotion.NONE)));
     }
 
     @Test
     void damagedDatabaseIsReportedWithoutTakingTheMemberOutOfService() {
         HealthReport report =
-                OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, true, false, false);
+                OpsPages.judge(status(ALONE, 1, false, DiskCondition.OK, null), false, true, false, Promotion.NONE);
 
         assertTrue(report.checks()
                 .contains(new HealthCheckResult("data_corruption", "a checkpoint of its database is damaged")));
@@ -138,7 +153,7 @@ class HealthTest {
     }
 
     private static String troubles(NodeStatus now) {
-        return troubles(OpsPages.judge(now, false, false, false, false));
+        return troubles(OpsPages.judge(now, false, false, false, Promotion.NONE));
     }
 
     private static String troubles(HealthReport report) {
@@ -151,7 +166,12 @@ class HealthTest {
 
     private static NodeStatus status(
             Configuration configuration, long leaderId, boolean recovering, DiskCondition disk, NodeHalt halt) {
-        Status replica = new Status(
+        return status(replica(configuration, true, leaderId, recovering, disk), halt);
+    }
+
+    private static Status replica(
+            Configuration configuration, boolean committed, long leaderId, boolean recovering, DiskCondition disk) {
+        return new Status(
                 SELF,
                 RoleName.FOLLOWER,
                 7,
@@ -163,7 +183,7 @@ class HealthTest {
                 0,
                 0,
                 configuration,
-                true,
+                committed,
                 0,
                 recovering,
                 disk,
@@ -171,7 +191,10 @@ class HealthTest {
                 0,
                 null,
                 List.of());
-        StorageStatistics storage = new StorageStatistics(disk, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    }
+
+    private static NodeStatus status(Status replica, NodeHalt halt) {
+        StorageStatistics storage = new StorageStatistics(replica.disk(), 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         TransportStatus network = new TransportStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), List.of());
         return new NodeStatus(replica, 0, 0, 0, 0, network, storage, new Counters(), halt == null, halt);
     }
