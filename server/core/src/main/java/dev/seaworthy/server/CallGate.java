@@ -111,6 +111,10 @@ final class CallGate {
 
     /** While the store is full, a compaction through another member may have made space. */
     private boolean needsBarrier(Call<?> call, Route<?, ?> route) {
+        if (call.relayed() && server.view().auth().enabled() && !server.isCurrentLeader()) {
+            // The relaying member may have admitted it by newer users and roles than this one knows.
+            return true;
+        }
         return startup.isPassed()
                 ? server.isStoreFull() && addsData(call.request())
                 : !route.rules().contains(Rule.WITHOUT_BARRIER);

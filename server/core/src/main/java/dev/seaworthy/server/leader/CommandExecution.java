@@ -44,15 +44,7 @@ public final class CommandExecution {
 
     /** Starts the execution. */
     public void start() {
-        check(isCurrent());
-    }
-
-    /** A new leader, or one that applies slowly, may know less than the member that has admitted the command. */
-    private boolean isCurrent() {
-        long commitIndex = server.raft().commitIndex();
-        return server.replica().appliedIndex() >= commitIndex
-                && server.raft().termAt(commitIndex) == term
-                && server.leads(term);
+        check(server.isCurrentLeader() && server.leads(term));
     }
 
     private void check(boolean isCurrent) {

@@ -58,6 +58,12 @@ public record ServerContext(
         return isLeader() && raft().term() == term;
     }
 
+    /** A new leader, or one that applies slowly, may know less than the member that has admitted a call. */
+    public boolean isCurrentLeader() {
+        long commitIndex = raft().commitIndex();
+        return replica.appliedIndex() >= commitIndex && leads(raft().termAt(commitIndex));
+    }
+
     /** Whether this member knows a leader, which may be itself. */
     public boolean hasLeader() {
         return raft().leaderId() != HardState.NOBODY;
