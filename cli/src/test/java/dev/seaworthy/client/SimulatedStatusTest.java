@@ -26,13 +26,23 @@ class SimulatedStatusTest {
     @Test
     void simulatedClientOfGroupsGetsTheSameReplyForEveryFailure() {
         for (GroupReply.Failure failure : GroupReply.Failure.values()) {
-            GroupReply.Failed<Void> failed = new GroupReply.Failed<>(failure, "why");
+            GroupReply.Failed<Void> failed = new GroupReply.Failed<>(failure, "events: why");
             Status status = HostCalls.statusOf(failed);
-            MemberReply simulated = ReplyTable.replyTo(new GroupReply.Failed<>(failure, "host: why"));
+            MemberReply simulated = ReplyTable.replyTo(new GroupReply.Failed<>(failure, "host: events: why"));
+            GroupProtocol protocol = new GroupProtocol(1);
 
-            assertEquals(GroupProtocol.replyTo(new MemberCall.Open(), "host", status, failed.notExecuted()), simulated);
             assertEquals(
-                    StatusTable.replyTo(new StoreCall.Unary("call"), "host", status, failed.notExecuted()), simulated);
+                    protocol.replyToFailed(
+                            new StoreCall.AwaitEvents("topic", 1, 0), "host", status, failed.notExecuted()),
+                    simulated);
+            // Only a subscription fails in that way.
+            if (failure != GroupReply.Failure.EVENTS_UNAVAILABLE) {
+                assertEquals(
+                        GroupProtocol.replyTo(new MemberCall.Open(), "host", status, failed.notExecuted()), simulated);
+                assertEquals(
+                        protocol.replyToFailed(new StoreCall.Unary("call"), "host", status, failed.notExecuted()),
+                        simulated);
+            }
         }
     }
 }

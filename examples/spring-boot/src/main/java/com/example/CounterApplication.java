@@ -25,11 +25,11 @@ public class CounterApplication {
 
     @PostMapping("/counter")
     CompletableFuture<Long> increment() {
-        return member.server().propose(new byte[0]).thenApply(Counter::decode);
+        return member.server().execute(new byte[0]).thenApply(Counter::decode);
     }
 
     @GetMapping("/counter")
     CompletableFuture<Long> read() {
-        return member.server().read(new byte[0]).thenApply(Counter::decode);
+        return member.server().query(new byte[0]).thenApply(Counter::decode);
     }
 }

@@ -74,7 +74,7 @@ final class RaftMember implements SmartLifecycle, HealthIndicator {
         if (running == null) {
             return Health.outOfService().build();
         }
-        return running.read(new byte[0])
+        return running.query(new byte[0])
                 .thenApply(count -> Health.up().withDetail("leader", running.leaderId()))
                 .orTimeout(2, TimeUnit.SECONDS)
                 .exceptionally(Health::down)

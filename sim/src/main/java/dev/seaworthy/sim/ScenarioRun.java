@@ -1,6 +1,7 @@
 package dev.seaworthy.sim;
 
 import dev.seaworthy.checker.History;
+import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
 import dev.seaworthy.sim.disk.BackingStoreException;
@@ -52,6 +53,9 @@ public final class ScenarioRun {
         world = new World(
                 isApplication && scenario.hosts() == null ? ApplicationScenarios.withSessions(scenario) : scenario,
                 listener == null ? null : listener::event);
+        if (!(subject instanceof StoreSubject)) {
+            world.probes().declareCallbacks(Callback.of(subject.application()));
+        }
         cluster = scenario.hosts() == null
                 ? new MemberCluster(world, subject, backingStores)
                 : new HostCluster(world, subject);

@@ -75,7 +75,7 @@ class RaftServerTest {
     @Test
     void versionsAndSubscriptionsWorkOnEveryMember() throws Exception {
         try (var cluster = EmbeddedCluster.start(home, 3, (id, server) -> server.stateMachine(new MemoryCounter()))) {
-            byte[] result = cluster.server(2).propose(bytes("add")).join();
+            byte[] result = cluster.server(2).execute(bytes("add")).join();
             assertEquals(1, number(result));
             for (RaftServer server : cluster.servers()) {
                 await(() -> metric(server, "application_cluster_version") == 2);

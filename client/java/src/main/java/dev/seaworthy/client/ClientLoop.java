@@ -148,6 +148,10 @@ public final class ClientLoop {
         return preferredMember;
     }
 
+    MemberProtocol protocol() {
+        return protocol;
+    }
+
     private long deadlineAfter(Duration timeout) {
         long nanos = TimeUnit.NANOSECONDS.convert(timeout);
         return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : now() + nanos;

@@ -10,12 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Begins the requests of a public client, and completes their futures on its pool for callbacks. Thread-safe. */
 final class ClientRequests {
     /** How much pending requests may occupy. */
     static final int PENDING_BYTES_MAX = 64 << 20;
+
+    static final RequestOutcome.Failure OVERLOADED =
+            new RequestOutcome.Unavailable("too many requests are pending in this client: wait for answers");
 
     /** What a request counts as at least, which bounds their number, too. */
     private static final int COUNTED_BYTES_MIN = 4 << 10;
@@ -54,6 +58,18 @@ final class ClientRequests {
                 copy.length, timeout, (core, now, deadline) -> core.query(now, copy, stale, deadline));
     }
 
+    Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
+        return new RemoteSubscription(topic, 0, listener, toException).start(admission);
+    }
+
+    Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
+        if (fromSequence < 1) {
+            throw new IllegalArgumentException(
+                    "sequence numbers begin at 1, not " + fromSequence + ": omit it to subscribe from now");
+        }
+        return new RemoteSubscription(topic, fromSequence, listener, toException).start(admission);
+    }
+
     private CompletableFuture<byte[]> submitToStateMachine(int bytes, Duration timeout, ClientLoop.Submission request) {
         ConnectOptions.requirePositive(timeout);
         if (bytes > StateMachineClient.REQUEST_BYTES_MAX) {
@@ -80,8 +96,7 @@ final class ClientRequests {
         int counted = Math.min(Math.max(bytes, COUNTED_BYTES_MIN), PENDING_BYTES_MAX);
         Optional<ClientLoop> loop = admission.acquire(counted);
         if (loop.isEmpty()) {
-            String reason = "too many requests are pending in this client: wait for answers";
-            return CompletableFuture.failedFuture(toException.apply(new RequestOutcome.Unavailable(reason)));
+            return CompletableFuture.failedFuture(toException.apply(OVERLOADED));
         }
         CompletableFuture<T> answer = new CompletableFuture<>();
         loop.get().submit(request, timeout, news -> {

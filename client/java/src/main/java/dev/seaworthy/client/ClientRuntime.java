@@ -6,14 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** What a public client runs on: connections, the loop, a bound on pending requests, and a pool for callbacks. */
 final class ClientRuntime implements ClientRequests.Admission {
     private final List<MemberChannel> members;
     private final ClientLoop loop;
-    private final Function<RequestOutcome.Failure, Exception> toException;
     private final Semaphore budget = new Semaphore(ClientRequests.PENDING_BYTES_MAX);
     private final ExecutorService callbacks = Executors.newWorkStealingPool();
     private final ClientRequests requests;
@@ -25,7 +23,6 @@ final class ClientRuntime implements ClientRequests.Admission {
     /** Uses these channels, and closes them at the end. */
     ClientRuntime(List<MemberChannel> members, Function<RequestOutcome.Failure, Exception> toException) {
         this.members = members;
-        this.toException = toException;
         loop = new ClientLoop(members);
         requests = new ClientRequests(this, callbacks, toException);
     }
@@ -36,18 +33,6 @@ final class ClientRuntime implements ClientRequests.Admission {
 
     ClientRequests requests() {
         return requests;
-    }
-
-    Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
-        return RemoteSubscription.start(loop, topic, 0, listener, toException);
-    }
-
-    Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
-        if (fromSequence < 1) {
-            throw new IllegalArgumentException(
-                    "sequence numbers begin at 1, not " + fromSequence + ": omit it to subscribe from now");
-        }
-        return RemoteSubscription.start(loop, topic, fromSequence, listener, toException);
     }
 
     @Override

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class GroupClient implements AutoCloseable {
     private final Duration timeout;
+    private final boolean ownedByServer;
     private final GroupLoops loops;
     private final ClientRequests catalog;
 
@@ -55,12 +56,21 @@ public final class GroupClient implements AutoCloseable {
      *     user: these servers authenticate clients only by their certificates
      */
     public GroupClient(ConnectOptions options) {
+        this(connect(options), options.timeout(), /* ownedByServer= */ false);
+    }
+
+    GroupClient(List<MemberChannel> hosts, Duration timeout, boolean ownedByServer) {
+        this.ownedByServer = ownedByServer;
+        this.timeout = timeout;
+        loops = new GroupLoops(hosts);
+        catalog = loops.of(GroupLoops.CATALOG);
+    }
+
+    private static List<MemberChannel> connect(ConnectOptions options) {
         if (options.user().isPresent()) {
             throw new IllegalArgumentException("a GroupServer has no users: omit withUser, and use withTls");
         }
-        timeout = options.timeout();
-        loops = new GroupLoops(options);
-        catalog = loops.of(GroupLoops.CATALOG);
+        return MemberChannel.connectAll(options);
     }
 
     /**
@@ -194,10 +204,17 @@ public final class GroupClient implements AutoCloseable {
 
     /**
      * Lets pending requests fail as if their time was over, and ends the sessions and the connections. Waits for the
-     * cluster for about a second at most. May be called again, and from a callback.
+     * cluster for about a second at most. May be called again, and from a callback. Does nothing for a server's own
+     * client.
      */
     @Override
     public void close() {
+        if (!ownedByServer) {
+            shutdown();
+        }
+    }
+
+    void shutdown() {
         loops.close();
     }
 }

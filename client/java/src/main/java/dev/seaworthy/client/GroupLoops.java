@@ -36,8 +36,9 @@ final class GroupLoops {
 
     private CompletableFuture<Void> closed;
 
-    GroupLoops(ConnectOptions options) {
-        hosts = MemberChannel.connectAll(options);
+    /** Uses these channels, the nearest one first, and closes them at the end. */
+    GroupLoops(List<MemberChannel> hosts) {
+        this.hosts = hosts;
         loops = new GroupTable<>(ClientRequests.PENDING_BYTES_MAX, IDLE_GROUPS_MAX, this::newLoop);
     }
 
@@ -51,12 +52,12 @@ final class GroupLoops {
         ClientRequests.Admission admission = new ClientRequests.Admission() {
             @Override
             public Optional<ClientLoop> acquire(int bytes) {
-                return beginRequest(groupId, bytes);
+                return beginRequest(groupId, Math.max(1, bytes));
             }
 
             @Override
             public void release(int bytes) {
-                endRequest(groupId, bytes);
+                endRequest(groupId, Math.max(1, bytes));
             }
         };
         return new ClientRequests(admission, callbacks, StateMachineException::new);

@@ -1,6 +1,7 @@
 package dev.seaworthy.client;
 
 import dev.seaworthy.etcd.groups.GroupCloseRequest;
+import dev.seaworthy.etcd.groups.GroupEventsRequest;
 import dev.seaworthy.etcd.groups.GroupExecuteRequest;
 import dev.seaworthy.etcd.groups.GroupQueryRequest;
 import dev.seaworthy.etcd.groups.GroupQueryResponse;
@@ -11,6 +12,7 @@ import dev.seaworthy.etcd.groups.HostStatusResponse;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.SessionId;
+import dev.seaworthy.retry.StoreCall;
 import io.grpc.Status;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +69,30 @@ record GroupProtocol(long groupId) implements MemberProtocol {
         return FINAL.contains(status.getCode())
                 ? new MemberReply.Refused(address + ": " + status.getDescription())
                 : StatusTable.classifiedReplyTo(call, address, status, notExecuted);
+    }
+
+    @Override
+    public Rpc<?, ?> rpcOf(StoreCall call) {
+        return call instanceof StoreCall.AwaitEvents events
+                ? Rpc.awaitEvents(
+                        events,
+                        GroupsGrpc.getAwaitEventsMethod(),
+                        request -> GroupEventsRequest.newBuilder()
+                                .setGroup(groupId)
+                                .setRequest(request)
+                                .build())
+                : Rpc.of(call);
+    }
+
+    /** A subscription has no timeout, so it would wait forever for a group that does not exist. */
+    @Override
+    public MemberReply replyToFailed(MemberCall call, String address, Status status, boolean notExecuted) {
+        if (call instanceof StoreCall.AwaitEvents && status.getCode() == Status.Code.UNIMPLEMENTED) {
+            return new MemberReply.Refused(address + " runs a release without events of groups: upgrade it");
+        }
+        return call instanceof StoreCall.AwaitEvents && FINAL.contains(status.getCode())
+                ? replyTo(call, address, status, notExecuted)
+                : StatusTable.replyTo(call, address, status, notExecuted);
     }
 
     @Override

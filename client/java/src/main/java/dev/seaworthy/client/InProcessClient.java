@@ -1,6 +1,9 @@
 package dev.seaworthy.client;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.seaworthy.etcd.machine.QueryRequest;
+import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.retry.RetryPolicy;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
@@ -21,9 +24,33 @@ public final class InProcessClient {
         stateMachine = new StateMachineClient(runtime, timeout);
     }
 
+    /** The client with which a host calls itself, through the first channel, and the other hosts. */
+    public static GroupClient ofHosts(List<MemberChannel> hosts, Duration timeout) {
+        return new GroupClient(List.copyOf(hosts), timeout, /* ownedByServer= */ true);
+    }
+
+    /** Closes a result of {@link #ofHosts}. */
+    public static void shutdown(GroupClient ofHosts) {
+        ofHosts.shutdown();
+    }
+
     /** The calls of the state machine. */
     public StateMachineClient stateMachine() {
         return stateMachine;
+    }
+
+    /** Queries the member's own state machine, once that has applied this entry. */
+    public CompletableFuture<byte[]> queryAt(byte[] query, long minIndex) {
+        QueryRequest request = QueryRequest.newBuilder()
+                .setQuery(ByteString.copyFrom(query))
+                .setSerializable(true)
+                .setMinIndex(minIndex)
+                .build();
+        return call(
+                StateMachineGrpc.getQueryMethod(),
+                request,
+                RetryPolicy.STALE_READ,
+                answer -> answer.getResult().toByteArray());
     }
 
     /** Closes this client and its channel. Pending and later requests fail with this reason. */

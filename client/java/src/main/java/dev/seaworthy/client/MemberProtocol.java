@@ -3,6 +3,8 @@ package dev.seaworthy.client;
 import dev.seaworthy.retry.MemberCall;
 import dev.seaworthy.retry.MemberReply;
 import dev.seaworthy.retry.SessionId;
+import dev.seaworthy.retry.StoreCall;
+import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
 
 /** The gRPC service that carries the commands and queries of a {@link ClientLoop}. No future fails. */
@@ -16,6 +18,16 @@ interface MemberProtocol {
 
     /** Sends a call that is not a call of the store. */
     CompletableFuture<Response> send(MemberChannel member, MemberCall call);
+
+    /** The gRPC call for any other call. */
+    default Rpc<?, ?> rpcOf(StoreCall call) {
+        return Rpc.of(call);
+    }
+
+    /** What the core learns if that has failed. */
+    default MemberReply replyToFailed(MemberCall call, String address, Status status, boolean notExecuted) {
+        return StatusTable.replyTo(call, address, status, notExecuted);
+    }
 
     /** Ends a session, with a short timeout. If that fails, the session expires by itself. */
     CompletableFuture<Void> closeSession(MemberChannel member, SessionId session);

@@ -12,7 +12,6 @@ import java.util.function.Function;
 
 /** Requests the next page of events when the listener has taken the last one, so it needs no buffer. Thread-safe. */
 final class RemoteSubscription implements Subscription {
-    private final ClientLoop loop;
     private final String topic;
     private final Consumer<Event> listener;
     private final Function<RequestOutcome.Failure, Exception> toException;
@@ -24,16 +23,16 @@ final class RemoteSubscription implements Subscription {
 
     private volatile long nextSequence;
 
-    /** Guarded by this object's lock. */
+    // Guarded by this object's lock.
+    private ClientLoop loop;
     private ClientLoop.Request request;
 
-    private RemoteSubscription(
-            ClientLoop loop,
+    /** @param from 0 for now */
+    RemoteSubscription(
             String topic,
             long from,
             Consumer<Event> listener,
             Function<RequestOutcome.Failure, Exception> toException) {
-        this.loop = loop;
         this.topic = Objects.requireNonNull(topic, "topic");
         this.listener = Objects.requireNonNull(listener, "listener");
         this.toException = toException;
@@ -41,18 +40,21 @@ final class RemoteSubscription implements Subscription {
         nextSequence = from;
     }
 
-    /** @param from 0 for now */
-    static Subscription start(
-            ClientLoop loop,
-            String topic,
-            long from,
-            Consumer<Event> listener,
-            Function<RequestOutcome.Failure, Exception> toException) {
-        RemoteSubscription subscription = new RemoteSubscription(loop, topic, from, listener, toException);
-        subscription.requestPage();
-        CompletableFuture<Void> unused =
-                subscription.end.whenComplete((closed, failure) -> subscription.onEnd(failure));
-        return subscription;
+    /** Keeps a loop from being evicted until the end, without taking memory from other requests. */
+    synchronized Subscription start(ClientRequests.Admission admission) {
+        loop = admission.acquire(0).orElse(null);
+        if (loop == null) {
+            Exception refusal = toException.apply(ClientRequests.OVERLOADED);
+            end.completeExceptionally(refusal);
+            started.completeExceptionally(refusal);
+            return this;
+        }
+        requestPage();
+        CompletableFuture<Void> unused = end.whenComplete((closed, failure) -> {
+            onEnd(failure);
+            admission.release(0);
+        });
+        return this;
     }
 
     private synchronized void requestPage() {

@@ -53,7 +53,7 @@ public record Rpc<Q, R>(MethodDescriptor<Q, R> method, Q request, boolean requir
         } else if (call instanceof StoreCall.Watch watch) {
             return ((WatchSubscription) watch.keys()).from(watch.startRevision());
         } else if (call instanceof StoreCall.AwaitEvents events) {
-            return awaitEvents(events);
+            return awaitEvents(events, StateMachineGrpc.getAwaitEventsMethod(), request -> request);
         } else if (call instanceof StoreCall.Grant grant) {
             return grant(grant.ttlSeconds());
         } else if (call instanceof StoreCall.Renew renew) {
@@ -64,7 +64,10 @@ public record Rpc<Q, R>(MethodDescriptor<Q, R> method, Q request, boolean requir
         return acquire((StoreCall.Acquire) call);
     }
 
-    private static Rpc<?, ?> awaitEvents(StoreCall.AwaitEvents call) {
+    static <Q> Rpc<Q, ?> awaitEvents(
+            StoreCall.AwaitEvents call,
+            MethodDescriptor<Q, AwaitEventsResponse> method,
+            Function<AwaitEventsRequest, Q> wrap) {
         AwaitEventsRequest request = AwaitEventsRequest.newBuilder()
                 .setTopic(call.topic())
                 .setFromSequence(call.from())
@@ -72,8 +75,7 @@ public record Rpc<Q, R>(MethodDescriptor<Q, R> method, Q request, boolean requir
                 .build();
         Function<AwaitEventsResponse, MemberReply> toReply =
                 page -> new StoreReply.EventPage(page.getHeader().getClusterId(), page.getNextSequence(), page);
-        return withReplyMapper(StateMachineGrpc.getAwaitEventsMethod(), request, toReply)
-                .requiringLeader();
+        return withReplyMapper(method, wrap.apply(request), toReply).requiringLeader();
     }
 
     private static Rpc<?, ?> grant(long ttlSeconds) {

@@ -188,12 +188,12 @@ public final class SeaworthyClient implements AutoCloseable {
 
     /** Subscribes to your state machine's events, like {@link StateMachineClient#subscribe(String, Consumer)}. */
     public Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
-        return runtime.subscribe(topic, listener);
+        return runtime.requests().subscribe(topic, listener);
     }
 
     /** Resumes a subscription, like {@link StateMachineClient#subscribe(String, long, Consumer)}. */
     public Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
-        return runtime.subscribe(topic, fromSequence, listener);
+        return runtime.requests().subscribe(topic, fromSequence, listener);
     }
 
     /** Reads your state machine linearizably, like {@link StateMachineClient#query(byte[])}. */

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  *
  * <p>Thread-safe. One client is enough for a process. {@link SeaworthyClient} can do the same, and use the store.
  */
-public final class StateMachineClient implements AutoCloseable {
+public final class StateMachineClient implements StateMachineHandle, AutoCloseable {
     /** The size of the largest command or query: 1.5 MiB. */
     public static final int REQUEST_BYTES_MAX = 3 << 19;
 
@@ -41,6 +41,7 @@ public final class StateMachineClient implements AutoCloseable {
      * @param command at most {@link #REQUEST_BYTES_MAX} bytes; a larger one is refused
      * @return the state machine's answer; fails with a {@link StateMachineException}
      */
+    @Override
     public CompletableFuture<byte[]> execute(byte[] command) {
         return execute(command, defaultTimeout);
     }
@@ -60,6 +61,7 @@ public final class StateMachineClient implements AutoCloseable {
      *
      * @throws IllegalArgumentException if the version is not positive
      */
+    @Override
     public CompletableFuture<byte[]> execute(byte[] command, int version) {
         return execute(command, version, defaultTimeout);
     }
@@ -81,8 +83,9 @@ public final class StateMachineClient implements AutoCloseable {
      * @param listener gets one event at a time, in order, on a thread of the client. It may block, which delays only
      *     this subscription
      */
+    @Override
     public Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
-        return runtime.subscribe(topic, listener);
+        return runtime.requests().subscribe(topic, listener);
     }
 
     /**
@@ -92,8 +95,9 @@ public final class StateMachineClient implements AutoCloseable {
      *     earlier subscription to the same cluster
      * @throws IllegalArgumentException if it is not positive
      */
+    @Override
     public Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
-        return runtime.subscribe(topic, fromSequence, listener);
+        return runtime.requests().subscribe(topic, fromSequence, listener);
     }
 
     /**
@@ -102,6 +106,7 @@ public final class StateMachineClient implements AutoCloseable {
      * @param query at most {@link #REQUEST_BYTES_MAX} bytes; a larger one is refused
      * @return the state machine's answer; fails with a {@link StateMachineException}
      */
+    @Override
     public CompletableFuture<byte[]> query(byte[] query) {
         return query(query, defaultTimeout);
     }
@@ -122,6 +127,7 @@ public final class StateMachineClient implements AutoCloseable {
      * @param query at most {@link #REQUEST_BYTES_MAX} bytes; a larger one is refused
      * @return the state machine's answer; fails with a {@link StateMachineException}
      */
+    @Override
     public CompletableFuture<byte[]> queryNearest(byte[] query) {
         return queryNearest(query, defaultTimeout);
     }

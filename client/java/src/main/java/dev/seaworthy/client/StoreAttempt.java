@@ -44,7 +44,7 @@ public final class StoreAttempt {
         member.channel().resetConnectBackoff();
         if (send.call() instanceof StoreCall.Watch) {
             // The core leaves a member that does not create the watch in time.
-            begin(Rpc.of((StoreCall) send.call()));
+            begin(loop.protocol().rpcOf((StoreCall) send.call()));
         } else if (!beginIfConnected()) {
             // A call that gRPC has queued may still be sent later. One that was not begun is certainly not executed.
             loop.postAfter(Math.min(CONNECT_NANOS, send.timeoutNanos() / 2), () -> {
@@ -59,7 +59,7 @@ public final class StoreAttempt {
     private boolean beginIfConnected() {
         ConnectivityState state = member.channel().getState(true);
         if (state != ConnectivityState.IDLE && state != ConnectivityState.CONNECTING) {
-            begin(Rpc.of((StoreCall) send.call()));
+            begin(loop.protocol().rpcOf((StoreCall) send.call()));
             return true;
         }
         member.channel()
@@ -124,7 +124,9 @@ public final class StoreAttempt {
         StatusRuntimeException failure = ExecutionTracker.translateOversized(received);
         boolean notExecuted = executionTracker.isNotExecuted(failure);
         loop.onFailure(
-                send, failure, StatusTable.replyTo(send.call(), member.address(), failure.getStatus(), notExecuted));
+                send,
+                failure,
+                loop.protocol().replyToFailed(send.call(), member.address(), failure.getStatus(), notExecuted));
     }
 
     private final class Responses<R> extends ClientCall.Listener<R> {

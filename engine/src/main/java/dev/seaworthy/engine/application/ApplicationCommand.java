@@ -51,16 +51,48 @@ public sealed interface ApplicationCommand {
         }
     }
 
+    /**
+     * Discards the events before a sequence number, which follows the number 0 as 64 bits. Release 0.3.0 takes it as
+     * malformed and keeps them, which changes no result.
+     */
+    record DiscardEvents(long before) implements ApplicationCommand {
+        private static final byte TAG = 'E';
+
+        @Override
+        public byte[] encode() {
+            return header(TAG, 0, Long.BYTES).putLong(before).array();
+        }
+    }
+
+    /**
+     * Discards all events, and numbers the next ones from the entry's index on. After a restore, subscribers thus find
+     * a gap instead of other events with numbers that they know.
+     */
+    record RestartEvents() implements ApplicationCommand {
+        private static final byte TAG = 'R';
+
+        @Override
+        public byte[] encode() {
+            return header(TAG, 0, 0).array();
+        }
+    }
+
     /** Decodes a command. Malformed bytes become a {@link Submit}, which the sessions then reject. */
     static ApplicationCommand decode(byte[] bytes) {
         int headerBytes = 1 + Integer.BYTES;
         int number = bytes.length < headerBytes ? 0 : ByteBuffer.wrap(bytes).getInt(1);
         if (number > 1 && bytes[0] == Submit.TAG) {
             return new Submit(number, Arrays.copyOfRange(bytes, headerBytes, bytes.length));
-        } else if (bytes.length == headerBytes && bytes[0] == FireTimers.TAG) {
-            return new FireTimers(number);
+        } else if (bytes.length == headerBytes + Long.BYTES && bytes[0] == DiscardEvents.TAG) {
+            return new DiscardEvents(ByteBuffer.wrap(bytes).getLong(headerBytes));
         }
-        return bytes.length == headerBytes && bytes[0] == Upgrade.TAG ? new Upgrade(number) : new Submit(1, bytes);
+        return switch (bytes.length == headerBytes ? bytes[0] : 0) {
+            case FireTimers.TAG -> new FireTimers(number);
+            case Upgrade.TAG -> new Upgrade(number);
+
+            case RestartEvents.TAG -> new RestartEvents();
+            default -> new Submit(1, bytes);
+        };
     }
 
     private static ByteBuffer header(byte tag, int number, int bodyBytes) {

@@ -9,10 +9,10 @@ import java.util.List;
 /**
  * Runs an application, in memory or on disk, as one group of a host. Its commands have no {@link CommandPrefix}.
  *
- * @param answers its share of the host's {@link AnswerBudget}
+ * @param ofServer the extensions that its server adds, such as its share of a {@link RetentionBudget}
  * @param onClose called when the replica will not run again; must not block
  */
-public record ApplicationGroup(HostedApplication application, ReplicaExtension answers, Runnable onClose)
+public record ApplicationGroup(HostedApplication application, List<ReplicaExtension> ofServer, Runnable onClose)
         implements GroupApplication {
     @Override
     public StateMachine stateMachine() {
@@ -26,7 +26,7 @@ public record ApplicationGroup(HostedApplication application, ReplicaExtension a
     @Override
     public List<ReplicaExtension> extensions() {
         List<ReplicaExtension> all = new ArrayList<>(ApplicationRuntime.extensions(application, CommandPrefix.NONE));
-        all.add(answers);
+        all.addAll(ofServer);
         return all;
     }
 

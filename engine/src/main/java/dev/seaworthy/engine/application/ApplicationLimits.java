@@ -3,10 +3,10 @@ package dev.seaworthy.engine.application;
 import dev.seaworthy.engine.session.SessionLimits;
 
 /**
- * The bounds of an application. The first three affect the replicated state, so production always uses {@link #DEFAULT}
- * or {@link #OF_GROUPS}; the simulator lowers them on all replicas alike.
+ * The bounds of an application. The first three affect the replicated state, so production always uses
+ * {@link #DEFAULT}; the simulator lowers them on all replicas alike.
  *
- * @param eventsMax how many events are retained for subscribers; 0 if there can be none
+ * @param eventsMax how many events are retained for subscribers
  * @param eventBytesMax the same in bytes; the newest event may exceed it
  * @param timersPerEntryMax how many timers one log entry fires
  * @param idleNanosMax how long the log may be idle while timers wait, which is the cluster time that a change of the
@@ -18,15 +18,9 @@ public record ApplicationLimits(
     public static final ApplicationLimits DEFAULT = new ApplicationLimits(
             new SessionLimits(10_000, 64, 64L << 20, 3_600_000_000_000L), 65_536, 8L << 20, 256, 1_000_000_000L);
 
-    /**
-     * For the groups of a host, whose events no client can read. A replica that retains them gives the same results.
-     */
-    public static final ApplicationLimits OF_GROUPS = new ApplicationLimits(
-            DEFAULT.sessions, 0, DEFAULT.eventBytesMax, DEFAULT.timersPerEntryMax, DEFAULT.idleNanosMax);
-
     public ApplicationLimits {
-        if (eventsMax < 0 || Math.min(eventBytesMax, Math.min(timersPerEntryMax, idleNanosMax)) < 1) {
-            throw new IllegalArgumentException("eventsMax must not be negative, and the other limits must be positive");
+        if (eventsMax < 1 || Math.min(eventBytesMax, Math.min(timersPerEntryMax, idleNanosMax)) < 1) {
+            throw new IllegalArgumentException("the limits of an application must be positive");
         }
     }
 }

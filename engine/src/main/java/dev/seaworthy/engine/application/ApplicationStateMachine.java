@@ -65,9 +65,14 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
         sessions.advance(index, timeNanos);
         if (command instanceof ApplicationCommand.FireTimers fire) {
             fireTimers(index, timeNanos, fire.countMax());
-        } else {
-            int version = Math.max(view.version(), ((ApplicationCommand.Upgrade) command).version());
+        } else if (command instanceof ApplicationCommand.Upgrade upgrade) {
+            int version = Math.max(view.version(), upgrade.version());
             view = requireSupported(new ApplicationView(version, view.timers(), view.events()));
+        } else if (command instanceof ApplicationCommand.DiscardEvents discard) {
+            view = view.withEvents(view.events().discardingBefore(discard.before()));
+        } else if (command instanceof ApplicationCommand.RestartEvents && inner instanceof InMemoryStateMachine) {
+            view = view.withEvents(
+                    EventLog.startingAt(Math.max(index, view.events().next())));
         }
         return NOTHING;
     }
@@ -143,10 +148,7 @@ public final class ApplicationStateMachine implements HostedApplication, Digeste
             in.reset();
         }
         sessions.restore(in);
-        view = limits.eventsMax() > 0
-                ? restored
-                : new ApplicationView(
-                        restored.version(), restored.timers(), restored.events().trimmedTo(limits));
+        view = restored;
     }
 
     @Override

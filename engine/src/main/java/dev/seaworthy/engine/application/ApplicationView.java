@@ -23,6 +23,10 @@ public record ApplicationView(int version, TimerTable timers, EventLog events) i
         return new ApplicationView(version, changed, events);
     }
 
+    ApplicationView withEvents(EventLog changed) {
+        return new ApplicationView(version, timers, changed);
+    }
+
     @Override
     public void writeTo(DataOutputStream out) throws IOException {
         out.writeInt(version);

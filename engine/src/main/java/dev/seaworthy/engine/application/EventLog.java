@@ -58,6 +58,11 @@ public final class EventLog {
         return next;
     }
 
+    /** The sum of the events' {@linkplain Event#footprint footprints}. */
+    public long bytes() {
+        return bytes;
+    }
+
     /**
      * Reads the events of a topic. Takes no time for those of other topics.
      *
@@ -100,6 +105,27 @@ public final class EventLog {
         return kept;
     }
 
+    /** The lowest sequence number from which on the events take at most so many bytes. */
+    long firstWithin(long bytesMax) {
+        long sequence = first();
+        for (long left = bytes; left > bytesMax; sequence++) {
+            left -= get(sequence).footprint();
+        }
+        return sequence;
+    }
+
+    EventLog discardingBefore(long sequence) {
+        EventLog kept = this;
+        while (kept.first() < Math.min(sequence, next)) {
+            kept = kept.withoutOldest();
+        }
+        return kept;
+    }
+
+    static EventLog startingAt(long sequence) {
+        return new EventLog(EMPTY.events, EMPTY.byTopic, sequence, 0);
+    }
+
     private EventLog withoutOldest() {
         Event oldest = events.first().value();
         return new EventLog(
@@ -116,7 +142,7 @@ public final class EventLog {
     }
 
     static EventLog read(DataInputStream in) throws IOException {
-        EventLog log = new EventLog(EMPTY.events, EMPTY.byTopic, in.readLong(), 0);
+        EventLog log = startingAt(in.readLong());
         for (int count = in.readInt(); count > 0; count--) {
             log = log.with(Encodable.readString(in), Encodable.readBytes(in));
         }

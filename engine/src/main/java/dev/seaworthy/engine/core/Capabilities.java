@@ -55,7 +55,7 @@ public final class Capabilities {
     /** The host authenticates the renewals that it relays to a leader's client port. The engine makes no use of it. */
     public static final int AUTHENTICATES_RENEWALS = 1 << 14;
 
-    /** The replica answers latency probes, and takes part in replacing a slow leader. */
+    /** The replica takes part in replacing a slow leader, and knows the messages about a preferred one. */
     public static final int LATENCY_PROBES = 1 << 15;
 
     private Capabilities() {}

@@ -8,6 +8,7 @@ import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.TransferOutcome;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
@@ -65,6 +66,12 @@ public final class GroupRequests {
                 group.input().cancelReadAt(admitted);
             }
         };
+    }
+
+    /** How a read of a group fails for lack of a running replica; empty if this host has one. */
+    public Optional<ReadOutcome.Failed> refusalOfReads(long groupId) {
+        return Optional.ofNullable(whyNotRunning(groupId, userGroup(groupId)))
+                .map(refusal -> new ReadOutcome.Failed(refusal, hint(groupId, refusal)));
     }
 
     /** Answers when this host's copy of the catalog has every change that was committed before this call. */

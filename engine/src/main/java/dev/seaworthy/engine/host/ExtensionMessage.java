@@ -29,7 +29,11 @@ public enum ExtensionMessage {
     /** That answer, and whether its sender finds the leader slow. */
     LATENCY_REPLY,
     /** A follower ends the term, because a quorum finds the leader slow. */
-    LEADER_REPLACED;
+    LEADER_REPLACED,
+    /** A leader asks whether a voter has a better election priority, and could lead. */
+    LEADERSHIP_OFFER,
+    /** The answer of one that has, and could. */
+    LEADERSHIP_ACCEPTANCE;
 
     private static final List<ExtensionMessage> BY_CODE = List.of(values());
 

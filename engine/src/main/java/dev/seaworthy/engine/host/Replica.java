@@ -357,6 +357,10 @@ public final class Replica {
         return nowNanos >= applyLoop.hungFromNanos() || applier.external().isDamaged();
     }
 
+    int electionPriority() {
+        return options.core().electionPriority();
+    }
+
     long clusterNanos() {
         effects.setTime(nowNanos);
         return effects.timeNow();

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
 /**
  * The nodes that certificates name, each with a URI among its subject alternative names: {@code seaworthy:node:3}. A
@@ -67,6 +69,15 @@ public final class NodeNames {
                 .map(Long::valueOf)
                 .toList();
         return ids.isEmpty() && (required || !names.isEmpty()) ? Optional.empty() : Optional.of(ids);
+    }
+
+    /** Whether the other end of a connection has presented a certificate that names a node. */
+    public static boolean isNode(SSLSession session) {
+        try {
+            return allowed(session.getPeerCertificates()[0], true).isPresent();
+        } catch (SSLPeerUnverifiedException | CertificateParsingException none) {
+            return false;
+        }
     }
 
     private static List<String> in(Certificate certificate) throws CertificateParsingException {

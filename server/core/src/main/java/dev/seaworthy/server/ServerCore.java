@@ -1,9 +1,11 @@
 package dev.seaworthy.server;
 
 import dev.seaworthy.engine.application.ApplicationRuntime;
+import dev.seaworthy.engine.application.ClusterTracker;
 import dev.seaworthy.engine.application.LeadershipTracker;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.host.PreferredLeaderPolicy;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.ReplicaService;
@@ -90,6 +92,8 @@ public final class ServerCore implements ReplicaService {
         store = new ServedStore(machine, timers, ports.observer());
         scopes = new ScopeRegistry(timers, store.applyClock(), options.limits().calls());
         extensions.add(new LeadershipTracker(ports.observer()));
+        extensions.add(new ClusterTracker(ports.observer()));
+        extensions.add(new PreferredLeaderPolicy());
         extensions.add(new SpaceFreeingCommands());
         if (store.hasApplication()) {
             extensions.addAll(ApplicationRuntime.extensions(store.application(), CompositeStateMachine.APPLICATION));

@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.node.transport.HostPort;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -24,6 +25,11 @@ final class BuilderChecks {
                 Set.copyOf(addresses.values()).size() == addresses.size(),
                 "each member needs an address of its own: " + addresses);
         return new TreeMap<>(addresses);
+    }
+
+    static Duration checkedRequestTimeout(Duration timeout) {
+        require(timeout.compareTo(Duration.ZERO) > 0, "the request timeout must be positive, not " + timeout);
+        return timeout;
     }
 
     /** The listeners enforce this, too, but cannot name the options. */

@@ -1,13 +1,18 @@
 package dev.seaworthy.service;
 
+import dev.seaworthy.client.GrpcProviders;
 import dev.seaworthy.node.transport.Diagnosis;
 import dev.seaworthy.node.transport.HostPort;
+import io.grpc.ManagedChannel;
 import io.grpc.Server;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The gRPC servers of a member, one for each address on which it listens for clients. Thread-safe. */
 final class ClientListeners {
@@ -30,11 +35,6 @@ final class ClientListeners {
         return List.copyOf(addresses);
     }
 
-    /** Adds a running server that has no address. */
-    void add(Server inProcess) {
-        servers.add(inProcess);
-    }
-
     /** Accepts no new calls. */
     void shutdown() {
         servers.forEach(Server::shutdown);
@@ -54,5 +54,18 @@ final class ClientListeners {
             }
         }
         return true;
+    }
+
+    /** Starts a server for this process alone. The caller closes the channel to it. */
+    ManagedChannel startInProcess(Consumer<InProcessServerBuilder> configure) throws IOException {
+        String name = InProcessServerBuilder.generateName();
+        InProcessServerBuilder builder = InProcessServerBuilder.forName(name).directExecutor();
+        configure.accept(builder);
+        servers.add(builder.build().start());
+        GrpcProviders.registerMissing();
+        return InProcessChannelBuilder.forName(name)
+                .directExecutor()
+                .disableRetry()
+                .build();
     }
 }

@@ -1,7 +1,6 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.engine.host.ProposalOutcome;
-import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
 import dev.seaworthy.kv.StoreView;
@@ -9,11 +8,13 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.port.QuotaUsage;
 import dev.seaworthy.server.port.ServerObserver;
+import dev.seaworthy.service.application.MemberListeners;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.service.ops.QuotaMessages;
 import dev.seaworthy.service.protocol.EtcdErrors;
 import dev.seaworthy.service.watch.WatchDispatcher;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +31,7 @@ final class CoreEvents implements ServerObserver {
     private final WatchDispatcher watches;
     private final MemberAddresses addresses;
     private final Set<String> loggedCompactionReasons = new HashSet<>();
-    private final Optional<LeadershipListener> leadership;
+    private final Optional<MemberListeners> listeners;
     private final Runnable measureApplication;
     private final CompletableFuture<Void> removal = new CompletableFuture<>();
     private volatile StoreView view;
@@ -42,7 +43,7 @@ final class CoreEvents implements ServerObserver {
         meters = member.meters();
         this.watches = watches;
         addresses = member.addresses();
-        leadership = member.setup().leadership();
+        listeners = member.setup().listeners();
         measureApplication = machine.hasApplication() ? meters.application(machine.application()) : () -> {};
         view = machine.store().view();
     }
@@ -92,12 +93,22 @@ final class CoreEvents implements ServerObserver {
 
     @Override
     public void onLeadershipGained(long term) {
-        leadership.ifPresent(listener -> listener.onLeadershipGained(term));
+        listeners.ifPresent(it -> it.leadership().onLeadershipGained(term));
     }
 
     @Override
     public void onLeadershipLost(long term) {
-        leadership.ifPresent(listener -> listener.onLeadershipLost(term));
+        listeners.ifPresent(it -> it.leadership().onLeadershipLost(term));
+    }
+
+    @Override
+    public void onLeaderChanged(long leaderId, long term) {
+        listeners.ifPresent(it -> it.onLeaderChanged(leaderId, term));
+    }
+
+    @Override
+    public void onMembersChanged(List<Long> voters, List<Long> learners) {
+        listeners.ifPresent(it -> it.onMembersChanged(voters, learners));
     }
 
     @Override

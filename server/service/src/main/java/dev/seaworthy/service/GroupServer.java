@@ -1,12 +1,15 @@
 package dev.seaworthy.service;
 
 import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.InProcessClient;
+import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.group.HostStatus;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.etcd.groups.GroupBackupsGrpc;
 import dev.seaworthy.etcd.groups.GroupsGrpc;
 import dev.seaworthy.node.NodeHalt;
@@ -17,6 +20,8 @@ import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.server.group.RequestObserver;
 import dev.seaworthy.server.group.RunningApplications;
 import dev.seaworthy.service.application.DurableGroups;
+import dev.seaworthy.service.application.LeadershipNotifier;
+import dev.seaworthy.service.application.ListenerThread;
 import dev.seaworthy.service.group.GroupBackupsService;
 import dev.seaworthy.service.group.GroupRestorer;
 import dev.seaworthy.service.group.GroupsService;
@@ -34,14 +39,18 @@ import dev.seaworthy.service.ops.HostPages;
 import dev.seaworthy.service.ops.Meters;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.thread.SpaceBudget;
+import io.grpc.BindableService;
 import io.grpc.Server;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -75,7 +84,15 @@ public final class GroupServer implements AutoCloseable {
     private final RunningApplications running;
     private final ClientListeners listeners = new ClientListeners();
     private final HostEventForwarder events;
+    private final ListenerThread listenerThread;
+    private final LeadershipNotifier leadership;
     private final RaftHost host;
+    private final HostCalls calls;
+    private final GroupClient client;
+
+    /** The other hosts without a client address. */
+    private final List<Long> unlistedHosts;
+
     private final HostPages pages;
     private final HostPort clientAddress;
 
@@ -94,16 +111,23 @@ public final class GroupServer implements AutoCloseable {
     GroupServer(GroupServerBuilder wanted, StoreIdentity identity) throws IOException {
         threads = new ServerThreads(wanted.nodeId);
         resources.add(threads::shutdown);
+        listenerThread = new ListenerThread(wanted.nodeId);
+        leadership = new LeadershipNotifier(listenerThread);
+        wanted.leadershipListeners.forEach(leadership::add);
+        long budgetBytes = wanted.options.memoryPartBytes();
         // No less than a single group may keep.
-        running = new RunningApplications(Math.max(
-                wanted.options.memoryPartBytes(),
-                ApplicationLimits.OF_GROUPS.sessions().resultBytesMax()));
+        running = new RunningApplications(
+                Math.max(budgetBytes, ApplicationLimits.DEFAULT.sessions().resultBytesMax()),
+                Math.max(budgetBytes, 2 * ApplicationLimits.DEFAULT.eventBytesMax()),
+                leadership::of);
+        unlistedHosts = wanted.hosts.keySet().stream()
+                .filter(id -> id != wanted.nodeId && !wanted.clientAddresses.containsKey(id))
+                .toList();
         try {
             Optional<ClientTls> tls = loadTls(wanted);
             HostMetrics metrics = new HostMetrics(
                     meters, () -> tls.map(it -> it.expiry().getEpochSecond()).orElse(0L));
-            events = new HostEventForwarder(wanted.nodeId, wanted.listener, metrics);
-            resources.add(events::close);
+            events = new HostEventForwarder(listenerThread, wanted.listener, metrics);
             host = startHost(wanted, identity);
             resources.add(host::stopNow);
             pages = new HostPages(host, metrics);
@@ -112,11 +136,13 @@ public final class GroupServer implements AutoCloseable {
                 pages.listen(wanted.metricsAddress.get(), tls.map(ClientTls::http), meters.refusedConnections());
             }
             resources.add(listeners::shutdownNow);
-            HostCalls calls = newCalls(wanted, identity.clusterId(), metrics);
+            calls = newCalls(wanted, identity.clusterId(), metrics);
             restorer = new GroupRestorer(calls, space, wanted.inMemory, databases);
-            listen(wanted, tls, calls);
+            listen(wanted, tls);
+            client = connect(wanted, tls);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
+            listenerThread.close();
             throw e;
         }
         clientAddress = listeners.addresses().get(0);
@@ -171,7 +197,7 @@ public final class GroupServer implements AutoCloseable {
                     factory.apply(replica.groupId()), "the factory of state machines has returned null");
             return running.add(
                     replica.groupId(),
-                    new ApplicationStateMachine(machine, ApplicationLimits.OF_GROUPS),
+                    new ApplicationStateMachine(machine, ApplicationLimits.DEFAULT),
                     tasks,
                     () -> {});
         };
@@ -192,10 +218,9 @@ public final class GroupServer implements AutoCloseable {
                 metrics);
     }
 
-    private void listen(GroupServerBuilder wanted, Optional<ClientTls> tls, HostCalls calls) throws IOException {
-        HostPort address = wanted.bound(wanted.clientAddress);
-        ServerServiceDefinition backups =
-                new MalformedRequestHandler().refusedBy(new GroupBackupsService(calls, restorer, wanted.directory));
+    private void listen(GroupServerBuilder wanted, Optional<ClientTls> tls) throws IOException {
+        HostPort address = wanted.bound(wanted.ownClientAddress());
+        ServerServiceDefinition backups = guarded(new GroupBackupsService(calls, restorer, wanted.directory), wanted);
         // The gateway must know that a restore is a stream, or it counts the whole upload as one buffered request.
         HttpGateway http = new HttpGateway(pages, List.of(backups), List.of());
         Server server = GrpcEndpoints.listen(
@@ -204,10 +229,62 @@ public final class GroupServer implements AutoCloseable {
                 .fallbackHandlerRegistry(UnimplementedMethods.ofHost())
                 .intercept(meters.calls(
                         List.of(GroupsGrpc.getServiceDescriptor(), GroupBackupsGrpc.getServiceDescriptor())))
-                .addService(new MalformedRequestHandler().refusedBy(new GroupsService(calls)))
+                .addService(guarded(new GroupsService(calls), wanted))
                 .addService(backups)
                 .build();
         listeners.start(server, address);
+    }
+
+    private static ServerServiceDefinition guarded(BindableService service, GroupServerBuilder wanted) {
+        return ServerInterceptors.intercept(
+                new MalformedRequestHandler().refusedBy(service),
+                wanted.administrators.stream().toList());
+    }
+
+    private GroupClient connect(GroupServerBuilder wanted, Optional<ClientTls> tls) throws IOException {
+        List<MemberChannel> hosts = new ArrayList<>();
+        hosts.add(new MemberChannel(
+                "host " + nodeId(), listeners.startInProcess(it -> it.addService(new GroupsService(calls)))));
+        wanted.clientAddresses.forEach((id, address) -> {
+            if (id != nodeId()) {
+                hosts.add(
+                        new MemberChannel(address.toString(), GrpcEndpoints.connect(address, tls, threads.clients())));
+            }
+        });
+        return InProcessClient.ofHosts(hosts, wanted.requestTimeout);
+    }
+
+    /**
+     * The client for this process: always the same object, which only the server can close. It calls this host without
+     * a socket, and the others with this host's certificate.
+     *
+     * @throws IllegalStateException unless {@link GroupServerBuilder#clientAddresses(String)} has listed all other
+     *     hosts
+     */
+    public GroupClient client() {
+        if (!unlistedHosts.isEmpty()) {
+            throw new IllegalStateException(
+                    "the hosts " + unlistedHosts + " may lead groups, but their client addresses are"
+                            + " unknown: call clientAddresses(\"1=host:port,...\") on the builder");
+        }
+        return client;
+    }
+
+    /**
+     * Like {@link GroupServerBuilder#leadershipListeners}, for listeners that need this server. They are also called
+     * for the groups that this host leads already.
+     */
+    public void addLeadershipListeners(LongFunction<? extends LeadershipListener> factory) {
+        leadership.add(Objects.requireNonNull(factory, "factory"));
+    }
+
+    /**
+     * Like {@link RaftServer#takeSnapshot}, for this host's replica of a group.
+     *
+     * @return the last log index that a restart need not apply again; empty if the replica does not run
+     */
+    public CompletableFuture<OptionalLong> takeSnapshot(long groupId) {
+        return offNetworkThread(host.group(groupId).takeSnapshot());
     }
 
     /** This host's node id. */
@@ -274,12 +351,24 @@ public final class GroupServer implements AutoCloseable {
     }
 
     /**
-     * Lets pending requests finish, transfers the leaderships, closes the databases and releases the directory. May be
-     * repeated, and called by the listener, but not by a state machine.
+     * Closes its own {@link #client}, lets the requests of other clients finish, transfers the leaderships, closes the
+     * databases and releases the directory. May be repeated, and called by the listener, but not by a state machine.
      */
     @Override
-    public synchronized void close() {
+    public void close() {
+        stop();
+        // Outside the lock, because a listener may be waiting for it. Only the loss of leaderships is worth a wait.
+        if (leadership.hasListeners()) {
+            listenerThread.close();
+        } else {
+            listenerThread.shutdown();
+        }
+    }
+
+    private synchronized void stop() {
         pages.onStopping();
+        InProcessClient.shutdown(client);
+        calls.beginShutdown();
         restorer.close();
         // The port stays open meanwhile, so that clients get exact outcomes.
         host.close();

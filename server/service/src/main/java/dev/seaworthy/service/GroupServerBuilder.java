@@ -9,6 +9,7 @@ import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
+import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.node.HostListener;
 import dev.seaworthy.node.RaftHost;
 import dev.seaworthy.node.formation.ClusterExistsException;
@@ -17,6 +18,7 @@ import dev.seaworthy.node.formation.ClusterJoin;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.group.AdministratorCheck;
 import dev.seaworthy.storage.FormationDirectory;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.StoreException;
@@ -24,9 +26,13 @@ import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -43,6 +49,10 @@ public final class GroupServerBuilder {
     long nodeId;
     SortedMap<Long, HostPort> hosts = new TreeMap<>();
     HostPort clientAddress;
+    SortedMap<Long, HostPort> clientAddresses = new TreeMap<>();
+    Duration requestTimeout = Duration.ofSeconds(10);
+    Optional<AdministratorCheck> administrators = Optional.empty();
+    final List<LongFunction<? extends LeadershipListener>> leadershipListeners = new ArrayList<>();
     Optional<HostPort> metricsAddress = Optional.empty();
     Optional<TlsFiles> tls = Optional.empty();
     boolean plaintextAnywhere;
@@ -94,7 +104,7 @@ public final class GroupServerBuilder {
     }
 
     /**
-     * State machines whose state is in memory; an {@link InMemoryStateMachine} gets timers and versions.
+     * State machines whose state is in memory; an {@link InMemoryStateMachine} gets timers, events and versions.
      *
      * <p>The factory and all state machines are called on the host's one thread, so no call may take more than a few
      * milliseconds. Only a snapshot that a leader has sent is restored on another thread, while no other method of that
@@ -131,6 +141,26 @@ public final class GroupServerBuilder {
         return this;
     }
 
+    /**
+     * The client addresses of all hosts, by node id: {@code 1=host:port,2=host:port}. {@link GroupServer#client} needs
+     * them to reach the groups that other hosts lead. This host's own is the default for {@link #clientAddress}.
+     */
+    public GroupServerBuilder clientAddresses(String addresses) {
+        return clientAddresses(ServiceOptions.addresses(addresses));
+    }
+
+    /** The same as a map. */
+    public GroupServerBuilder clientAddresses(Map<Long, HostPort> addresses) {
+        clientAddresses = BuilderChecks.checkedMembers(addresses);
+        return this;
+    }
+
+    /** How long a request of {@link GroupServer#client} may take, including retries; 10 s by default. */
+    public GroupServerBuilder requestTimeout(Duration timeout) {
+        requestTimeout = BuilderChecks.checkedRequestTimeout(timeout);
+        return this;
+    }
+
     /** See {@link RaftServerBuilder#bindHost}. */
     public GroupServerBuilder bindHost(String host) {
         bindHost = Optional.of(new HostPort(host, 0).host());
@@ -138,12 +168,25 @@ public final class GroupServerBuilder {
     }
 
     /**
-     * Enables mutual TLS on all ports. Every client with a valid certificate may use and manage all groups. Without
-     * TLS, only the loopback interface is allowed.
+     * Enables mutual TLS on all ports. Every client with a valid certificate may use all groups, and manage them unless
+     * there are {@link #administrators}. Without TLS, only the loopback interface is allowed.
      */
     public GroupServerBuilder tls(TlsFiles files) {
         require(files.hasCertificate(), "a host needs a certificate and a key, not only the authorities");
         tls = Optional.of(files);
+        return this;
+    }
+
+    /**
+     * Restricts changes of groups, hosts and leaders, snapshots, backups and restores to the hosts themselves, and to
+     * clients whose certificates have one of these common names. Other clients can still call every group, list, and
+     * ask for a status. Set it on all hosts. It needs {@link #tls} with {@link TlsFiles#withNodeNames}: otherwise any
+     * client could act as a host.
+     */
+    public GroupServerBuilder administrators(String... commonNames) {
+        Set<String> names = Set.copyOf(List.of(commonNames));
+        require(names.stream().noneMatch(String::isBlank), "an administrator's common name must not be blank");
+        administrators = Optional.of(new AdministratorCheck(names));
         return this;
     }
 
@@ -174,6 +217,17 @@ public final class GroupServerBuilder {
      */
     public GroupServerBuilder listener(HostListener events) {
         listener = Objects.requireNonNull(events, "events");
+        return this;
+    }
+
+    /**
+     * Like {@link RaftServerBuilder#leadershipListener}, for each group, on the thread of the {@link #listener}.
+     *
+     * @param listeners called with a group's id whenever this host gains its leadership. The listener that it returns
+     *     learns of that gain, and of the loss
+     */
+    public GroupServerBuilder leadershipListeners(LongFunction<? extends LeadershipListener> listeners) {
+        leadershipListeners.add(Objects.requireNonNull(listeners, "listeners"));
         return this;
     }
 
@@ -214,13 +268,19 @@ public final class GroupServerBuilder {
         require(
                 inMemory != null || durable != null,
                 "a server needs state machines: call stateMachines or durableStateMachines");
-        require(clientAddress != null, "a server needs a port for clients: call clientAddress(address)");
         require(
-                clientAddress.port() == 0 || !clientAddress.equals(hosts.get(nodeId)),
-                "hosts use " + clientAddress + " already: give clientAddress another port");
+                administrators.isEmpty()
+                        || tls.filter(TlsFiles::requireNodeName).isPresent(),
+                "administrators needs TLS in which only the hosts' certificates can act as hosts: give those"
+                        + " URI:seaworthy:node:ID, and call tls(files.withNodeNames())");
+        HostPort client = ownClientAddress();
+        require(client != null, "a server needs a port for clients: call clientAddress(address)");
+        require(
+                client.port() == 0 || !client.equals(hosts.get(nodeId)),
+                "hosts use " + client + " already: give clientAddress another port");
         if (tls.isEmpty() && !plaintextAnywhere) {
             requireLoopback(bound(hosts.get(nodeId)));
-            requireLoopback(bound(clientAddress));
+            requireLoopback(bound(client));
             metricsAddress.ifPresent(BuilderChecks::requireLoopback);
         }
     }
@@ -252,6 +312,11 @@ public final class GroupServerBuilder {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("node " + nodeId + " was interrupted while it waited for the other hosts");
         }
+    }
+
+    /** Null if there is none. */
+    HostPort ownClientAddress() {
+        return clientAddress != null ? clientAddress : clientAddresses.get(nodeId);
     }
 
     HostPort bound(HostPort address) {

@@ -1,6 +1,5 @@
 package dev.seaworthy.service;
 
-import dev.seaworthy.client.GrpcProviders;
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.group.DurableLogLength;
@@ -44,8 +43,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerStreamTracer;
-import io.grpc.inprocess.InProcessChannelBuilder;
-import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import java.io.IOException;
@@ -299,18 +296,10 @@ public final class KvServer implements AutoCloseable {
     }
 
     private void serveInProcess(List<BindableService> services, CallInterceptor calls) throws IOException {
-        String name = InProcessServerBuilder.generateName();
-        InProcessServerBuilder builder = InProcessServerBuilder.forName(name)
-                .directExecutor()
-                .addTransportFilter(calls.inProcess())
-                .intercept(calls);
-        services.forEach(builder::addService);
-        listeners.add(builder.build().start());
-        GrpcProviders.registerMissing();
-        inProcessChannel = InProcessChannelBuilder.forName(name)
-                .directExecutor()
-                .disableRetry()
-                .build();
+        inProcessChannel = listeners.startInProcess(builder -> {
+            builder.addTransportFilter(calls.inProcess()).intercept(calls);
+            services.forEach(builder::addService);
+        });
         resources.add(inProcessChannel::shutdownNow);
     }
 

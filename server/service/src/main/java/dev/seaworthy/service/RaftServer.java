@@ -4,20 +4,29 @@ import dev.seaworthy.client.InProcessClient;
 import dev.seaworthy.client.MemberChannel;
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.client.StateMachineHandle;
 import dev.seaworthy.client.Subscription;
+import dev.seaworthy.engine.machine.ClusterListener;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.etcd.ClusterGrpc;
 import dev.seaworthy.etcd.MaintenanceGrpc;
 import dev.seaworthy.etcd.MemberAddRequest;
 import dev.seaworthy.etcd.MemberListRequest;
+import dev.seaworthy.etcd.MemberPromoteRequest;
 import dev.seaworthy.etcd.MemberRemoveRequest;
+import dev.seaworthy.etcd.MoveLeaderRequest;
 import dev.seaworthy.etcd.TakeSnapshotRequest;
 import dev.seaworthy.etcd.TakeSnapshotResponse;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.retry.RetryPolicy;
-import dev.seaworthy.service.application.LeadershipNotifier;
+import dev.seaworthy.service.application.MemberListeners;
+import dev.seaworthy.service.backup.Backup;
+import dev.seaworthy.service.backup.BackupProgress;
+import dev.seaworthy.service.backup.RestorePlan;
 import io.prometheus.metrics.model.registry.MultiCollector;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -39,11 +48,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe.
  */
-public final class RaftServer implements AutoCloseable {
+public final class RaftServer implements StateMachineHandle, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftServer.class);
 
     private final KvServer server;
-    private final LeadershipNotifier leadership;
+    private final MemberListeners listeners;
     private final InProcessClient client;
     private final boolean encrypted;
     private final CompletableFuture<Void> removal;
@@ -59,9 +68,9 @@ public final class RaftServer implements AutoCloseable {
      */
     public record MemberInfo(long nodeId, Optional<HostPort> peerAddress, boolean voter) {}
 
-    RaftServer(KvServer server, LeadershipNotifier leadership, Duration requestTimeout, boolean encrypted) {
+    RaftServer(KvServer server, MemberListeners listeners, Duration requestTimeout, boolean encrypted) {
         this.server = server;
-        this.leadership = leadership;
+        this.listeners = listeners;
         this.encrypted = encrypted;
         clientAddress = server.clientAddresses().stream().findFirst();
         client = new InProcessClient(
@@ -99,7 +108,8 @@ public final class RaftServer implements AutoCloseable {
      *
      * @return the state machine's result
      */
-    public CompletableFuture<byte[]> propose(byte[] command) {
+    @Override
+    public CompletableFuture<byte[]> execute(byte[] command) {
         return client.stateMachine().execute(command);
     }
 
@@ -108,22 +118,26 @@ public final class RaftServer implements AutoCloseable {
      *
      * @throws IllegalArgumentException if the version is not positive
      */
-    public CompletableFuture<byte[]> propose(byte[] command, int version) {
+    @Override
+    public CompletableFuture<byte[]> execute(byte[] command, int version) {
         return client.stateMachine().execute(command, version);
     }
 
     /** Subscribes to a topic's future events; see {@link StateMachineClient#subscribe(String, Consumer)}. */
+    @Override
     public Subscription subscribe(String topic, Consumer<Subscription.Event> listener) {
         return client.stateMachine().subscribe(topic, listener);
     }
 
     /** The same, beginning with retained events; see {@link StateMachineClient#subscribe(String, long, Consumer)}. */
+    @Override
     public Subscription subscribe(String topic, long fromSequence, Consumer<Subscription.Event> listener) {
         return client.stateMachine().subscribe(topic, fromSequence, listener);
     }
 
     /** Queries this member's state machine linearizably: it reflects every command that was answered before. */
-    public CompletableFuture<byte[]> read(byte[] query) {
+    @Override
+    public CompletableFuture<byte[]> query(byte[] query) {
         return client.stateMachine().query(query);
     }
 
@@ -131,8 +145,39 @@ public final class RaftServer implements AutoCloseable {
      * Queries this member's state machine as it is, which may be stale. Needs no leader once the member has caught up
      * after its start.
      */
-    public CompletableFuture<byte[]> readLocal(byte[] query) {
+    @Override
+    public CompletableFuture<byte[]> queryNearest(byte[] query) {
         return client.stateMachine().queryNearest(query);
+    }
+
+    /**
+     * Like {@link #queryNearest}, once this member has applied an entry. A state machine that puts each command's index
+     * into its result thus lets a caller read its own writes at any member, without asking the leader.
+     *
+     * @param minIndex a log index; the query is unavailable if the member does not reach it within the timeout
+     */
+    public CompletableFuture<byte[]> queryAt(byte[] query, long minIndex) {
+        return client.queryAt(query, minIndex);
+    }
+
+    /** The former name of {@link #execute(byte[])}. */
+    public CompletableFuture<byte[]> propose(byte[] command) {
+        return execute(command);
+    }
+
+    /** The former name of {@link #execute(byte[], int)}. */
+    public CompletableFuture<byte[]> propose(byte[] command, int version) {
+        return execute(command, version);
+    }
+
+    /** The former name of {@link #query}. */
+    public CompletableFuture<byte[]> read(byte[] query) {
+        return query(query);
+    }
+
+    /** The former name of {@link #queryNearest}. */
+    public CompletableFuture<byte[]> readLocal(byte[] query) {
+        return queryNearest(query);
     }
 
     /**
@@ -140,7 +185,22 @@ public final class RaftServer implements AutoCloseable {
      * already, the listener is called for that term.
      */
     public void addLeadershipListener(LeadershipListener listener) {
-        leadership.add(Objects.requireNonNull(listener, "listener"));
+        listeners.addLeadershipListener(Objects.requireNonNull(listener, "listener"));
+    }
+
+    /** Like {@link RaftServerBuilder#clusterListener}, for a listener that needs this server. */
+    public void addClusterListener(ClusterListener listener) {
+        listeners.addClusterListener(Objects.requireNonNull(listener, "listener"));
+    }
+
+    /**
+     * Hands this member's leadership over to a voter, and completes when that leads. Refused unless this member leads.
+     * A member with a better {@linkplain RaftServerBuilder#electionPriority priority} later gets it back.
+     */
+    public CompletableFuture<Void> transferLeadership(long nodeId) {
+        MoveLeaderRequest request =
+                MoveLeaderRequest.newBuilder().setTargetID(nodeId).build();
+        return client.call(MaintenanceGrpc.getMoveLeaderMethod(), request, RetryPolicy.WRITE, moved -> null);
     }
 
     /** Lists the members linearizably. */
@@ -166,7 +226,17 @@ public final class RaftServer implements AutoCloseable {
      * @throws IllegalArgumentException if the address is malformed
      */
     public CompletableFuture<Long> addMember(String peerAddress) {
+        return add(peerAddress, /* staysLearner= */ false);
+    }
+
+    /** Like {@link #addMember}, for a member that serves requests, but neither votes nor leads until it is promoted. */
+    public CompletableFuture<Long> addLearner(String peerAddress) {
+        return add(peerAddress, /* staysLearner= */ true);
+    }
+
+    private CompletableFuture<Long> add(String peerAddress, boolean staysLearner) {
         MemberAddRequest request = MemberAddRequest.newBuilder()
+                .setIsLearner(staysLearner)
                 .addPeerURLs(MemberUrls.of(HostPort.parse(peerAddress), encrypted))
                 .build();
         return client.call(
@@ -174,6 +244,13 @@ public final class RaftServer implements AutoCloseable {
                 request,
                 RetryPolicy.WRITE,
                 added -> added.getMember().getID());
+    }
+
+    /** Makes a learner a voter. Refused until it has caught up. */
+    public CompletableFuture<Void> promoteMember(long nodeId) {
+        MemberPromoteRequest request =
+                MemberPromoteRequest.newBuilder().setID(nodeId).build();
+        return client.call(ClusterGrpc.getMemberPromoteMethod(), request, RetryPolicy.WRITE, promoted -> null);
     }
 
     /** Removes a member. Close its server afterwards; its data cannot be used again. */
@@ -203,6 +280,37 @@ public final class RaftServer implements AutoCloseable {
                 TakeSnapshotRequest.getDefaultInstance(),
                 RetryPolicy.STREAM,
                 TakeSnapshotResponse::getIndex);
+    }
+
+    /**
+     * Writes a backup with every command that was answered before, as {@code seaworthy snapshot save} does. Blocks
+     * until the file is complete and synced; it does not appear before.
+     *
+     * @throws IOException if the file exists or cannot be written, or this member reaches no quorum
+     */
+    public void saveBackup(Path file) throws IOException {
+        SnapshotDownload.create(server.inProcessChannel(), file, /* allowStale= */ false);
+    }
+
+    /**
+     * The same, also without a quorum. The backup then has this member's state and log, and may lack commands that were
+     * answered, or have some whose outcome was unknown.
+     */
+    public void saveBackupAllowingStale(Path file) throws IOException {
+        SnapshotDownload.create(server.inProcessChannel(), file, /* allowStale= */ true);
+    }
+
+    /**
+     * Verifies a backup, and copies it into the empty data directory of a member. Do that with the same file for all
+     * members of a new cluster, and start them as usual: they form the cluster with the backup's state. Their number,
+     * ids and addresses need not be the old ones. May be repeated after an interruption.
+     *
+     * @throws IOException if the file cannot be read or is not a valid backup; the directory is then unchanged
+     * @throws dev.seaworthy.storage.StoreException if the directory holds data or is in use; it is then unchanged
+     */
+    public static void restoreBackup(Path file, Path directory) throws IOException {
+        Backup.read(file, null);
+        RestorePlan.prepare(directory, file, 0, Optional.empty(), BackupProgress.NONE);
     }
 
     /** This member's node id. */
@@ -270,6 +378,6 @@ public final class RaftServer implements AutoCloseable {
             }
         }
         // Outside the lock, because a listener may be waiting for it.
-        leadership.close();
+        listeners.close();
     }
 }

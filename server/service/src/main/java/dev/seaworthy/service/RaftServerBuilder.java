@@ -5,10 +5,12 @@ import static dev.seaworthy.service.BuilderChecks.requireLoopback;
 
 import dev.seaworthy.client.StateMachineClient;
 import dev.seaworthy.engine.core.Capabilities;
+import dev.seaworthy.engine.core.ClockBound;
 import dev.seaworthy.engine.core.CoreOptions;
 import dev.seaworthy.engine.formation.MemberList;
 import dev.seaworthy.engine.host.PeerTransport;
 import dev.seaworthy.engine.host.StateMachine;
+import dev.seaworthy.engine.machine.ClusterListener;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
 import dev.seaworthy.engine.machine.LeadershipListener;
@@ -18,9 +20,10 @@ import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
 import dev.seaworthy.node.transport.TlsFiles;
-import dev.seaworthy.service.application.LeadershipNotifier;
+import dev.seaworthy.service.application.MemberListeners;
 import dev.seaworthy.service.application.UserMachine;
 import dev.seaworthy.service.backup.MemberBootstrap;
+import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.service.ops.OpsOptions;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.FormationDirectory;
@@ -54,6 +57,7 @@ public final class RaftServerBuilder {
     private static final List<WeakReference<StateMachine>> USED = new ArrayList<>();
 
     private final List<LeadershipListener> leadershipListeners = new ArrayList<>();
+    private final List<ClusterListener> clusterListeners = new ArrayList<>();
     private final Set<ServerSetup.Feature> features = EnumSet.of(ServerSetup.Feature.IN_PROCESS);
     private Path directory;
     private long nodeId;
@@ -71,6 +75,7 @@ public final class RaftServerBuilder {
     private Optional<PeerTransport> transport = Optional.empty();
     private ServiceTuning tuning = ServiceTuning.DEFAULT;
     private int electionPriority;
+    private Optional<ClockBound> leaseClock = Optional.empty();
     private Duration requestTimeout = Duration.ofSeconds(10);
     private Consumer<NodeHalt> haltListener = halt -> {};
 
@@ -134,8 +139,8 @@ public final class RaftServerBuilder {
     }
 
     /**
-     * Serves {@link StateMachineClient}s and the {@code seaworthy} command, and thus backups, at this address. Port 0
-     * means any free one. By default, only this process can send requests.
+     * Serves {@link StateMachineClient}s and the {@code seaworthy} command at this address. Port 0 means any free one.
+     * By default, only this process can send requests.
      */
     public RaftServerBuilder clientAddress(String address) {
         clientAddress = HostPort.parse(address);
@@ -216,14 +221,25 @@ public final class RaftServerBuilder {
     }
 
     /**
-     * Makes this member less likely to lead: it waits so many further election timeouts before it campaigns. From 0,
-     * the default, to {@link CoreOptions#PRIORITY_MAX}.
+     * Makes this member less likely to lead: it waits so many further election timeouts before it campaigns. If it
+     * leads nevertheless, it hands over to a voter with a lower number once that has been stable for 16 of them. From
+     * 0, the default, to {@link CoreOptions#PRIORITY_MAX}.
      */
     public RaftServerBuilder electionPriority(int priority) {
         require(
                 priority >= 0 && priority <= CoreOptions.PRIORITY_MAX,
                 "an election priority is from 0 to " + CoreOptions.PRIORITY_MAX + ", not " + priority);
         electionPriority = priority;
+        return this;
+    }
+
+    /**
+     * Lets the leader answer linearizable queries under a lease, without a round trip. Takes effect once all voters
+     * have it. <b>A query can be stale</b> unless they have the same {@link #electionTimeout}, and their clocks keep
+     * this bound; the clock of a suspended machine does not. Off by default.
+     */
+    public RaftServerBuilder leaseClock(ClockBound bound) {
+        leaseClock = Optional.of(bound);
         return this;
     }
 
@@ -238,8 +254,7 @@ public final class RaftServerBuilder {
 
     /** How long a request of the {@link RaftServer} may take, including retries; 10 s by default. */
     public RaftServerBuilder requestTimeout(Duration timeout) {
-        require(timeout.compareTo(Duration.ZERO) > 0, "the request timeout must be positive, not " + timeout);
-        requestTimeout = timeout;
+        requestTimeout = BuilderChecks.checkedRequestTimeout(timeout);
         return this;
     }
 
@@ -249,6 +264,12 @@ public final class RaftServerBuilder {
      */
     public RaftServerBuilder leadershipListener(LeadershipListener listener) {
         leadershipListeners.add(Objects.requireNonNull(listener, "listener"));
+        return this;
+    }
+
+    /** Adds a listener for changes of the leader and the members, as {@link #leadershipListener} does. */
+    public RaftServerBuilder clusterListener(ClusterListener listener) {
+        clusterListeners.add(Objects.requireNonNull(listener, "listener"));
         return this;
     }
 
@@ -298,23 +319,25 @@ public final class RaftServerBuilder {
                 directory + " belongs to node " + owner + ", not to node " + nodeId
                         + ": correct nodeId and members, or name another directory");
 
-        LeadershipNotifier leadership = new LeadershipNotifier(nodeId);
+        MemberListeners listeners = new MemberListeners(nodeId);
         try {
             ServerSetup setup = new ServerSetup(
-                    machine, Set.copyOf(features), Optional.of(leadership), this::configure, Capabilities.NONE);
+                    machine, Set.copyOf(features), Optional.of(listeners), this::configure, Capabilities.NONE);
             RaftServer server =
-                    new RaftServer(new KvServer(options(), tuning, setup), leadership, requestTimeout, tls.isPresent());
-            leadershipListeners.forEach(leadership::add);
+                    new RaftServer(new KvServer(options(), tuning, setup), listeners, requestTimeout, tls.isPresent());
+            leadershipListeners.forEach(server::addLeadershipListener);
+            clusterListeners.forEach(server::addClusterListener);
             server.closeOnHalt(haltListener);
             return server;
         } catch (IOException | RuntimeException | Error e) {
-            leadership.close();
+            listeners.close();
             throw e;
         }
     }
 
     private void configure(RaftNodeBuilder node) {
         node.electionPriority(electionPriority);
+        leaseClock.ifPresent(node::leaseClock);
         customLogStore.ifPresent(node::logStore);
         transport.ifPresent(node::peerTransport);
     }
@@ -358,7 +381,7 @@ public final class RaftServerBuilder {
 
     private void createData() throws IOException {
         require(
-                !joinOnly || members.size() > 1,
+                !joinOnly || members.size() > 1 || RestorePlan.isIn(directory),
                 directory
                         + " holds no data, and there is no member to join: list one in members, or omit"
                         + " join() for a new cluster");

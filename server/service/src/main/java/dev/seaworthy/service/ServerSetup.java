@@ -1,7 +1,7 @@
 package dev.seaworthy.service;
 
-import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.node.RaftNodeBuilder;
+import dev.seaworthy.service.application.MemberListeners;
 import dev.seaworthy.service.application.UserMachine;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -11,14 +11,14 @@ import java.util.function.Consumer;
 /**
  * What a member needs besides its {@link ServiceOptions} and {@link ServiceTuning}.
  *
- * @param leadership called on the replica's thread
+ * @param listeners called on the replica's thread
  * @param node sets further options of the node
  * @param withheld the capabilities not to announce, so that tests can mix releases
  */
 record ServerSetup(
         UserMachine machine,
         Set<Feature> features,
-        Optional<LeadershipListener> leadership,
+        Optional<MemberListeners> listeners,
         Consumer<RaftNodeBuilder> node,
         int withheld) {
     /** The optional parts of a member. */

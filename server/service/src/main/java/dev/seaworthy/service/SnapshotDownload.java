@@ -7,12 +7,18 @@ import dev.seaworthy.etcd.SnapshotResponse;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.service.backup.Backup;
 import dev.seaworthy.storage.Directories;
+import io.grpc.Channel;
+import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Streams the snapshot of a running cluster, ours or etcd, into a file, in constant memory. */
@@ -39,19 +45,55 @@ public final class SnapshotDownload {
     public static boolean save(
             KvClient client, Path file, Optional<HostPort> survivor, Consumer<SnapshotResponse> progress)
             throws IOException {
+        return write(
+                file,
+                survivor.isPresent(),
+                (request, pieces) -> survivor.ifPresentOrElse(
+                        member -> client.readAt(
+                                member, MaintenanceGrpc.getSnapshotMethod(), request, pieces.andThen(progress)),
+                        () -> client.read(MaintenanceGrpc.getSnapshotMethod(), request, pieces.andThen(progress))));
+    }
+
+    /** Creates a file with the snapshot of the member at the end of a channel, whole or not at all. */
+    static void create(Channel member, Path file, boolean allowStale) throws IOException {
+        requireAbsent(file);
+        Path part = Files.createTempFile(file.toAbsolutePath().getParent(), file.getFileName() + ".", ".part");
+        // Closing it ends a stream that a failed write has left unread.
+        try (Context.CancellableContext call = Context.current().withCancellation()) {
+            boolean valid = write(
+                    part,
+                    allowStale,
+                    (request, pieces) -> call.run(() -> MaintenanceGrpc.newBlockingStub(member)
+                            .snapshot(request)
+                            .forEachRemaining(pieces)));
+            if (!valid) {
+                throw new IOException(file + " was not saved: it is damaged when read back; choose another disk");
+            }
+            requireAbsent(file);
+            Directories.rename(part, file.toAbsolutePath());
+        } catch (StatusRuntimeException e) {
+            throw new IOException(file + " was not saved: " + e.getStatus().getDescription(), e);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
+    private static void requireAbsent(Path file) throws IOException {
+        if (Files.exists(file)) {
+            throw new FileAlreadyExistsException(file + " exists already: choose another name");
+        }
+    }
+
+    private static boolean write(
+            Path file, boolean allowStale, BiConsumer<SnapshotRequest, Consumer<SnapshotResponse>> source)
+            throws IOException {
         try (FileOutputStream out = new FileOutputStream(file.toFile())) {
             Directories.keepPrivate(file);
             SnapshotRequest request = SnapshotRequest.newBuilder()
                     .setNativeFormat(true)
-                    .setAllowStale(survivor.isPresent())
+                    .setAllowStale(allowStale)
                     .build();
-            Consumer<SnapshotResponse> pieces = piece -> {
-                append(piece.getBlob(), out);
-                progress.accept(piece);
-            };
-            survivor.ifPresentOrElse(
-                    member -> client.readAt(member, MaintenanceGrpc.getSnapshotMethod(), request, pieces),
-                    () -> client.read(MaintenanceGrpc.getSnapshotMethod(), request, pieces));
+            source.accept(request, piece -> append(piece.getBlob(), out));
             out.getChannel().force(true);
             return Backup.checksumMatches(file);
         } catch (UncheckedIOException e) {

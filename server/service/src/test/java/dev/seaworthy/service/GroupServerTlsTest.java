@@ -1,12 +1,15 @@
 package dev.seaworthy.service;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.client.ConnectOptions;
 import dev.seaworthy.client.GroupClient;
+import dev.seaworthy.client.StateMachineException;
 import dev.seaworthy.node.transport.TlsFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +37,41 @@ class GroupServerTlsTest {
                         anonymous.group(1).execute(new byte[1], Duration.ofMillis(500))::join);
             }
         }
+    }
+
+    @Test
+    void onlyAdministratorsAndHostsManageGroups(@TempDir Path home) throws Exception {
+        Certificates authority = new Certificates(home.resolve("ca"));
+        TlsFiles tls = authority.certificate("host", "ip:127.0.0.1,uri:seaworthy:node:1", "-1H");
+        assertThrows(IllegalArgumentException.class, builder(home).tls(tls).administrators("ops")::start);
+
+        try (GroupServer server = builder(home)
+                        .tls(tls.withNodeNames())
+                        .administrators("ops")
+                        .start();
+                GroupClient host = clientOf(server, tls);
+                GroupClient administrator = clientOf(server, authority.certificate("ops", "", "-1H"));
+                GroupClient application = clientOf(server, authority.certificate("shop", "", "-1H"))) {
+            administrator.createGroup(1, List.of(1L)).join();
+            for (var change : List.of(
+                    application.deleteGroup(1),
+                    application.moveGroup(1, List.of(1L)),
+                    application.forceRemoveHost(1))) {
+                var refusal = (StateMachineException)
+                        assertThrows(CompletionException.class, change::join).getCause();
+                assertEquals(StateMachineException.Kind.REFUSED, refusal.kind());
+                assertTrue(refusal.getMessage().contains("'shop' may not call"), refusal::getMessage);
+            }
+            application.group(1).execute(new byte[1]).join();
+            host.deleteGroup(1).join();
+            assertEquals(List.of(), application.groups(0, 10).join());
+        }
+    }
+
+    private static GroupClient clientOf(GroupServer server, TlsFiles tls) throws IOException {
+        return new GroupClient(ConnectOptions.of(server.clientAddress().toString())
+                .withTimeout(Duration.ofMinutes(1))
+                .withTls(tls.certificate(), tls.key(), tls.authorities()));
     }
 
     @Test

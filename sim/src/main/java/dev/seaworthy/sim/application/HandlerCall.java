@@ -24,6 +24,11 @@ public record HandlerCall(String timerId, ByteBuffer result, SortedMap<String, S
         }
     }
 
+    /** The method that was called. */
+    public Callback callback() {
+        return timerId == null ? Callback.APPLY : Callback.ON_TIMER;
+    }
+
     /** Returns a copy of a result or a payload. */
     public static byte[] bytes(ByteBuffer buffer) {
         byte[] bytes = new byte[buffer.remaining()];
@@ -35,7 +40,8 @@ public record HandlerCall(String timerId, ByteBuffer result, SortedMap<String, S
     public static String difference(List<HandlerCall> actual, List<HandlerCall> expected) {
         for (int i = 0; i < Math.min(actual.size(), expected.size()); i++) {
             if (!actual.get(i).equals(expected.get(i))) {
-                return actual.get(i).insteadOf(expected.get(i));
+                return ", in " + actual.get(i).callback().method() + ","
+                        + actual.get(i).insteadOf(expected.get(i));
             }
         }
         return actual.size() == expected.size()

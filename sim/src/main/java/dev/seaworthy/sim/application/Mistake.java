@@ -7,12 +7,12 @@ import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 public enum Mistake {
     NONDETERMINISTIC(
             "StateMachineSafety",
-            "the state machine is not deterministic",
+            "apply or onTimer is not deterministic",
             "derive results, state, timers and events only from the replicated state, the command and its context, not"
                     + " from a clock, randomness or the order of a hash table"),
     UNGATED_VERSION(
             "StateMachineSafety",
-            "new behavior does not wait for the cluster's version",
+            "new behavior of apply or onTimer does not wait for the cluster's version",
             "raise version(), and behave as before until context.clusterVersion() has reached it"),
     BATCH_NOT_VISIBLE(
             "StateMachineSafety",
@@ -24,19 +24,19 @@ public enum Mistake {
             "change it only in apply and onTimer, because queries are not replicated"),
     UNCOMMITTED_READ(
             "AtomicCommit",
-            "queries see a batch before its commit",
+            "query or the dump sees a batch before its commit",
             "answer queries and dumps from a second connection or a snapshot"),
     DATA_BEFORE_RECORD(
             "AtomicCommit",
-            "the data is committed before its record, so a restart applies commands twice",
+            "apply or commit stores the data before its record, so a restart applies commands twice",
             "turn autocommit off, and store the record in the batch's transaction"),
     RECORD_BEFORE_DATA(
             "AtomicCommit",
-            "the record is committed before its data, so a restart skips commands",
+            "commit stores the record before its data, so a restart skips commands",
             "turn autocommit off, and store the record in the batch's transaction"),
     PARTIAL_COMMIT(
             "AtomicCommit",
-            "only part of a batch has survived a crash",
+            "commit is not atomic: only part of a batch has survived a crash",
             "store all changes of a batch and its record in one transaction"),
     CLOSE_COMMITS(
             "AtomicCommit", "close() commits a batch that has failed", "roll the open transaction back in close()"),
@@ -46,11 +46,11 @@ public enum Mistake {
             "store each record in its batch's transaction, and flush all buffers to the disk before sync() returns"),
     STATE_NOT_STORED(
             "DurableState",
-            "part of the state is lost when the database is reopened",
+            "commit does not store part of the state, or open does not load it",
             "store every field that apply changes, and load it in open"),
     OUTSIDE_DIRECTORY(
             "DurableState",
-            "state is kept outside the directory",
+            "open uses state outside the directory",
             "keep all files in the directory that open gets, and nothing in static fields"),
     OPEN_KEEPS_OLD_STATE(
             "DurableState",

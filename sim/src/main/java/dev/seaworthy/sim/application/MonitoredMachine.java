@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /**
  * Wraps the state machine under test and records which commands reach it, so that the oracles need not trust the
@@ -36,6 +37,7 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
     private final Digested digested;
     private final String place;
     private final ViolationSink sink;
+    private Consumer<Callback> callbacks = callback -> {};
     private long lastExecuted;
 
     public MonitoredMachine(StateMachine inner, String place, ViolationSink sink) {
@@ -49,6 +51,12 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
         work = IncrementalWork.of(inner);
         this.place = place;
         this.sink = sink;
+    }
+
+    /** Reports the calls from now on, and returns this object. */
+    public MonitoredMachine reportingCallsTo(Consumer<Callback> listener) {
+        callbacks = listener;
+        return this;
     }
 
     /** The index of the last command executed since the process started; 0 if there was none. */
@@ -78,6 +86,7 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
 
     @Override
     public byte[] apply(long index, long timeNanos, byte[] command) {
+        callbacks.accept(Callback.APPLY);
         lastExecuted = index;
         byte[] before = inner.sharesArrays() ? command.clone() : command;
         try {
@@ -102,6 +111,7 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
 
     @Override
     public byte[] query(byte[] query) {
+        callbacks.accept(Callback.QUERY);
         // The description is a snapshot, which a state without a digest of its own needs anyway.
         StateDescription described = digested == null ? describe() : null;
         StateDigest before = digested == null ? null : digested.digest();
@@ -164,6 +174,7 @@ public final class MonitoredMachine implements StateMachine, IncrementalWork, Di
 
     @Override
     public void restore(InputStream in) throws IOException {
+        callbacks.accept(Callback.RESTORE);
         // An invalid snapshot is refused with an exception, which the caller handles.
         inner.restore(in);
     }

@@ -40,7 +40,7 @@ public final class RecordedMachine extends CallRecorder implements InMemoryState
         try {
             super.onTimer(context, timerId);
         } catch (Exception e) {
-            onFailure.accept("in the timer " + timerId + " at index " + context.index(), e);
+            onFailure.accept("in onTimer for the timer " + timerId + " at index " + context.index(), e);
             throw e;
         }
     }

@@ -1,12 +1,16 @@
 package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.durable.Database;
+import dev.seaworthy.engine.machine.CommandContext;
+import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.application.Mistake;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.EntryFormatter;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.TreeMap;
 
 /** One instance on a node, which is compared with the reference at every call. Not thread safe. */
@@ -23,6 +27,11 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     /** The last command that the instance has committed. */
     private long index;
+
+    /** The last query of a client, and its answer before the open batch; null for none. */
+    private byte[] lastQuery;
+
+    private byte[] answerBeforeBatch;
 
     MonitoredDatabase(DurableNode node, ReferenceDatabase reference, Path directory) throws Exception {
         super(node.factory().open(directory), reference.workspace().code().dump());
@@ -103,6 +112,30 @@ final class MonitoredDatabase extends RecordedDatabase {
     }
 
     @Override
+    public byte[] apply(CommandContext context, byte[] command) throws Exception {
+        if (lastQuery != null && answerBeforeBatch == null) {
+            diagnosis.onQuery(lastQuery);
+            answerBeforeBatch = super.query(lastQuery.clone()).clone();
+        }
+        return super.apply(context, command);
+    }
+
+    /** In production, a query may run at this moment. It need not read in the same way as the dump. */
+    private void checkQueryDuringBatch(long last) throws Exception {
+        if (answerBeforeBatch != null && !Arrays.equals(answerBeforeBatch, super.query(lastQuery.clone()))) {
+            Mistake.UNCOMMITTED_READ.report(
+                    sink,
+                    "the answer of ",
+                    name,
+                    " to the query ",
+                    EntryFormatter.answer(lastQuery),
+                    " has changed before the commit of ",
+                    Sentence.index(last));
+        }
+        answerBeforeBatch = null;
+    }
+
+    @Override
     public void commit(int slot, byte[] record) throws Exception {
         long last = node.database().lastCommand();
         if (!node.host().isDurableInLog(last)) {
@@ -116,7 +149,9 @@ final class MonitoredDatabase extends RecordedDatabase {
         }
         diagnosis.onBatch(last);
         checkBatch(last);
+        checkQueryDuringBatch(last);
         node.beforeCommit();
+        node.host().onCalled(Callback.COMMIT);
         super.commit(slot, record);
         index = last;
         String difference = reference.differenceAt(index, state());
@@ -144,7 +179,7 @@ final class MonitoredDatabase extends RecordedDatabase {
                     .orElse(isStored ? Mistake.DATA_BEFORE_RECORD : Mistake.UNCOMMITTED_READ)
                     .report(
                             sink,
-                            "the state of ",
+                            "the dump of ",
                             name,
                             " has changed before the commit of ",
                             Sentence.index(last),
@@ -168,8 +203,10 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     @Override
     public byte[] query(byte[] query) throws Exception {
+        node.host().onCalled(Callback.QUERY);
         diagnosis.onQuery(query);
-        byte[] answer = super.query(query);
+        byte[] answer = super.query(query.clone());
+        lastQuery = query;
         String difference = reference.differenceAt(index, state());
         if (!difference.isEmpty()) {
             Mistake.QUERY_CHANGED_STATE.report(
@@ -180,6 +217,7 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     @Override
     public void sync() throws Exception {
+        node.host().onCalled(Callback.SYNC);
         super.sync();
         node.onDatabaseSynced(index);
         checkpoints.checkUnchanged();
@@ -193,6 +231,7 @@ final class MonitoredDatabase extends RecordedDatabase {
         if (node.host().isOutOfSpace() && !checkpointsLinkFiles()) {
             sink.report("Checkpoint", "WRITTEN_WITHOUT_SPACE", name, " copies its database on a full disk");
         }
+        node.host().onCalled(Callback.CHECKPOINT);
         long pinnedIndex = index;
         CheckpointWriter writer = super.checkpoint(target);
         if (writer == null) {
@@ -210,6 +249,7 @@ final class MonitoredDatabase extends RecordedDatabase {
         if (node.host().failsCheckpoint()) {
             throw new InjectedFailure();
         }
+        node.host().onCalled(Callback.VERIFY_CHECKPOINT);
         super.verifyCheckpoint(checkpoint);
         node.onVerified(checkpoint);
     }

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.durable;
 
 import dev.seaworthy.engine.durable.StateWorkers;
+import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.scenario.TriggerEvent;
 import dev.seaworthy.storage.thread.SpaceBudget;
 
@@ -44,4 +45,7 @@ public interface NodeHost {
 
     /** Adds to the timeline what the node does, such as "syncs its database". */
     void trace(String action);
+
+    /** The replica calls a method of the state machine. */
+    void onCalled(Callback callback);
 }

@@ -11,6 +11,7 @@ import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,7 +42,7 @@ final class ConvergenceOracle {
                 cluster.hosts.stream().filter(SimHost::isInService).toList();
         return first(groups, ConvergenceOracle::ofGroup)
                 .or(() -> first(hosts, this::ofHost))
-                .or(() -> first(groups, this::ofAnswers))
+                .or(() -> first(groups, this::ofRetention))
                 .or(() -> first(groups, this::ofBalance))
                 .or(() -> first(hosts, this::ofHealth));
     }
@@ -121,13 +122,27 @@ final class ConvergenceOracle {
                 .count();
     }
 
-    private Defect ofAnswers(GroupGhost group) {
+    private Defect ofRetention(GroupGhost group) {
         HostProcess leader = cluster.host(group.oracles.leader()).process;
+        LongSummaryStatistics held = leader.replicas.values().stream()
+                .mapToLong(ConvergenceOracle::eventBytes)
+                .filter(bytes -> bytes > 0)
+                .summaryStatistics();
+        if (held.getSum() > cluster.eventBytesMax()
+                && eventBytes(leader.replicas.get(group.id)) > cluster.eventBytesMax() / held.getCount()) {
+            return new Defect(group, "EVENTS_OVER_BUDGET", "it retains more than its share of its host's events");
+        }
         boolean exceeds = leader.replicas.get(group.id).state instanceof ApplicationStateMachine application
                 && application.sessions().resultBytes() > cluster.answerBytesMax();
         return exceeds
                 ? new Defect(group, "ANSWERS_OVER_BUDGET", "its sessions keep more answers than a host may")
                 : null;
+    }
+
+    private static long eventBytes(ReplicaMonitor replica) {
+        return replica.isRunning() && replica.application != null
+                ? replica.application.view().events().bytes()
+                : 0;
     }
 
     private Defect ofHealth(SimHost host) {

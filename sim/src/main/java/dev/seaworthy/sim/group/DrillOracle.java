@@ -103,7 +103,7 @@ final class DrillOracle {
             states.put(id, new Values());
             return process.applications.add(
                     id.groupId(),
-                    new ApplicationStateMachine(states.get(id), ApplicationLimits.OF_GROUPS),
+                    new ApplicationStateMachine(states.get(id), ApplicationLimits.DEFAULT),
                     tasks,
                     () -> {});
         };
@@ -180,7 +180,7 @@ final class DrillOracle {
         Values loaded = new Values();
         ReplicaImage image;
         try {
-            image = new BackupLoader(ApplicationLimits.OF_GROUPS, world.now() / 1_000)
+            image = new BackupLoader(ApplicationLimits.DEFAULT, world.now() / 1_000)
                     .inMemory(new ByteArrayInputStream(backup), loaded);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

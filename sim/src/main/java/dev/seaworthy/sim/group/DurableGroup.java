@@ -32,7 +32,7 @@ final class DurableGroup implements AutoCloseable {
                 (int) draws.logUniform(1, 8),
                 (int) draws.logUniform(1, 4),
                 (int) draws.logUniform(2, 16));
-        workspace = new Workspace(code, CommandPrefix.NONE, ApplicationLimits.OF_GROUPS, limits, group);
+        workspace = new Workspace(code, CommandPrefix.NONE, ApplicationLimits.DEFAULT, limits, group);
         log = new ExecutionLog(group.history::onExecuted);
         reference = new ReferenceDatabase(workspace, log, recordBytes);
     }

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.durable.DatabaseLifeCycle;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.StateWorkers;
 import dev.seaworthy.engine.group.GroupApplication;
+import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.durable.NodeHost;
 import dev.seaworthy.sim.event.Sentence;
@@ -39,7 +40,7 @@ final class DurableReplica implements NodeHost {
 
     void prepare(Runnable ready) {
         runJob(() -> {
-            application = database.start(false);
+            application = database.start(machine.runsPreviousCode);
             ready.run();
         });
     }
@@ -47,6 +48,7 @@ final class DurableReplica implements NodeHost {
     GroupApplication open(ReplicaMonitor opened, Consumer<Runnable> itsTasks) {
         tasks = itsTasks;
         opened.database = database;
+        opened.application = application;
         return opened.process.applications.add(group.id, application, tasks, () -> {
             tasks = null;
             lifeCycle.close();
@@ -184,5 +186,10 @@ final class DurableReplica implements NodeHost {
     @Override
     public void trace(String action) {
         group.trace(id(), () -> action);
+    }
+
+    @Override
+    public void onCalled(Callback callback) {
+        world.probes().onCalled(callback);
     }
 }

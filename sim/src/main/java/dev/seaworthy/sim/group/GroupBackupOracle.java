@@ -31,7 +31,7 @@ final class GroupBackupOracle {
 
     private final World world;
     private final HostCluster cluster;
-    private final BackupLoader loader = new BackupLoader(ApplicationLimits.OF_GROUPS, 0);
+    private final BackupLoader loader = new BackupLoader(ApplicationLimits.DEFAULT, 0);
 
     GroupBackupOracle(HostCluster cluster) {
         this.cluster = cluster;
@@ -85,7 +85,7 @@ final class GroupBackupOracle {
         checkDamaged(backup, onDisk);
         requireRejection("of a database, as a state in memory", backup, this::loadInMemory);
         SnapshotView inMemory =
-                new ApplicationStateMachine(new DrillOracle.Values(), ApplicationLimits.OF_GROUPS).snapshot();
+                new ApplicationStateMachine(new DrillOracle.Values(), ApplicationLimits.DEFAULT).snapshot();
         requireRejection(
                 "of a state in memory, as a database",
                 write(group, captured.head(), withoutDatabase(inMemory, content), oracle),

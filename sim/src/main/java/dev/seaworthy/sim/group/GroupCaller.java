@@ -90,7 +90,13 @@ final class GroupCaller {
             closingLeft--;
             number = Math.max(number, CLOSING);
         }
-        new Call(group.history.invoke(script.operation(number++))).submit();
+        ClientOperation operation = script.operation(number++);
+        if (cluster.upgrades() && operation.version() > group.history.view.version()) {
+            // Like the clients of one group, it skips a command that the old code does not know.
+            world.after(0, this::next);
+        } else {
+            new Call(group.history.invoke(operation)).submit();
+        }
     }
 
     private void end() {

@@ -10,9 +10,11 @@ import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.application.ApplicationCode;
 import dev.seaworthy.sim.application.ExecutionLog;
+import dev.seaworthy.sim.application.PublishingMachine;
 import dev.seaworthy.sim.application.ReferenceMachine;
 import dev.seaworthy.sim.application.RemainingTimers;
 import dev.seaworthy.sim.client.StoreSubject;
@@ -28,6 +30,7 @@ import dev.seaworthy.sim.oracle.ghost.DurableView;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.oracle.ghost.NodeLogs;
 import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import dev.seaworthy.sim.server.oracle.LeadershipOracle;
 import dev.seaworthy.sim.world.Disturbances;
 import dev.seaworthy.sim.world.World;
 import java.util.ArrayList;
@@ -57,6 +60,7 @@ final class GroupGhost implements DurableView, ViolationSink {
     /** Null unless its state is on disk. */
     final DurableGroup durable;
 
+    final LeadershipOracle leadership;
     final GroupCalmMonitor calm;
     final GroupServiceOracle service;
 
@@ -91,6 +95,10 @@ final class GroupGhost implements DurableView, ViolationSink {
     private final ReferenceMachine reference;
 
     private final ExecutionLog executions;
+
+    /** What the replicas of a user's state machine in memory have done. */
+    final ExecutionLog ofReplicas = new ExecutionLog(execution -> {});
+
     private final World world;
     private final HostCluster cluster;
 
@@ -122,22 +130,23 @@ final class GroupGhost implements DurableView, ViolationSink {
         hasSessions = code != null || draws.percent(30);
         limits = code == null && draws.percent(SMALL_TABLE_PERCENT)
                 ? smallSessionTable(draws)
-                : ApplicationLimits.OF_GROUPS;
+                : ApplicationLimits.DEFAULT;
         history = isCatalog() ? null : new GroupHistory(cluster, this);
         durable = code instanceof ApplicationCode.Durable onDisk
                 ? new DurableGroup(this, onDisk, draws, id == 1 ? RecordContract.recordBytesOf(world.scenario()) : 0)
                 : null;
-        reference = code instanceof ApplicationCode.InMemory
-                ? new ReferenceMachine(cluster.subject.stateMachine(), limits, this)
-                : null;
+        reference =
+                code instanceof ApplicationCode.InMemory ? new ReferenceMachine(newStateMachine(), limits, this) : null;
         executions = reference == null ? null : new ExecutionLog(history::onExecuted);
+        leadership = new LeadershipOracle(
+                this, node -> cluster.host(node).process.replicas.get(id).appliedIndex());
         service = new GroupServiceOracle(cluster, this);
         calm = new GroupCalmMonitor(cluster, this);
         calm.start();
     }
 
     private static ApplicationLimits smallSessionTable(DrawSequence draws) {
-        ApplicationLimits usual = ApplicationLimits.OF_GROUPS;
+        ApplicationLimits usual = ApplicationLimits.DEFAULT;
         SessionLimits sessions = new SessionLimits(
                 (int) draws.logUniform(1, 16),
                 usual.sessions().outstandingMax(),
@@ -151,7 +160,24 @@ final class GroupGhost implements DurableView, ViolationSink {
         boolean onDisk = cluster.subject instanceof StoreSubject
                 && Boolean.TRUE.equals(world.scenario().durable())
                 && id == 1;
-        return onDisk ? JournaledStore.code(false) : cluster.subject.application();
+        if (onDisk) {
+            return JournaledStore.code(false);
+        }
+        return isPublishingStore() ? new ApplicationCode.InMemory(null) : cluster.subject.application();
+    }
+
+    private boolean isPublishingStore() {
+        return cluster.subject instanceof StoreSubject && cluster.hasSubscribers(groupId -> groupId == id);
+    }
+
+    /** A new instance in memory, with the newest code. */
+    StateMachine newStateMachine() {
+        if (!(cluster.subject instanceof StoreSubject)) {
+            return cluster.subject.stateMachine(world.probes());
+        }
+        return isPublishingStore()
+                ? new PublishingMachine(cluster.subject.stateMachine())
+                : cluster.subject.stateMachine();
     }
 
     /** A replica whose state is in memory is the first to execute a command. */

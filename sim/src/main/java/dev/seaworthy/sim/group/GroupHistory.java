@@ -6,12 +6,14 @@ import dev.seaworthy.checker.Checker;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Witness;
 import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.HandlerCall;
+import dev.seaworthy.sim.application.PublishedEvents;
 import dev.seaworthy.sim.client.Client;
 import dev.seaworthy.sim.client.ClientOperation;
 import dev.seaworthy.sim.client.Script;
@@ -69,6 +71,17 @@ final class GroupHistory {
     /** Draws the operations of the group's clients. */
     final KeyedRandom random;
 
+    final PublishedEvents events;
+
+    /** When each of them was published. */
+    final List<Long> publishedNanos = new ArrayList<>();
+
+    /** The version, timers and events after the last command. */
+    ApplicationView view = ApplicationView.INITIAL;
+
+    /** When the version last rose. */
+    long upgradedNanos;
+
     private final HostCluster cluster;
     private final GroupGhost group;
     private final Specification specification;
@@ -84,6 +97,7 @@ final class GroupHistory {
         this.cluster = cluster;
         World world = cluster.world();
         this.group = group;
+        events = new PublishedEvents(group);
         specification = cluster.subject.specification(group);
         random = new KeyedRandom(world.draws().bits(RandomStream.WORKLOAD, group.id, 0, 0));
     }
@@ -134,6 +148,9 @@ final class GroupHistory {
     /** An application has executed a command for the first time. */
     void onExecuted(Execution execution) {
         LogEntry entry = execution.entry();
+        upgradedNanos =
+                execution.view().version() > view.version() ? cluster.world().now() : upgradedNanos;
+        view = execution.view();
         // The entries that fire the remaining timers may have the ids of proposals that were never committed.
         if (ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Submit) {
             onExecuted(entry, execution.result());
@@ -142,10 +159,14 @@ final class GroupHistory {
             if (call.timerId() != null) {
                 onTimer(entry, cluster.subject.timerOperation(call.timerId(), timers++));
             }
+            cluster.world().probes().onCalled(call.callback());
+
             specification.called(call);
-            call.events()
-                    .forEach(event ->
-                            scripts.forEach(it -> it.onEvent(event.topic(), HandlerCall.bytes(event.payload()))));
+            for (HandlerCall.Event event : call.events()) {
+                events.add(event.topic(), HandlerCall.bytes(event.payload()));
+                publishedNanos.add(cluster.world().now());
+                scripts.forEach(it -> it.onEvent(event.topic(), HandlerCall.bytes(event.payload())));
+            }
         }
     }
 

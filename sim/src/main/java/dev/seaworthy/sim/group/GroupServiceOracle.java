@@ -153,8 +153,8 @@ final class GroupServiceOracle implements ReplicaSet {
                 && failed.nextNodeId() != node;
         boolean awaitsVersions = reply instanceof GroupReply.Failed<?> failed
                 && failed.message().contains("runs version")
-                && arrivedNanos < negotiatedNanos
-                && !model.allServe(arrivedNanos - world.timeoutNanos());
+                && (arrivedNanos < negotiatedNanos && !model.allServe(arrivedNanos - world.timeoutNanos())
+                        || cluster.upgrades() && arrivedNanos < group.history.upgradedNanos + world.timeoutNanos());
         String excuse =
                 awaitsVersions ? "a broken member may run a release without the feature" : excuse(node, arrivedNanos);
         if (world.judges(Check.CALL_SUCCEEDS, excuse) && !redirected && !(reply instanceof GroupReply.Done)) {

@@ -1,13 +1,14 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.application.ApplicationStateMachine;
-import dev.seaworthy.engine.core.Digest;
-import dev.seaworthy.engine.entry.Encodable;
 import dev.seaworthy.engine.group.GroupApplication;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.Digested;
-import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.application.MonitoredMachine;
+import dev.seaworthy.sim.application.RecordedMachine;
+import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.world.World;
 import java.util.LinkedHashMap;
@@ -61,19 +62,34 @@ final class HostApplications implements GroupApplication.Factory {
         if (group.durable != null) {
             return databases.get(id).open(replica, tasks);
         }
-        StateMachine own = cluster.subject.stateMachine();
+        StateMachine own = machine.runsPreviousCode
+                ? ((ApplicationCode.InMemory) cluster.subject.application())
+                        .previous()
+                        .get()
+                : group.newStateMachine();
+        if (!(cluster.subject instanceof StoreSubject)) {
+            own = monitored(own, replica);
+        }
         if (group.hasSessions) {
             ApplicationStateMachine application = new ApplicationStateMachine(own, group.limits);
             replica.state = application;
+            replica.application = application;
             return FaultyStateMachine.installIn(
                     machine.process.applications.add(id.groupId(), application, tasks, () -> {}), replica);
         }
-        replica.state = own instanceof Digested digested ? digested : () -> digestOf(own);
+        replica.state = (Digested) own;
         return FaultyStateMachine.installIn(GroupApplication.of(own), replica);
     }
 
-    private static StateDigest digestOf(StateMachine machine) {
-        return StateDigest.of(new Digest().add(Encodable.toBytes(machine.snapshot()::writeTo)));
+    /** Adds the checks that name a user's mistake. */
+    private StateMachine monitored(StateMachine own, ReplicaMonitor replica) {
+        MonitoredMachine monitored =
+                new MonitoredMachine(own, "n" + machine.id, replica.group).reportingCallsTo(world.probes()::onCalled);
+        if (cluster.subject.application() == null) {
+            return monitored;
+        }
+        replica.recorded = new RecordedMachine(own, monitored, monitored::report);
+        return replica.recorded;
     }
 
     @Override

@@ -4,6 +4,8 @@ import dev.seaworthy.checker.History;
 import dev.seaworthy.checker.Operation;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.group.HostProbe;
 import dev.seaworthy.sim.client.StoreSubject;
 import dev.seaworthy.sim.client.Subject;
@@ -19,6 +21,7 @@ import dev.seaworthy.sim.group.served.ServedHosts;
 import dev.seaworthy.sim.group.served.SimGroupClient;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
+import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.scenario.Fault;
 import dev.seaworthy.sim.scenario.FaultKind;
 import dev.seaworthy.sim.scenario.GroupScenarioGenerator;
@@ -36,6 +39,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /** A cluster of hosts with many groups, and the ghost state of its oracles. Not thread safe. */
@@ -72,6 +76,9 @@ public final class HostCluster implements Cluster, ServedHosts {
         scenario = world.scenario();
         spec = HostSettings.of(scenario);
         world.probes().declare(HostProbe.class);
+        if (!subject.probes().equals(ReplicaProbe.class) && !(subject instanceof StoreSubject)) {
+            world.probes().declare(subject.probes());
+        }
         drill = new DisasterDrill(this);
         catalog = new CatalogOracle(this);
         timing = new TimingOracle(this);
@@ -186,6 +193,7 @@ public final class HostCluster implements Cluster, ServedHosts {
 
     @Override
     public void onHealed() {
+        hosts.forEach(SimHost::upgradeNow);
         healed.onHealed();
     }
 
@@ -271,6 +279,43 @@ public final class HostCluster implements Cluster, ServedHosts {
     long answerBytesMax() {
         DrawSequence budget = world.draws(RandomStream.DATABASE, NO_GROUP, 1);
         return subject instanceof StoreSubject && budget.percent(10) ? budget.logUniform(10, 500) : Long.MAX_VALUE;
+    }
+
+    /** The same for events. */
+    long eventBytesMax() {
+        DrawSequence budget = world.draws(RandomStream.DATABASE, NO_GROUP, 2);
+        return hasSubscribers(groupId -> true) && budget.percent(50) ? budget.logUniform(100, 3_000) : Long.MAX_VALUE;
+    }
+
+    /** Whether the hosts begin with a previous version of the state machine. */
+    boolean upgrades() {
+        return subject.application() != null && subject.application().upgrades();
+    }
+
+    boolean hasSubscribers(LongPredicate ofGroup) {
+        return scenario.hosts().steps().stream()
+                .anyMatch(it -> it.kind() == HostStep.Kind.SUBSCRIBE && ofGroup.test(it.groupId()));
+    }
+
+    /**
+     * A leader raises the version of its group. The remaining hosts are upgraded now, because a replica that is moved
+     * to one of them would halt.
+     */
+    void onUpgradeAppended(GroupGhost group, Configuration members, int version) {
+        for (Member member : members.members()) {
+            ReplicaMonitor replica = group.running(member);
+            if (replica != null && replica.application != null && replica.application.supportedVersion() < version) {
+                group.report(
+                        "Capability",
+                        "EARLY_UPGRADE",
+                        "the application's version is raised while ",
+                        MemberName.in(member),
+                        " runs the previous one");
+            }
+        }
+        if (members.members().stream().noneMatch(it -> host(it.nodeId()).runsPreviousCode)) {
+            hosts.stream().filter(it -> it.runsPreviousCode).forEach(it -> world.after(0, it::upgradeNow));
+        }
     }
 
     void emit(long groupId, Supplier<RunEvent> event) {

@@ -17,6 +17,7 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.server.group.RunningApplications;
+import dev.seaworthy.server.port.ServerObserver;
 import dev.seaworthy.sim.disk.LevelDbModel;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.Sentence;
@@ -87,7 +88,10 @@ final class HostProcess implements HostObserver {
         this.machine = machine;
         this.number = number;
         heardNanos = world.now();
-        applications = new RunningApplications(cluster.answerBytesMax());
+        applications = new RunningApplications(
+                cluster.answerBytesMax(),
+                cluster.eventBytesMax(),
+                groupId -> cluster.drill.hasBegun() ? new ServerObserver() {} : replicas.get(groupId));
         workers = new SimWorkers(cluster, this, number);
         budget = new TurnBudget(cluster.spec, world.draws(RandomStream.PACE, machine.id, number));
         snapshotRate = new SnapshotRateOracle(cluster, machine.id);

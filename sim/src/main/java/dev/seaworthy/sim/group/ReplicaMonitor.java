@@ -1,6 +1,8 @@
 package dev.seaworthy.sim.group;
 
+import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
+import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.catalog.CatalogBatch;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.catalog.GroupPlacement;
@@ -23,9 +25,12 @@ import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.engine.host.ReplicaObserver;
 import dev.seaworthy.engine.host.ReplicaOptions;
 import dev.seaworthy.engine.host.Restored;
+import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
+import dev.seaworthy.sim.application.Execution;
+import dev.seaworthy.sim.application.RecordedMachine;
 import dev.seaworthy.sim.durable.DurableNode;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.ProtocolEvent;
@@ -43,7 +48,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Observes one replica in one process, and informs the oracles of its group. */
-final class ReplicaMonitor implements ReplicaObserver {
+final class ReplicaMonitor implements ReplicaObserver, LeadershipListener {
     /** The state of a database is compared with its reference instead. */
     private static final StateDigest NO_DIGEST = new StateDigest(0, 0);
 
@@ -56,6 +61,12 @@ final class ReplicaMonitor implements ReplicaObserver {
 
     /** Null unless its state is on disk. */
     DurableNode database;
+
+    /** Null unless it has sessions. */
+    HostedApplication application;
+
+    /** Null unless it runs a user's state machine in memory, with timers and events. */
+    RecordedMachine recorded;
 
     boolean mustThrow;
     boolean hasThrown;
@@ -158,6 +169,7 @@ final class ReplicaMonitor implements ReplicaObserver {
                 group.service.failover.onLost(node);
             }
             group.onChange(node);
+            group.leadership.processEnded(node);
             oracles.onCrashed(node);
         }
     }
@@ -264,6 +276,23 @@ final class ReplicaMonitor implements ReplicaObserver {
             if (!group.isCatalog()) {
                 group.history.onAppended(entry);
             }
+            if (application != null
+                    && entry.kind() == EntryKind.COMMAND
+                    && ApplicationCommand.decode(entry.payload()) instanceof ApplicationCommand.Upgrade upgrade) {
+                cluster.onUpgradeAppended(group, core().configuration(), upgrade.version());
+            }
+        }
+    }
+
+    @Override
+    public void onLeadershipGained(long term) {
+        group.leadership.gained(node, term);
+    }
+
+    @Override
+    public void onLeadershipLost(long term) {
+        if (running) {
+            group.leadership.lost(node, term);
         }
     }
 
@@ -367,11 +396,24 @@ final class ReplicaMonitor implements ReplicaObserver {
         turns.onApplied(entry);
         reportSessions();
         StateDigest digest = state.digest();
+        if (result != null && recorded != null) {
+            Execution execution = new Execution(
+                    entry,
+                    result,
+                    recorded.takeCalls(entry.index()),
+                    application.view(),
+                    digest,
+                    process.machine.runsPreviousCode);
+            group.ofReplicas.addOrCompare(node, execution, group);
+        }
         byte[] known = group.durable == null ? result : group.durable.resultOf(entry, result);
         if (!oracles.onApplied(node, entry, known, digest.high(), digest.low())) {
             return;
         }
         world.hash().add(id.groupId()).add(entry.term()).add(entry.payload());
+        if (result != null) {
+            group.leadership.executed(entry);
+        }
         if (entry.kind() == EntryKind.CONFIGURATION) {
             group.onConfigurationCommitted();
         } else if (result != null && group.isCatalog()) {

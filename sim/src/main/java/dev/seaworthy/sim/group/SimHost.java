@@ -39,6 +39,9 @@ final class SimHost implements Node {
     /** Null while the machine is down. */
     HostProcess process;
 
+    /** Whether its processes run the state machine from which the run upgrades. */
+    boolean runsPreviousCode;
+
     private final World world;
     private final HostCluster cluster;
 
@@ -58,6 +61,7 @@ final class SimHost implements Node {
         this.id = id;
         draws = world.draws(RandomStream.CRASH, id, 0);
         hardware = world.machine(id);
+        runsPreviousCode = cluster.upgrades();
         format(MemberName.first(id), hosts);
     }
 
@@ -230,6 +234,22 @@ final class SimHost implements Node {
             world.emit(() -> new MachineEvent.Killed(id, 0));
             end(false);
             hardware.endProcess();
+        }
+    }
+
+    @Override
+    public void prepareRestart(boolean upgrades) {
+        if (upgrades && runsPreviousCode) {
+            terminate();
+            runsPreviousCode = false;
+        }
+    }
+
+    void upgradeNow() {
+        boolean wasUp = isUp();
+        prepareRestart(true);
+        if (wasUp) {
+            start();
         }
     }
 

@@ -69,6 +69,12 @@ final class StepRunner {
                     onGroup(step, group, host, draws);
                 }
             }
+            case SUBSCRIBE -> {
+                if (group != null && group.hasSessions) {
+                    clients++;
+                    new GroupSubscriber(cluster, group, draws, () -> clients--).start(world.untilHeal(step.forNanos()));
+                }
+            }
             case DRAIN -> {
                 if (host.process != null) {
                     new HostShutdown(cluster, host.process, world.untilHeal(step.forNanos())).begin();

@@ -144,6 +144,7 @@ final class TurnMonitor implements TurnObserver {
         if (++group.turns % TURNS_PER_FORK == 0) {
             ForkOracle.check(node, replica.core(), group);
         }
+        group.leadership.ran(node, replica.core().leaderId());
         snapshotSchedule.ran();
         conformance.onTurnEnded(replica.nextDeadlineNanos());
     }

@@ -170,6 +170,7 @@ final class ApplicationDriver {
                                 entry.timeNanos(),
                                 number -> cluster.subject().timerOperation(call.timerId(), number));
             }
+            world.probes().onCalled(call.callback());
             cluster.recorder().called(call);
             call.events().forEach(event -> clients.onEvent(event.topic(), HandlerCall.bytes(event.payload())));
         }

@@ -10,6 +10,7 @@ import dev.seaworthy.engine.host.ReplicaExtension;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.application.ApplicationCode;
+import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.application.Execution;
 import dev.seaworthy.sim.application.MonitoredMachine;
 import dev.seaworthy.sim.application.RecordedMachine;
@@ -76,7 +77,8 @@ final class NodeApplication implements NodeHost {
         StateMachine machine = previousCode
                 ? ((ApplicationCode.InMemory) driver.code()).previous().get()
                 : cluster.subject().stateMachine(world.probes());
-        MonitoredMachine monitored = new MonitoredMachine(machine, node.place(), world);
+        MonitoredMachine monitored =
+                new MonitoredMachine(machine, node.place(), world).reportingCallsTo(this::onCalled);
         recorded = new RecordedMachine(machine, monitored, monitored::report);
         hosted = new ApplicationStateMachine(recorded, driver.limits());
         return monitored;
@@ -262,5 +264,10 @@ final class NodeApplication implements NodeHost {
     @Override
     public void trace(String action) {
         world.emit(() -> new MachineEvent.ApplicationStep(id(), action));
+    }
+
+    @Override
+    public void onCalled(Callback callback) {
+        world.probes().onCalled(callback);
     }
 }

@@ -322,6 +322,8 @@ final class NodeMonitor implements ReplicaObserver {
         world.probes().hit(probe);
         if (probe == ReplicaProbe.TRANSFER_FOR_SLOW_DISK) {
             cluster.service().disturb(node.id());
+        } else if (probe == ReplicaProbe.TRANSFER_FOR_PRIORITY) {
+            cluster.progress().onTransferForPriority(node);
         } else if (probe == ReplicaProbe.SLOW_LEADER_REPLACED) {
             cluster.progress().onSlowLeaderReplaced(node.id());
         }

@@ -102,6 +102,7 @@ final class NodeProcess {
         core = server == null ? null : server.core();
         machine = server == null
                 ? new MonitoredMachine(cluster.subject().stateMachine(world.probes()), node.place(), world)
+                        .reportingCallsTo(world.probes()::onCalled)
                 : new MonitoredMachine(core.stateMachine(), server::digest, node.place(), world);
         SessionLimits sessions = server == null ? world.scenario().sessions() : null;
         stateMachine = sessions == null ? null : new SessionedStateMachine(machine, sessions);

@@ -16,6 +16,7 @@ final class ProgressMonitor {
     private final MemberCluster cluster;
     private final CalmOracle oracle;
     private final ElectionMonitor elections;
+    private final PriorityMonitor priorities;
 
     /** The healthy machines at the last check. */
     private List<SimNode> healthy = List.of();
@@ -25,6 +26,7 @@ final class ProgressMonitor {
         world = cluster.world();
         oracle = new CalmOracle(world.scenario(), world);
         elections = new ElectionMonitor(world, cluster.service());
+        priorities = new PriorityMonitor(cluster);
         world.disturbances().onBegin(this::onDisturbed);
     }
 
@@ -41,6 +43,12 @@ final class ProgressMonitor {
 
     void onSlowLeaderReplaced(int follower) {
         elections.onSlowLeaderReplaced(follower);
+        priorities.onSlowLeaderReplaced(cluster.node(follower).core().leaderId());
+    }
+
+    void onTransferForPriority(SimNode leader) {
+        priorities.onTransfer(leader);
+        cluster.onEvent(TriggerEvent.TRANSFER_STARTED, leader.id());
     }
 
     /** A leader that was elected at this time steps down because of its disk. */
@@ -79,6 +87,9 @@ final class ProgressMonitor {
                 .filter(node -> cluster.service().isHealthy(node.id()))
                 .toList();
         elections.check();
+        if (id != 0) {
+            priorities.check(cluster.node(id));
+        }
         if (!healthy.equals(before)) {
             oracle.onDisturbed();
         }

@@ -105,6 +105,7 @@ public final class GroupScenarioGenerator {
     private static final int OUTAGE_TIMEOUTS = 13;
 
     private static final int DEGRADED_PERCENT = 25;
+    private static final int SUBSCRIBERS_PERCENT = 30;
     private static final int RESTART_PERCENT = 15;
     private static final int DISASTER_PERCENT = 15;
     private static final int RESTART_TIMEOUTS = 10;
@@ -181,18 +182,19 @@ public final class GroupScenarioGenerator {
 
     /** The scenario of a seed, with up to so many groups at its start. Not part of the supported API. */
     public static Scenario generate(long seed, int groupsMax, String profile) {
-        return new GroupScenarioGenerator(seed, groupsMax, HostSettingsGenerator.Sizes.SMALL).generate(profile);
+        return new GroupScenarioGenerator(seed, groupsMax, HostSettingsGenerator.Sizes.SMALL)
+                .generate(profile, /* upgrades= */ false);
     }
 
     /** The same for a user's state machine, whose commands and files are larger. Not part of the supported API. */
-    public static Scenario forUser(long seed, int groupsMax, boolean durable) {
+    public static Scenario forUser(long seed, int groupsMax, boolean durable, boolean upgrades) {
         HostSettingsGenerator.Sizes sizes = new HostSettingsGenerator.Sizes(
                 HostOptions.DEFAULT.limits().entryBytesMax(), durable ? ApplicationScenarios.USER_BLOCK_BYTES_MIN : 1);
         return new GroupScenarioGenerator(seed, groupsMax, sizes)
-                .generate(ApplicationScenarios.OF_USER + Profile.GROUPS.word());
+                .generate(ApplicationScenarios.OF_USER + Profile.GROUPS.word(), upgrades);
     }
 
-    private Scenario generate(String profile) {
+    private Scenario generate(String profile, boolean upgrades) {
         for (long groupId = 1; groupId <= groups; groupId++) {
             add(timeoutNanos + draws.between(0, timeoutNanos / 4), Kind.CREATE, groupId);
         }
@@ -218,10 +220,40 @@ public final class GroupScenarioGenerator {
         if (last.percent(DISASTER_PERCENT) && (profile.equals(IN_MIXTURE) || profile.equals(Profile.GROUPS.word()))) {
             steps.add(new Planned(0, Kind.DISASTER, 1, 1, 0, 0));
         }
+        if (last.percent(SUBSCRIBERS_PERCENT)) {
+            subscribe(last);
+        }
+        for (int host = 1; upgrades && host <= hosts; host++) {
+            // Late enough that both versions of the code get commands.
+            steps.add(new Planned(
+                    last.between(3 * timeoutNanos, (3 * timeoutNanos + nowNanos) / 2),
+                    FaultKind.UPGRADE,
+                    host,
+                    1,
+                    timeoutNanos / 4,
+                    0));
+        }
         steps.sort(Comparator.comparingLong(Planned::atNanos));
         boolean removes = steps.stream().anyMatch(step -> step.kind() == Kind.REMOVE_HOST);
         int restTimeouts = removes && draws.percent(20) ? FORGET_TIMEOUTS : draws.percent(20) ? PAUSE_TIMEOUTS : 0;
         return scenario(profile, durable, restTimeouts * timeoutNanos);
+    }
+
+    /** Each subscription begins shortly before calls of its group. */
+    private void subscribe(DrawSequence own) {
+        List<Planned> calls =
+                steps.stream().filter(it -> it.kind() == Kind.CALLS).toList();
+        for (int left = 1 + own.below(3); left > 0; left--) {
+            Planned call = own.oneOf(calls);
+            long atNanos = call.atNanos() - own.between(0, timeoutNanos);
+            steps.add(new Planned(
+                    atNanos,
+                    Kind.SUBSCRIBE,
+                    1,
+                    call.groupId(),
+                    own.between(0, end() - atNanos - 1),
+                    own.between(0, 1L << 60)));
+        }
     }
 
     private Scenario scenario(String profile, boolean durable, long restNanos) {

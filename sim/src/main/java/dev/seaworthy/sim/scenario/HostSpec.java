@@ -43,12 +43,7 @@ public record HostSpec(
     private static final long NANOS_MAX = 3_600_000_000_000L;
 
     private static final Set<FaultKind> ONLY_OF_MEMBERS = EnumSet.of(
-            FaultKind.UPGRADE,
-            FaultKind.HOLE,
-            FaultKind.IDLE,
-            FaultKind.READ_ONLY,
-            FaultKind.MALFORMED_COMMANDS,
-            FaultKind.LOW_SPACE);
+            FaultKind.HOLE, FaultKind.IDLE, FaultKind.READ_ONLY, FaultKind.MALFORMED_COMMANDS, FaultKind.LOW_SPACE);
 
     public HostSpec {
         steps = List.copyOf(steps);

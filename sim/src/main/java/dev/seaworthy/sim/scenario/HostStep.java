@@ -56,7 +56,11 @@ public record HostStep(long atNanos, Kind kind, int host, long groupId, long for
         /** The operator restarts one host after the other, each when all are ready. */
         ROLLING_RESTART,
         /** Whatever its time, the run ends with hosts that are lost, and an operator who restores and recovers. */
-        DISASTER;
+        DISASTER,
+        /**
+         * A client subscribes to the events of the group. If that runs the store, each of its commands publishes one.
+         */
+        SUBSCRIBE;
 
         /** Its name in reports. */
         public String word() {

@@ -29,6 +29,7 @@ import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.kernel.DrawSequence;
 import dev.seaworthy.sim.kernel.RandomStream;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
+import dev.seaworthy.sim.server.oracle.ClusterListenerOracle;
 import dev.seaworthy.sim.server.oracle.ProcessOracle;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class SimServer {
     private final ServerCore core;
     private final WatchThread watches;
     private final ProcessOracle oracle;
+    private final ClusterListenerOracle listener;
 
     /** Null unless the application is durable. */
     private final ServerDatabase database;
@@ -70,6 +72,7 @@ public final class SimServer {
         this.node = node;
         draws = new DrawSequence(world.draws(), RandomStream.SERVER, node, incarnation);
         oracle = world.oracles().processStarted(node);
+        listener = world.oracles().listenerOf(node);
         ApplicationSpec features = world.spec().application();
         application = world.spec().applicationPpm() > 0 || features != null ? new CounterMachine() : null;
         int version = features == null ? 1 : PublishingCounter.startVersion(world, node, incarnation);
@@ -175,6 +178,10 @@ public final class SimServer {
     /** The core has run at this time of the machine's clock. */
     public void ran(long localNanos) {
         oracle.ran(localNanos);
+        // A change at the end of a run is reported in the next one, which follows at once.
+        if (core.nextDeadlineNanos() > localNanos) {
+            listener.ran();
+        }
         watches.schedule();
     }
 
@@ -300,6 +307,16 @@ public final class SimServer {
         @Override
         public void onLeadershipLost(long term) {
             world.oracles().leadership().lost(node, term);
+        }
+
+        @Override
+        public void onLeaderChanged(long leaderId, long term) {
+            listener.onLeaderChanged(leaderId, term);
+        }
+
+        @Override
+        public void onMembersChanged(List<Long> voters, List<Long> learners) {
+            listener.onMembersChanged(voters, learners);
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.checker.Model;
 import dev.seaworthy.checker.OutsideTheWorld;
+import dev.seaworthy.engine.core.Probes;
 import dev.seaworthy.engine.core.probe.ReplicaProbe;
 import dev.seaworthy.engine.host.StateMachine;
 import dev.seaworthy.engine.machine.DurableStateMachine;
@@ -55,7 +56,14 @@ public final class GroupSimulation implements SeededSimulation {
     /** Like {@link Simulation#of}; {@code machines} is called for every replica that is opened. */
     public static GroupSimulation of(Supplier<? extends StateMachine> machines) {
         Objects.requireNonNull(machines, "machines");
-        UserMachine machine = UserMachine.inMemory(probes -> machines.get(), ReplicaProbe.class);
+        return withProbes(ReplicaProbe.class, probes -> machines.get());
+    }
+
+    /** Like {@link Simulation#withProbes}. */
+    public static GroupSimulation withProbes(
+            Class<? extends Enum<?>> probes, Function<Probes, ? extends StateMachine> machines) {
+        UserMachine machine = UserMachine.inMemory(
+                Objects.requireNonNull(machines, "machines"), Objects.requireNonNull(probes, "probes"));
         return new GroupSimulation(new UserSubject(machine), Settings.DEFAULT, GroupScenarioGenerator.GROUPS_MAX);
     }
 
@@ -86,6 +94,16 @@ public final class GroupSimulation implements SeededSimulation {
         UserSubject other =
                 new UserSubject(subject.machine(), timers, subject.workload(), subject.closing(), subject.model());
         return new GroupSimulation(other, settings, groupsMax);
+    }
+
+    /** Like {@link Simulation#upgradingFrom(Supplier)}: the hosts are restarted with the new code, one by one. */
+    public GroupSimulation upgradingFrom(Supplier<? extends StateMachine> previous) {
+        return new GroupSimulation(subject.with(subject.machine().upgradingFrom(previous)), settings, groupsMax);
+    }
+
+    /** Like {@link Simulation#upgradingFrom(DurableStateMachine.Factory)}. */
+    public GroupSimulation upgradingFrom(DurableStateMachine.Factory previous) {
+        return new GroupSimulation(subject.with(subject.machine().upgradingFrom(previous)), settings, groupsMax);
     }
 
     private GroupSimulation with(Workload workload, List<Call> closing, Model<?> model) {
@@ -133,8 +151,9 @@ public final class GroupSimulation implements SeededSimulation {
     /** The scenario of a seed in this simulation. */
     @Override
     public Scenario scenario(long seed) {
+        ApplicationCode code = subject.application();
         return GroupScenarioGenerator.forUser(
-                seed, groupsMax, subject.application() instanceof ApplicationCode.Durable);
+                seed, groupsMax, code instanceof ApplicationCode.Durable, code != null && code.upgrades());
     }
 
     private Failure explain(long seed) {

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.testing;
 
 import dev.seaworthy.checker.OutsideTheWorld;
+import dev.seaworthy.engine.group.HostOptions;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.campaign.Campaign;
@@ -106,7 +107,11 @@ record Settings(
                 profile,
                 drawn.nodes(),
                 drawn.voters(),
-                drawn.limits(),
+                // As in a server, an entry holds the largest command with its session.
+                store
+                        ? drawn.limits()
+                        : drawn.limits()
+                                .withEntryBytesMax(HostOptions.DEFAULT.limits().entryBytesMax()),
                 drawn.replica(),
                 drawn.network(),
                 drawn.disk(),

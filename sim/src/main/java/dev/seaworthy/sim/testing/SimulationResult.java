@@ -1,7 +1,10 @@
 package dev.seaworthy.sim.testing;
 
+import dev.seaworthy.sim.application.Callback;
 import dev.seaworthy.sim.campaign.Totals;
+import dev.seaworthy.sim.world.ProbeHits;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of a simulation. The same simulation gives the same result on every machine.
@@ -19,6 +22,18 @@ public record SimulationResult(Totals totals, long violations, List<Failure> fai
     /** Whether every property held in every run. */
     public boolean isClean() {
         return violations == 0;
+    }
+
+    /**
+     * The methods of your state machine that no seed has reached, such as {@code onTimer}. The result says nothing
+     * about them. Runs that have ended with an exception do not count.
+     */
+    public List<String> callbacksNeverRun() {
+        List<String> missed = totals.probesNeverHit();
+        return Stream.of(Callback.values())
+                .filter(it -> missed.contains(ProbeHits.nameOf(it)))
+                .map(Callback::method)
+                .toList();
     }
 
     /** How many seeds failed and, if any did, the first failure. */

@@ -31,6 +31,7 @@ abstract class Credits implements CommandHandler {
         CLOSE_COMMITS,
         APPLY_READS_COMMITTED,
         QUERY_READS_BATCH,
+        ONLY_QUERY_READS_BATCH,
         QUERY_WRITES,
         QUERY_WRITES_TO_BATCH,
         COUNTER_IN_FIELD,
@@ -44,7 +45,11 @@ abstract class Credits implements CommandHandler {
         TIMER_FORGOTTEN,
         TIMER_KEPT,
         EVENT_FORGOTTEN,
-        LATE_TIMER_THROWS
+        LATE_TIMER_THROWS,
+        VIEW_SHARES_STATE,
+        VIEW_USED_UP,
+        SNAPSHOT_WITHOUT_A_KEY,
+        RESTORE_WITHOUT_A_KEY
     }
 
     private static final List<String> USERS = List.of("ann", "bob");
@@ -171,7 +176,7 @@ abstract class Credits implements CommandHandler {
         }
     }
 
-    private static class CreditModel implements Model<Long> {
+    static class CreditModel implements Model<Long> {
         @Override
         public Long step(Long credits, Operation operation) {
             Long next = switch (operation.function()) {

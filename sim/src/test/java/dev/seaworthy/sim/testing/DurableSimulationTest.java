@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.machine.DurableStateMachine;
-import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.application.Mistake;
 import dev.seaworthy.sim.testing.Credits.Bug;
 import java.io.IOException;
@@ -18,15 +17,13 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class DurableSimulationTest {
     private static Simulation simulation(DurableStateMachine.Factory factory) {
         return Credits.checked(Simulation.ofDurable(factory, FileCredits::dump));
     }
 
-    private static Simulation simulation(Bug bug) {
+    static Simulation simulation(Bug bug) {
         Simulation simulation = simulation(FileCredits.factory(bug, 2));
         return bug == Bug.UNGATED ? simulation.upgradingFrom(FileCredits.factory(Bug.NONE, 1)) : simulation;
     }
@@ -53,40 +50,8 @@ class DurableSimulationTest {
                 .run();
 
         assertTrue(plain.isClean(), plain::toString);
+        assertEquals(List.of(), plain.callbacksNeverRun());
         assertTrue(upgraded.isClean(), upgraded::toString);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "DATA_AUTOCOMMIT, DATA_BEFORE_RECORD",
-        "DATA_THEN_RECORD, DATA_BEFORE_RECORD",
-        "RECORD_THEN_DATA, RECORD_BEFORE_DATA",
-        "SYNC_WITHOUT_FLUSH, SYNC_INCOMPLETE",
-        "LAZY_CHECKPOINT, CHECKPOINT_LATE",
-        "CHECKPOINT_WITH_LAZY_DATA, CHECKPOINT_LATE",
-        "CHECKPOINT_WITHOUT_RECORDS, CHECKPOINT_INCOMPLETE",
-        "CHECKPOINT_WITHOUT_A_KEY, CHECKPOINT_INCOMPLETE",
-        "CACHE_BY_PATH, OPEN_KEEPS_OLD_STATE",
-        "FILE_OUTSIDE, OUTSIDE_DIRECTORY",
-        "CLOSE_COMMITS, CLOSE_COMMITS",
-        "APPLY_READS_COMMITTED, BATCH_NOT_VISIBLE",
-        "QUERY_READS_BATCH, UNCOMMITTED_READ",
-        "QUERY_WRITES, QUERY_CHANGED_STATE",
-        "QUERY_WRITES_TO_BATCH, QUERY_CHANGED_STATE",
-        "COUNTER_IN_FIELD, STATE_NOT_STORED",
-        "SLOT_IN_A_BYTE, RECORD_SLOTS_CONFUSED",
-        "RECORD_OF_64_KIB, RECORD_CHANGED",
-        "RECORD_OF_16_MIB, RECORD_CHANGED",
-        "FIRST_RECORD_KEPT, RECORD_NOT_REPLACED",
-        "UNGATED, UNGATED_VERSION",
-        "RANDOM_TIMER, NONDETERMINISTIC",
-        "RANDOM_EVENT, NONDETERMINISTIC"
-    })
-    void firstFailureNamesThePlantedMistake(Bug bug, Mistake expected) {
-        Violation violation = firstFailure(simulation(bug)).violation();
-
-        assertEquals(expected.name(), violation.signature().culprit(), violation.story());
-        assertTrue(violation.story().contains(". Fix: "), violation.story());
     }
 
     /** The next batch may reach the linked file before the checkpoint is complete, or afterwards. */

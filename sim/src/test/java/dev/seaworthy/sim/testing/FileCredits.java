@@ -105,7 +105,9 @@ class FileCredits extends Credits implements DurableStateMachine {
         if (bug == Bug.QUERY_WRITES || bug == Bug.QUERY_WRITES_TO_BATCH) {
             (bug == Bug.QUERY_WRITES ? committed : batch).put("read", text(query));
         }
-        return bytes(visible().getOrDefault(text(query), "0"));
+        return bug == Bug.ONLY_QUERY_READS_BATCH
+                ? bytes(get(text(query)))
+                : bytes(visible().getOrDefault(text(query), "0"));
     }
 
     @Override

@@ -64,7 +64,7 @@ class GroupSimulationTest {
 
         Failure failure = counters(broken).seeds(1, 1).run().failures().get(0);
 
-        assertEquals("Halt", failure.property());
+        assertEquals("StateMachineAnswers", failure.property());
         assertTrue(failure.violation().story().contains("overflow"), failure::toString);
     }
 
@@ -99,19 +99,26 @@ class GroupSimulationTest {
 
     @Test
     void commandsMayBeAsLargeAsAServerTakes() {
-        GroupSimulation simulation = GroupSimulation.of(() -> new CountingMachine() {
-                    @Override
-                    public byte[] apply(long index, long timeNanos, byte[] command) {
-                        return bytes(++count);
-                    }
-                })
-                .groupsAtMost(1)
-                .seeds(1, 2);
+        Supplier<StateMachine> machines = () -> new CountingMachine() {
+            @Override
+            public byte[] apply(long index, long timeNanos, byte[] command) {
+                return bytes(++count);
+            }
+        };
+        GroupSimulation simulation =
+                GroupSimulation.of(machines).groupsAtMost(1).seeds(1, 2);
         byte[] largest = new byte[3 << 19];
         SimulationResult result = simulation
                 .workload(turn -> Call.command("add", turn.chance(10) ? largest : new byte[3_000]))
                 .run();
         assertTrue(result.isClean(), result::toString);
+
+        SimulationResult single = Simulation.of(machines)
+                .workload(turn -> Call.command("add", turn.chance(20) ? largest : new byte[1]))
+                .clients(1, 8)
+                .seeds(1, 4)
+                .run();
+        assertTrue(single.isClean(), single::toString);
 
         InvalidTestException tooLarge = assertThrows(
                 InvalidTestException.class,

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.host.SnapshotView;
 import dev.seaworthy.engine.machine.InMemoryStateMachine;
-import dev.seaworthy.sim.Violation;
-import dev.seaworthy.sim.application.Mistake;
 import dev.seaworthy.sim.testing.Credits.Bug;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,8 +16,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class InMemorySimulationTest {
     static final class MemoryCredits extends Credits implements InMemoryStateMachine {
@@ -41,22 +37,36 @@ class InMemorySimulationTest {
 
         @Override
         public byte[] query(byte[] query) {
+            if (bug == Bug.QUERY_WRITES) {
+                put("reads", get("reads") + 1);
+            }
             return bytes(get(text(query)));
         }
 
         @Override
         public SnapshotView snapshot() {
-            byte[] state = bytes(values);
-            return out -> out.write(state);
+            TreeMap<String, String> state = bug == Bug.VIEW_SHARES_STATE ? values : new TreeMap<>(values);
+            if (bug == Bug.SNAPSHOT_WITHOUT_A_KEY) {
+                state.remove("bob");
+            }
+            return out -> {
+                out.write(bytes(state));
+                if (bug == Bug.VIEW_USED_UP) {
+                    state.clear();
+                }
+            };
         }
 
         @Override
         public void restore(InputStream in) throws IOException {
             values = FileCredits.parse(text(in.readAllBytes()));
+            if (bug == Bug.RESTORE_WITHOUT_A_KEY) {
+                values.remove("bob");
+            }
         }
     }
 
-    private static Simulation simulation(Bug bug) {
+    static Simulation simulation(Bug bug) {
         AtomicInteger instances = new AtomicInteger();
         Simulation simulation =
                 Credits.checked(Simulation.of(() -> new MemoryCredits(bug, 2, instances.incrementAndGet())));
@@ -98,15 +108,6 @@ class InMemorySimulationTest {
                 "AsSpecified",
                 DurableSimulationTest.firstFailure(simulation(Bug.NONE).timers(timerId -> null))
                         .property());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"UNGATED, UNGATED_VERSION", "RANDOM_TIMER, NONDETERMINISTIC", "RANDOM_EVENT, NONDETERMINISTIC"})
-    void firstFailureNamesThePlantedMistake(Bug bug, Mistake expected) {
-        Violation violation =
-                DurableSimulationTest.firstFailure(simulation(bug)).violation();
-
-        assertEquals(expected.name(), violation.signature().culprit(), violation.story());
     }
 
     @Test

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.sim.testing.Credits.Bug;
 import dev.seaworthy.sim.testing.InMemorySimulationTest.MemoryCredits;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,11 +66,40 @@ class TimersAndEventsTest {
     }
 
     @Test
-    void timerThatNoLongerAppliesIsNamed() {
-        Failure failure = DurableSimulationTest.firstFailure(
-                single(Simulation.of(() -> new MemoryCredits(Bug.TIMER_KEPT, 2, 0))));
+    void groupsAreUpgradedInMemoryAndOnDisk() {
+        for (GroupSimulation simulation : List.of(
+                groupsInMemory(Bug.NONE).upgradingFrom(() -> new MemoryCredits(Bug.NONE, 1, 0)),
+                Credits.checked(GroupSimulation.ofDurable(FileCredits.factory(Bug.NONE, 2), FileCredits::dump))
+                        .upgradingFrom(FileCredits.factory(Bug.NONE, 1)))) {
+            Set<String> answered = new TreeSet<>();
+            SimulationResult result = simulation
+                    .workload(turn -> {
+                        answered.add(
+                                turn.lastCall() == null ? "" : turn.lastCall().function());
+                        return Credits.next(turn);
+                    })
+                    .seeds(1, 5)
+                    .run();
 
-        assertEquals("TIMER_NOT_CANCELLED", failure.violation().signature().culprit());
+            assertTrue(result.isClean(), result::toString);
+            assertTrue(answered.contains("double"), answered::toString);
+        }
+    }
+
+    @Test
+    void resultNamesTheCallbacksThatNeverRan() {
+        Workload reads = turn ->
+                Call.query("read", Credits.bytes("ann")).on("ann").answering(it -> Long.valueOf(Credits.text(it)));
+        Simulation inMemory =
+                single(Simulation.of(() -> new MemoryCredits(Bug.NONE, 2, 0))).seeds(1, 3);
+        SimulationResult onlyReads =
+                groupsInMemory(Bug.NONE).workload(reads).seeds(1, 1).run();
+
+        assertEquals(List.of(), inMemory.run().callbacksNeverRun());
+        assertEquals(
+                List.of("apply", "onTimer"),
+                inMemory.workload(reads).run().callbacksNeverRun().subList(0, 2));
+        assertEquals(List.of("apply", "onTimer"), onlyReads.callbacksNeverRun().subList(0, 2));
     }
 
     @Test

@@ -32,6 +32,8 @@ public enum ReplicaProbe {
     TRANSFER_FOR_FULL_DISK,
     /** A leader begins a transfer because its disk is slower than those of a quorum. */
     TRANSFER_FOR_SLOW_DISK,
+    /** A leader hands over to a voter with a better election priority. */
+    TRANSFER_FOR_PRIORITY,
     /** The target of a transfer has not taken over in time. */
     TRANSFER_TIMED_OUT,
     /** A leader commits a configuration in which it is no voter. */

@@ -86,8 +86,17 @@ public sealed interface ApplicationRequest<R> extends Request<R> {
         STALE
     }
 
-    /** Queries this member's state machine; {@code serializable} if it may be stale. */
-    record Query(byte[] query, boolean serializable) implements ApplicationRequest<byte[]> {}
+    /**
+     * Queries this member's state machine; {@code serializable} if it may be stale.
+     *
+     * @param minIndex the entry that a member must have applied first; hosts take only 0
+     */
+    record Query(byte[] query, boolean serializable, long minIndex) implements ApplicationRequest<byte[]> {
+        /** A query that waits for no particular entry. */
+        public Query(byte[] query, boolean serializable) {
+            this(query, serializable, 0);
+        }
+    }
 
     /**
      * Waits for the next events of a topic. A subscriber repeats this with {@link EventLog.Page#next}, at any member. A

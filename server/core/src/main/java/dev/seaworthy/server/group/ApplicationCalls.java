@@ -1,9 +1,12 @@
 package dev.seaworthy.server.group;
 
 import dev.seaworthy.engine.application.ApplicationCommand;
+import dev.seaworthy.engine.application.ApplicationView;
+import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.application.HostedApplication;
 import dev.seaworthy.engine.core.DiskCondition;
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.core.Reason;
 import dev.seaworthy.engine.core.Status;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.engine.host.ReadOutcome;
@@ -12,15 +15,22 @@ import dev.seaworthy.engine.session.SessionReply;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Serves the commands and queries of the groups' applications. See {@link GroupServerCore} for the thread rule. */
+/**
+ * Serves the commands, queries and subscriptions of the groups' applications. See {@link GroupServerCore} for the
+ * thread rule.
+ */
 public final class ApplicationCalls {
     private final GroupHost host;
     private final long clusterId;
     private final RunningApplications running;
     private final CatalogReads catalog;
     private final RequestObserver observer;
+
+    /** Why no call may wait for events; empty until the shutdown. */
+    private Optional<ReadOutcome.Failed> shutdown = Optional.empty();
 
     ApplicationCalls(
             GroupHost host,
@@ -101,5 +111,29 @@ public final class ApplicationCalls {
                 host.requests().read(groupId, request.query(), listener);
             }
         });
+    }
+
+    /** Waits for the next events at this host's replica. */
+    public void awaitEvents(
+            long groupId, ApplicationRequest.AwaitEvents request, Consumer<GroupReply<EventLog.Page>> done) {
+        catalog.whenFound(
+                groupId,
+                done,
+                () -> shutdown.or(() -> host.requests().refusalOfReads(groupId))
+                        .ifPresentOrElse(
+                                refusal ->
+                                        done.accept(GroupReply.refusal(groupId, refusal.reason(), refusal.leaderId())),
+                                () -> running.subscriptionsOf(groupId).await(request, done)));
+    }
+
+    /** Ends the calls that wait for events, and refuses further ones, so that they do not delay a shutdown. */
+    public void beginShutdown() {
+        shutdown = Optional.of(new ReadOutcome.Failed(Reason.STOPPED, 0));
+        running.endSubscriptions();
+    }
+
+    /** The version, timers and events of this host's replica; empty if it has none. */
+    public Optional<ApplicationView> view(long groupId) {
+        return Optional.ofNullable(running.of(groupId)).map(HostedApplication::view);
     }
 }

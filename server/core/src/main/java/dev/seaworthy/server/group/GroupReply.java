@@ -51,6 +51,8 @@ public sealed interface GroupReply<T> {
         NO_GROUP,
         /** Any host would refuse the call in the same way. */
         REFUSED,
+        /** A subscription cannot continue without a gap. */
+        EVENTS_UNAVAILABLE,
         /** The call may have been executed, or may still be. */
         UNKNOWN
     }

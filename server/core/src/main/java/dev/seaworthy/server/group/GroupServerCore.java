@@ -29,7 +29,7 @@ public final class GroupServerCore {
         hosts = new HostMembership(host, reads, addressBook, observer);
     }
 
-    /** Commands and queries. */
+    /** Commands, queries and subscriptions. */
     public ApplicationCalls applications() {
         return applications;
     }

@@ -1,21 +1,37 @@
 package dev.seaworthy.server.group;
 
-import dev.seaworthy.engine.application.AnswerBudget;
 import dev.seaworthy.engine.application.ApplicationGroup;
 import dev.seaworthy.engine.application.HostedApplication;
+import dev.seaworthy.engine.application.LeadershipTracker;
+import dev.seaworthy.engine.application.RetentionBudget;
 import dev.seaworthy.engine.group.GroupApplication;
+import dev.seaworthy.engine.host.ReplicaExtension;
+import dev.seaworthy.engine.machine.LeadershipListener;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /** The applications of a host's running replicas, by group. Used on the host's thread. */
 public final class RunningApplications {
     private final TreeMap<Long, HostedApplication> byGroup = new TreeMap<>();
-    private final AnswerBudget answers;
+    private final TreeMap<Long, GroupSubscriptions> subscriptions = new TreeMap<>();
+    private final List<RetentionBudget> budgets = new ArrayList<>();
+    private final LongFunction<LeadershipListener> leadership;
     private Consumer<HostedApplication> closeListener = closed -> {};
 
-    /** @param answerBytesMax the memory for the answers in the sessions of all groups */
-    public RunningApplications(long answerBytesMax) {
-        answers = new AnswerBudget(answerBytesMax);
+    /**
+     * Creates an instance without applications.
+     *
+     * @param answerBytesMax the memory for the answers in the sessions of all groups
+     * @param eventBytesMax the memory for their events
+     * @param leadership gives the listener of a replica that is opened, by its group; neither may block or throw
+     */
+    public RunningApplications(long answerBytesMax, long eventBytesMax, LongFunction<LeadershipListener> leadership) {
+        budgets.add(RetentionBudget.ofAnswers(answerBytesMax));
+        budgets.addAll(RetentionBudget.ofEvents(eventBytesMax));
+        this.leadership = leadership;
     }
 
     /**
@@ -27,7 +43,14 @@ public final class RunningApplications {
     public GroupApplication add(
             long groupId, HostedApplication application, Consumer<Runnable> tasks, Runnable onClose) {
         byGroup.put(groupId, application);
-        return new ApplicationGroup(application, answers.track(application, tasks), () -> {
+        GroupSubscriptions waiting = new GroupSubscriptions(groupId, application, tasks);
+        subscriptions.put(groupId, waiting);
+        List<ReplicaExtension> extensions = new ArrayList<>();
+        budgets.forEach(budget -> extensions.add(budget.track(application, tasks)));
+        extensions.add(waiting);
+        extensions.add(new LeadershipTracker(leadership.apply(groupId)));
+        return new ApplicationGroup(application, extensions, () -> {
+            subscriptions.remove(groupId, waiting);
             byGroup.remove(groupId, application);
             closeListener.accept(application);
             onClose.run();
@@ -37,6 +60,15 @@ public final class RunningApplications {
     /** Null if the host runs no replica of the group. */
     HostedApplication of(long groupId) {
         return byGroup.get(groupId);
+    }
+
+    /** Null if the host runs no replica of the group. */
+    GroupSubscriptions subscriptionsOf(long groupId) {
+        return subscriptions.get(groupId);
+    }
+
+    void endSubscriptions() {
+        subscriptions.values().forEach(GroupSubscriptions::stop);
     }
 
     /** Sets the one listener for applications whose replicas end. */

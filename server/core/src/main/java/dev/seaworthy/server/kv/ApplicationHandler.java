@@ -98,6 +98,10 @@ public final class ApplicationHandler {
         if (!admits(call)) {
             return;
         }
+        if (request.minIndex() > server.replica().appliedIndex()) {
+            ReplicaRead.awaitIndex(server, call, request.minIndex(), () -> query(request, call));
+            return;
+        }
         byte[] query = CompositeStateMachine.forApplication(request.query());
         ReplicaRead.query(server, call.scope(), query, request.serializable(), outcome -> {
             if (!(outcome instanceof Outcome.Done<byte[]> done)) {

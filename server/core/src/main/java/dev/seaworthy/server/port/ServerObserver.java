@@ -2,6 +2,7 @@ package dev.seaworthy.server.port;
 
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.host.ProposalOutcome;
+import dev.seaworthy.engine.machine.ClusterListener;
 import dev.seaworthy.engine.machine.LeadershipListener;
 import dev.seaworthy.kv.KvReply;
 import dev.seaworthy.kv.LeaseCommand;
@@ -9,7 +10,7 @@ import dev.seaworthy.kv.StoreView;
 import dev.seaworthy.server.api.Cause;
 
 /** Observes a server core, for metrics, logs and the simulator's oracles. Called on the core's thread. */
-public interface ServerObserver extends LeadershipListener {
+public interface ServerObserver extends LeadershipListener, ClusterListener {
     @Override
     default void onLeadershipGained(long term) {}
 

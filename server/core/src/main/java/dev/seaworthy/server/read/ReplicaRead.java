@@ -41,7 +41,7 @@ public final class ReplicaRead {
     public static void query(
             ServerContext server, Scope scope, byte[] query, boolean serializable, Consumer<Outcome<byte[]>> listener) {
         ReplicaRead read = new ReplicaRead(server, scope, query, serializable, listener);
-        scope.onAbort(cause -> read.complete(new Outcome.Rejected<>(cause)));
+        read.endWithScope();
         read.attempt();
     }
 
@@ -60,20 +60,35 @@ public final class ReplicaRead {
         }
     }
 
+    /** Runs {@code next} when the replica has applied this entry. Ends the call if that fails. */
+    public static void awaitIndex(ServerContext server, ActiveCall<?> call, long index, Runnable next) {
+        ReplicaRead read = new ReplicaRead(server, call.scope(), BARRIER, true, continuing(server, call, next));
+        read.endWithScope();
+        read.completeWhenApplied(new ReadOutcome.Answered(index, BARRIER));
+    }
+
     private static void await(ServerContext server, ActiveCall<?> call, boolean serializable, Runnable next) {
-        query(server, call.scope(), BARRIER, serializable, outcome -> {
+        query(server, call.scope(), BARRIER, serializable, continuing(server, call, next));
+    }
+
+    private static Consumer<Outcome<byte[]>> continuing(ServerContext server, ActiveCall<?> call, Runnable next) {
+        return outcome -> {
             if (outcome.cause() == null) {
                 call.scope().onAbort(call::reject);
                 server.guard(call, next);
             } else {
                 call.reject(outcome.cause());
             }
-        });
+        };
     }
 
     /** A barrier with the member's timeout, for work that has another deadline or none. */
     public static void detachedBarrier(ServerContext server, Consumer<Outcome<byte[]>> listener) {
         server.scopes().runDetached(null, (scope, done) -> query(server, scope, BARRIER, false, done), listener);
+    }
+
+    private void endWithScope() {
+        scope.onAbort(cause -> complete(new Outcome.Rejected<>(cause)));
     }
 
     private void attempt() {

@@ -1,10 +1,12 @@
 package dev.seaworthy.server.recovery;
 
+import dev.seaworthy.engine.application.ApplicationCommand;
 import dev.seaworthy.engine.application.ApplicationLimits;
 import dev.seaworthy.engine.application.ApplicationStateMachine;
 import dev.seaworthy.engine.application.CommandPrefix;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.EntryId;
+import dev.seaworthy.engine.core.EntryKind;
 import dev.seaworthy.engine.durable.Database;
 import dev.seaworthy.engine.durable.DurableApplication;
 import dev.seaworthy.engine.durable.DurableLimits;
@@ -34,12 +36,11 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros) {
     /** Loads a backup into a new state machine in memory. */
     public ReplicaImage inMemory(InputStream backup, StateMachine machine) throws IOException {
         ApplicationStateMachine application = new ApplicationStateMachine(machine, limits);
-        GroupBackup head = load(backup, application);
+        EntryId start = startAfter(load(backup, application), 0);
+        LogEntry restart = restartOfEvents(start, application);
+        byte[] unused = application.apply(restart.index(), restart.timeNanos(), restart.payload());
         return new ReplicaImage(
-                startAfter(head, 0),
-                application.sessions().timeNanos(),
-                application.snapshot(),
-                ReplicaImage.DatabaseInstaller.NONE);
+                start, application.sessions().timeNanos(), application.snapshot(), ReplicaImage.DatabaseInstaller.NONE);
     }
 
     /** Loads a backup of the catalog. */
@@ -86,14 +87,22 @@ public record BackupLoader(ApplicationLimits limits, long wallClockMicros) {
             GroupBackup head = GroupBackup.read(backup, reader);
             reader.applyBatch();
             Database database = reader.database;
+            EntryId start = startAfter(head, database.lastCommand());
+            call(() -> database.applyAll(List.of(restartOfEvents(start, database.application())), CommandPrefix.NONE));
             call(database.machine()::sync);
             byte[] state = DurableApplication.encodeSnapshot(database.lastCommand());
             return new ReplicaImage(
-                    startAfter(head, database.lastCommand()),
-                    database.application().sessions().timeNanos(),
-                    out -> out.write(state),
-                    installer);
+                    start, database.application().sessions().timeNanos(), out -> out.write(state), installer);
         }
+    }
+
+    private static LogEntry restartOfEvents(EntryId start, ApplicationStateMachine application) {
+        return new LogEntry(
+                start.index(),
+                start.term(),
+                EntryKind.COMMAND,
+                application.sessions().timeNanos(),
+                new ApplicationCommand.RestartEvents().encode());
     }
 
     /** A database is ahead of a log that has lost entries. */

@@ -184,7 +184,7 @@ public final class DurableGroups implements GroupApplication.Factory {
         DurableEvents events =
                 new DurableEvents("group " + replica.groupId() + " on host " + host.nodeId(), ON_HALT, meters);
         DurablePorts ports = new DurablePorts(factories.apply(replica.groupId()), files, workers, events);
-        return DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.OF_GROUPS, LIMITS);
+        return DurableApplication.open(ports, CommandPrefix.NONE, ApplicationLimits.DEFAULT, LIMITS);
     }
 
     @Override

@@ -1,89 +1,69 @@
 package dev.seaworthy.service.application;
 
 import dev.seaworthy.engine.machine.LeadershipListener;
-import dev.seaworthy.storage.concurrent.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
 
-/** Calls users' leadership listeners in order, on a thread of its own. Thread-safe. */
-public final class LeadershipNotifier implements LeadershipListener, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LeadershipNotifier.class);
-    private static final long CLOSE_SECONDS = 10;
+/** Passes the leaderships of a member, or of a host's replicas, to users' listeners. Thread-safe. */
+public final class LeadershipNotifier {
+    /** A term that this process leads, and the listeners that know of it. */
+    private record Leadership(long term, List<LeadershipListener> listeners) {}
 
-    private final long nodeId;
-    private final ExecutorService executor;
-    /** Null until the first task. */
-    private volatile Thread thread;
+    private final ListenerThread thread;
+    private volatile boolean hasListeners;
 
     // Only that thread uses what follows.
-    private final List<LeadershipListener> listeners = new ArrayList<>();
-    /** 0 while the member does not lead. */
-    private long ledTerm;
+    private final List<LongFunction<? extends LeadershipListener>> factories = new ArrayList<>();
+    private final Map<Long, Leadership> byGroup = new TreeMap<>();
 
     /** Creates a notifier without listeners. */
-    public LeadershipNotifier(long nodeId) {
-        this.nodeId = nodeId;
-        executor = Executors.newSingleThreadExecutor(body -> {
-            thread = DaemonThreads.daemon("seaworthy-leadership-" + nodeId, body);
-            return thread;
+    public LeadershipNotifier(ListenerThread thread) {
+        this.thread = thread;
+    }
+
+    /** Adds what gives the listener for each leadership, by its group. That includes those that began earlier. */
+    public void add(LongFunction<? extends LeadershipListener> factory) {
+        hasListeners = true;
+        thread.post(() -> {
+            factories.add(factory);
+            byGroup.keySet().forEach(groupId -> notifyGain(groupId, factory));
         });
     }
 
-    /** Adds a listener, which also learns of a leadership that began earlier. Does nothing after closing. */
-    public void add(LeadershipListener listener) {
-        post(() -> {
-            listeners.add(listener);
-            if (ledTerm != 0) {
-                call(() -> listener.onLeadershipGained(ledTerm));
+    public boolean hasListeners() {
+        return hasListeners;
+    }
+
+    private void notifyGain(long groupId, LongFunction<? extends LeadershipListener> factory) {
+        Leadership leadership = byGroup.get(groupId);
+        thread.call(() -> {
+            LeadershipListener listener = Objects.requireNonNull(factory.apply(groupId), "the leadership listener");
+            leadership.listeners().add(listener);
+            listener.onLeadershipGained(leadership.term());
+        });
+    }
+
+    /** Returns the listener for the replica of a group, which does not block. A member may name any group. */
+    public LeadershipListener of(long groupId) {
+        return new LeadershipListener() {
+            @Override
+            public void onLeadershipGained(long term) {
+                thread.post(() -> {
+                    byGroup.put(groupId, new Leadership(term, new ArrayList<>()));
+                    factories.forEach(factory -> notifyGain(groupId, factory));
+                });
             }
-        });
-    }
 
-    @Override
-    public void onLeadershipGained(long term) {
-        post(() -> {
-            ledTerm = term;
-            listeners.forEach(listener -> call(() -> listener.onLeadershipGained(term)));
-        });
-    }
-
-    @Override
-    public void onLeadershipLost(long term) {
-        post(() -> {
-            ledTerm = 0;
-            listeners.forEach(listener -> call(() -> listener.onLeadershipLost(term)));
-        });
-    }
-
-    private synchronized void post(Runnable task) {
-        if (!executor.isShutdown()) {
-            executor.execute(task);
-        }
-    }
-
-    private void call(Runnable listener) {
-        try {
-            listener.run();
-        } catch (Exception | Error e) {
-            LOG.error("node {}: a leadership listener has thrown an exception", nodeId, e);
-        }
-    }
-
-    /** Waits for the calls that are due, unless a listener itself is the caller. */
-    @Override
-    public void close() {
-        synchronized (this) {
-            executor.shutdown();
-        }
-        if (thread != null
-                && !thread.equals(Thread.currentThread())
-                && !DaemonThreads.join(thread, () -> TimeUnit.SECONDS.toNanos(CLOSE_SECONDS))) {
-            LOG.warn("node {}: a leadership listener has not returned within {} s", nodeId, CLOSE_SECONDS);
-        }
+            @Override
+            public void onLeadershipLost(long term) {
+                thread.post(() -> byGroup.remove(groupId)
+                        .listeners()
+                        .forEach(listener -> thread.call(() -> listener.onLeadershipLost(term))));
+            }
+        };
     }
 }

@@ -86,8 +86,8 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
                 .build();
     }
 
-    /** Empty if there is none. */
-    private static String commonName(SSLSession session) {
+    /** The common name of the client's certificate; empty if there is none. */
+    public static String commonName(SSLSession session) {
         try {
             return session == null
                     ? ""

@@ -86,8 +86,8 @@ public final class GroupRestorer {
         if (groupId <= GroupCatalog.GROUP_ID) {
             return refused("a group id is at least 1, not " + groupId);
         }
-        BackupLoader loader = new BackupLoader(
-                ApplicationLimits.OF_GROUPS, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
+        BackupLoader loader =
+                new BackupLoader(ApplicationLimits.DEFAULT, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
         ReplicaImage image = durable == null
                 ? loader.inMemory(upload, newStateMachine(groupId))
                 : durable.loadBackup(groupId, loader, upload);

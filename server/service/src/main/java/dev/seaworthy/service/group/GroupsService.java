@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.seaworthy.client.StateMachineClient;
+import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.Configuration;
 import dev.seaworthy.engine.group.GroupStatus;
@@ -13,6 +14,7 @@ import dev.seaworthy.etcd.groups.AddHostRequest;
 import dev.seaworthy.etcd.groups.ChangeGroupResponse;
 import dev.seaworthy.etcd.groups.ChangeMembersRequest;
 import dev.seaworthy.etcd.groups.GroupCloseRequest;
+import dev.seaworthy.etcd.groups.GroupEventsRequest;
 import dev.seaworthy.etcd.groups.GroupExecuteRequest;
 import dev.seaworthy.etcd.groups.GroupMembersResponse;
 import dev.seaworthy.etcd.groups.GroupQueryRequest;
@@ -29,6 +31,7 @@ import dev.seaworthy.etcd.groups.ListGroupsRequest;
 import dev.seaworthy.etcd.groups.ListGroupsResponse;
 import dev.seaworthy.etcd.groups.PlaceGroupRequest;
 import dev.seaworthy.etcd.groups.ReplicaStatusResponse;
+import dev.seaworthy.etcd.machine.AwaitEventsResponse;
 import dev.seaworthy.etcd.machine.CloseRequest;
 import dev.seaworthy.etcd.machine.CloseResponse;
 import dev.seaworthy.etcd.machine.ExecuteRequest;
@@ -43,6 +46,7 @@ import dev.seaworthy.server.group.CatalogCalls;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.server.group.GroupServerCore;
 import dev.seaworthy.service.group.HostCalls.Call;
+import dev.seaworthy.service.protocol.EventPages;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -119,6 +123,10 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
     public void query(GroupQueryRequest request, StreamObserver<GroupQueryResponse> client) {
         long groupId = request.getGroup();
         QueryRequest inner = request.getRequest();
+        if (inner.getMinIndex() != 0) {
+            calls.reject(client, "a host takes no min_index: omit it, and read linearizably");
+            return;
+        }
         parse(client, () -> new ApplicationRequest.Query(bounded(inner.getQuery()), inner.getSerializable()))
                 .ifPresent(query -> calls.serve(
                         request,
@@ -132,6 +140,16 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
                                 .setLeader(calls.leaderId(groupId))
                                 .setResult(UnsafeByteOperations.unsafeWrap(result))
                                 .build()));
+    }
+
+    @Override
+    public void awaitEvents(GroupEventsRequest request, StreamObserver<AwaitEventsResponse> client) {
+        long groupId = request.getGroup();
+        parse(client, () -> EventPages.parse(request.getRequest()))
+                .map(poll -> new Call<EventLog.Page>(
+                        groupId, false, (core, done) -> core.applications().awaitEvents(groupId, poll, done)))
+                .ifPresent(
+                        call -> calls.serve(request, client, call, page -> EventPages.response(page, calls.header())));
     }
 
     @Override
@@ -253,7 +271,13 @@ public final class GroupsService extends GroupsGrpc.GroupsImplBase {
         long groupId = request.getGroup();
         Call<GroupStatus> call =
                 new Call<>(groupId, false, (core, done) -> core.replicas().leaderStatus(groupId, done));
-        calls.serve(request, client, call, status -> GroupMessages.status(calls.nodeId(), status));
+        calls.serve(request, client, call, status -> {
+            ReplicaStatusResponse.Builder response = GroupMessages.status(calls.nodeId(), status).toBuilder();
+            calls.view(groupId)
+                    .ifPresent(it -> response.setVersion(it.version())
+                            .setTimers(it.timers().size()));
+            return response.build();
+        });
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.seaworthy.service.group;
 import com.google.protobuf.Message;
 import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.client.GroupTrailers;
+import dev.seaworthy.engine.application.ApplicationView;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.group.GroupHost;
 import dev.seaworthy.etcd.ResponseHeader;
@@ -20,6 +21,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -99,6 +101,16 @@ public final class HostCalls {
     /** For inspection, and only on the host's thread. */
     GroupHost loop() {
         return loop;
+    }
+
+    /** Only on the host's thread. */
+    Optional<ApplicationView> view(long groupId) {
+        return core.applications().view(groupId);
+    }
+
+    /** Ends the calls that would delay a shutdown. */
+    public void beginShutdown() {
+        execute(() -> core.applications().beginShutdown());
     }
 
     long leaderId(long groupId) {
@@ -186,6 +198,7 @@ public final class HostCalls {
             case NOT_LEADER, OVERLOADED, UNAVAILABLE -> Status.UNAVAILABLE;
             case NO_GROUP -> Status.NOT_FOUND;
             case REFUSED -> Status.FAILED_PRECONDITION;
+            case EVENTS_UNAVAILABLE -> Status.OUT_OF_RANGE;
             case UNKNOWN -> Status.UNKNOWN;
         };
         return status.withDescription(failed.message());

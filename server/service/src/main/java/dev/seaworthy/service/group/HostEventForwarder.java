@@ -2,30 +2,22 @@ package dev.seaworthy.service.group;
 
 import dev.seaworthy.node.HostListener;
 import dev.seaworthy.node.NodeHalt;
+import dev.seaworthy.service.application.ListenerThread;
 import dev.seaworthy.service.ops.HostMetrics;
-import dev.seaworthy.storage.concurrent.DaemonThreads;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Passes a host's events to the metrics, and to a user's listener on a thread of its own. Thread-safe. */
 public final class HostEventForwarder implements HostListener {
-    private static final Logger LOG = LoggerFactory.getLogger(HostEventForwarder.class);
-
-    private final long nodeId;
     private final HostListener listener;
     private final HostMetrics metrics;
-    private final ExecutorService thread;
+    private final ListenerThread thread;
     private final CompletableFuture<NodeHalt> halt = new CompletableFuture<>();
 
-    /** Creates a forwarder, whose thread starts with the first event. */
-    public HostEventForwarder(long nodeId, HostListener listener, HostMetrics metrics) {
-        this.nodeId = nodeId;
+    /** Creates a forwarder. */
+    public HostEventForwarder(ListenerThread thread, HostListener listener, HostMetrics metrics) {
         this.listener = listener;
         this.metrics = metrics;
-        thread = Executors.newSingleThreadExecutor(DaemonThreads.factory("seaworthy-events-" + nodeId));
+        this.thread = thread;
     }
 
     /** Completed when the host halts. Callbacks must not block. */
@@ -57,20 +49,9 @@ public final class HostEventForwarder implements HostListener {
         halt.complete(why);
     }
 
-    private synchronized void forward(Runnable event) {
-        if (!listener.equals(NONE) && !thread.isShutdown()) {
-            thread.execute(() -> {
-                try {
-                    event.run();
-                } catch (RuntimeException e) {
-                    LOG.error("host {}: the listener has thrown an exception", nodeId, e);
-                }
-            });
+    private void forward(Runnable event) {
+        if (!listener.equals(NONE)) {
+            thread.post(() -> thread.call(event));
         }
-    }
-
-    /** Ends the thread after the events that it has already. */
-    public synchronized void close() {
-        thread.shutdown();
     }
 }

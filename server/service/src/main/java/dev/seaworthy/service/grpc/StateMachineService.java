@@ -3,9 +3,7 @@ package dev.seaworthy.service.grpc;
 import com.google.protobuf.ByteString;
 import dev.seaworthy.client.ExecutionTracker;
 import dev.seaworthy.client.StateMachineClient;
-import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.session.SessionCommand;
-import dev.seaworthy.etcd.ResponseHeader;
 import dev.seaworthy.etcd.machine.AwaitEventsRequest;
 import dev.seaworthy.etcd.machine.AwaitEventsResponse;
 import dev.seaworthy.etcd.machine.CloseRequest;
@@ -21,10 +19,10 @@ import dev.seaworthy.etcd.machine.StateMachineGrpc;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.service.call.UnaryCalls;
 import dev.seaworthy.service.protocol.EtcdErrors;
+import dev.seaworthy.service.protocol.EventPages;
 import dev.seaworthy.service.protocol.ToEtcd;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Passes commands and queries on to the application: the state machine beside the store. */
@@ -95,7 +93,8 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
         calls.serve(
                 request,
                 client,
-                () -> new ApplicationRequest.Query(bounded(request.getQuery()), request.getSerializable()),
+                () -> new ApplicationRequest.Query(
+                        bounded(request.getQuery()), request.getSerializable(), request.getMinIndex()),
                 (result, header) -> QueryResponse.newBuilder()
                         .setHeader(header)
                         .setResult(ToEtcd.bytes(result))
@@ -104,22 +103,7 @@ final class StateMachineService extends StateMachineGrpc.StateMachineImplBase {
 
     @Override
     public void awaitEvents(AwaitEventsRequest request, StreamObserver<AwaitEventsResponse> client) {
-        long waitNanos = TimeUnit.MILLISECONDS.toNanos(request.getWaitMillis());
-        calls.serve(
-                request,
-                client,
-                () -> validated(() ->
-                        new ApplicationRequest.AwaitEvents(request.getTopic(), request.getFromSequence(), waitNanos)),
-                StateMachineService::events);
-    }
-
-    private static AwaitEventsResponse events(EventLog.Page page, ResponseHeader header) {
-        AwaitEventsResponse.Builder response =
-                AwaitEventsResponse.newBuilder().setHeader(header).setNextSequence(page.next());
-        for (EventLog.Event event : page.events()) {
-            response.addEventsBuilder().setSequence(event.sequence()).setPayload(ToEtcd.bytes(event.payload()));
-        }
-        return response.build();
+        calls.serve(request, client, () -> validated(() -> EventPages.parse(request)), EventPages::response);
     }
 
     private static <Q> Q validated(Supplier<Q> request) {

@@ -36,6 +36,7 @@ final class AdminOracle {
             return;
         }
         boolean justified = switch (failed.failure()) {
+            case EVENTS_UNAVAILABLE -> false;
             // ClientPort checks that the group was missing. The catalog never is.
             case NO_GROUP ->
                 !failed.message()

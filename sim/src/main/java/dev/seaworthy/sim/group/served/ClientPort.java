@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.group.served;
 
+import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.core.MembershipChange;
 import dev.seaworthy.engine.core.Reason;
@@ -10,6 +11,7 @@ import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.engine.host.ProposalOutcome;
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.server.api.ApplicationRequest;
+import dev.seaworthy.server.api.ApplicationRequest.AwaitEvents;
 import dev.seaworthy.server.api.ApplicationRequest.Query;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
@@ -112,6 +114,9 @@ public final class ClientPort {
     /** Refuses new calls, and calls back when none is pending. */
     public void drain(Runnable done) {
         onDrained = done;
+        if (!open.isEmpty()) {
+            execute(core.applications()::beginShutdown);
+        }
         notifyIfDrained();
     }
 
@@ -184,6 +189,14 @@ public final class ClientPort {
         Consumer<GroupReply<byte[]>> end = monitor(request, monitor, done);
         core.applications()
                 .query(groupId, request, reply -> end.accept(charge(groupId, false, reply, it -> it.length)));
+    }
+
+    /** Passes the request for a page of events to the core. Its barrier wakes the group. */
+    void awaitEvents(long groupId, AwaitEvents request, Consumer<GroupReply<EventLog.Page>> done) {
+        core.applications().awaitEvents(groupId, request, reply -> {
+            network.cluster.onActivity(groupId);
+            done.accept(reply);
+        });
     }
 
     private <T> Consumer<GroupReply<T>> monitor(

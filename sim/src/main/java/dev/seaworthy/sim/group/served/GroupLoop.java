@@ -1,5 +1,6 @@
 package dev.seaworthy.sim.group.served;
 
+import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.catalog.GroupCatalog;
 import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.retry.ClientCore;
@@ -11,6 +12,7 @@ import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.SessionId;
 import dev.seaworthy.retry.StoreCall;
 import dev.seaworthy.retry.StoreReply;
+import dev.seaworthy.server.api.ApplicationRequest.AwaitEvents;
 import dev.seaworthy.server.api.ApplicationRequest.Query;
 import dev.seaworthy.server.api.ApplicationRequest.Submit;
 import dev.seaworthy.server.api.ApplicationRequest.Submitted;
@@ -128,6 +130,13 @@ final class GroupLoop {
                             "a query",
                             (port, done) -> port.query(groupId, request, monitors.apply(node), done)),
                     MemberReply.Answered::new);
+        } else if (send.call() instanceof StoreCall.AwaitEvents events) {
+            AwaitEvents request = new AwaitEvents(events.topic(), events.from(), events.waitNanos());
+            attempt(
+                    send,
+                    new HostCall<EventLog.Page>(
+                            groupId, false, "events", (port, done) -> port.awaitEvents(groupId, request, done)),
+                    page -> new StoreReply.EventPage(ClientNetwork.CLUSTER_ID, page.next(), page));
         } else if (send.call() instanceof StoreCall.Unary unary) {
             attempt(send, (HostCall<?>) unary.request(), value -> new StoreReply.Response(0, value));
         } else {

@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.group.served;
 
 import dev.seaworthy.retry.MemberReply;
+import dev.seaworthy.retry.StoreReply;
 import dev.seaworthy.server.group.GroupReply;
 
 /** Stands for the status codes by which a host's failure reaches the client's core. */
@@ -12,6 +13,7 @@ public final class ReplyTable {
         return switch (failed.failure()) {
             case NOT_LEADER, OVERLOADED, UNAVAILABLE, UNKNOWN ->
                 new MemberReply.Failed(failed.notExecuted(), failed.message());
+            case EVENTS_UNAVAILABLE -> new StoreReply.EventsUnavailable(0, failed.message());
             case NO_GROUP, REFUSED -> new MemberReply.Refused(failed.message());
         };
     }

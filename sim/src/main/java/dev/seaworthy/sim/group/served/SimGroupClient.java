@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.group.served;
 
 import dev.seaworthy.retry.ClientCore;
+import dev.seaworthy.retry.EventCursor;
 import dev.seaworthy.retry.GroupTable;
 import dev.seaworthy.retry.RequestOutcome;
 import dev.seaworthy.retry.RetryPolicy;
@@ -74,6 +75,11 @@ public final class SimGroupClient {
                 core -> core.query(world.now(), operation.encode(), stale, caller.deadlineNanos()),
                 monitors,
                 caller);
+    }
+
+    /** Waits for the next page of a subscription. */
+    public void awaitEvents(long groupId, EventCursor cursor, Consumer<RequestOutcome> done) {
+        submit(groupId, core -> core.awaitEvents(world.now(), cursor), null, new Caller(Long.MAX_VALUE, done));
     }
 
     /** Makes a call outside a session, with the core of this group. Its value is {@link RequestOutcome.Returned}. */

@@ -137,7 +137,8 @@ final class CoreTransport {
                     done -> new StoreReply.EventPage(
                             storeClusterId(), done.value().next(), done.value()));
         } else if (call instanceof MemberCall.Query it) {
-            ApplicationRequest.Query query = new ApplicationRequest.Query(it.query(), it.stale());
+            long minIndex = it.stale() && operation.number % 2 == 0 ? world.committedIndex() : 0;
+            ApplicationRequest.Query query = new ApplicationRequest.Query(it.query(), it.stale(), minIndex);
             unary(send, operation, query, done -> new MemberReply.Answered(done.value()));
         } else {
             unary(send, operation, SessionWire.request(call), done -> sessionReply(call, done.value()));

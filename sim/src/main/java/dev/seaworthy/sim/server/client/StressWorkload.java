@@ -39,7 +39,8 @@ final class StressWorkload {
                 burst(
                         operation,
                         library,
-                        events(Math.max(1, operation.world.oracles().events().next() - operation.draws.below(20))));
+                        events(Math.max(
+                                1, operation.world.oracles().events().history().next() - operation.draws.below(20))));
             case 4 -> deleteManyKeys(operation, library);
             default -> expectFailure(operation, library, invalidRequest(operation));
         }

@@ -54,7 +54,7 @@ final class Subscriber {
 
     private void requestPage() {
         if (!operation.isEnded()) {
-            long least = oracle.next();
+            long least = oracle.history().next();
             cancel = client.awaitEvents(operation, cursor, outcome -> onOutcome(outcome, least));
         }
     }
@@ -78,13 +78,14 @@ final class Subscriber {
         }
         clusterId = page.clusterId();
         if (position == 0) {
-            oracle.started(operation.client, least, page.next());
+            oracle.history().started(operation.client, least, page.next());
             position = page.next();
         }
-        oracle.delivered(operation.client, topic, position, page.next(), ((EventLog.Page) page.events()).events());
+        oracle.history()
+                .delivered(operation.client, topic, position, page.next(), ((EventLog.Page) page.events()).events());
         position = page.next();
         if (operation.draws.percent(RENEWAL_PERCENT)) {
-            subscribe(operation.draws.between(0, oracle.next()));
+            subscribe(operation.draws.between(0, oracle.history().next()));
         } else {
             boolean slow = operation.draws.chance(world.spec().slowReaderPpm());
             operation.after(slow ? operation.draws.between(1, operation.units(2)) : 0, this::requestPage);
@@ -94,7 +95,7 @@ final class Subscriber {
     /** Ends the subscription if it has seen everything, and returns whether it has ended. Called repeatedly at rest. */
     boolean finish() {
         restSinceNanos = restSinceNanos < 0 ? world.now() : restSinceNanos;
-        if (!operation.isEnded() && position == oracle.next()) {
+        if (!operation.isEnded() && position == oracle.history().next()) {
             operation.end("done");
             cancel.run();
         } else if (!operation.isEnded()
@@ -104,7 +105,7 @@ final class Subscriber {
                     EventOracle.EVENTS,
                     "LAGGARD",
                     "the subscription of c" + operation.client + " stays at event " + position + " of "
-                            + (oracle.next() - 1));
+                            + (oracle.history().next() - 1));
         }
         return operation.isEnded();
     }

@@ -64,7 +64,8 @@ final class ApplicationOracle {
         Outcome.Done<?> done = call.done();
         if (done != null && call.request() instanceof ApplicationRequest.Query query) {
             long count = ByteBuffer.wrap((byte[]) done.value()).getLong();
-            long least = countAt.floorEntry(query.serializable() ? call.localIndex : call.committedIndex)
+            long least = countAt.floorEntry(
+                            query.serializable() ? Math.max(call.localIndex, query.minIndex()) : call.committedIndex)
                     .getValue();
             // A database has a committed command before any replica has applied it.
             long most = Math.max(counts.size(), cluster.countInDatabases());

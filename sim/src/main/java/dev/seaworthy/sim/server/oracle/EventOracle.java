@@ -4,24 +4,25 @@ import dev.seaworthy.engine.application.EventLog;
 import dev.seaworthy.engine.application.EventLog.Event;
 import dev.seaworthy.server.api.ApplicationRequest;
 import dev.seaworthy.server.api.Cause;
+import dev.seaworthy.sim.application.PublishedEvents;
 import dev.seaworthy.sim.scenario.ApplicationSpec;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** Checks that subscribers see exactly the published events, and fail only if those are gone. Not thread safe. */
 public final class EventOracle {
     /** The property's name. */
-    public static final String EVENTS = "Events";
+    public static final String EVENTS = PublishedEvents.EVENTS;
 
     private final ClusterFacts cluster;
-    private final List<Event> published = new ArrayList<>();
+    private final PublishedEvents history;
 
     /** The log entry of each published event. */
     private final List<Long> indexes = new ArrayList<>();
 
     EventOracle(ClusterFacts cluster) {
         this.cluster = cluster;
+        history = new PublishedEvents(cluster);
     }
 
     /** The name of a topic. */
@@ -32,12 +33,12 @@ public final class EventOracle {
     /** The application has published an event. */
     public void published(long index, String topic, byte[] payload) {
         indexes.add(index);
-        published.add(new Event(next(), topic, payload));
+        history.add(topic, payload);
     }
 
-    /** The sequence number of the next event. */
-    public long next() {
-        return published.size() + 1L;
+    /** What subscribers have to get. */
+    public PublishedEvents history() {
+        return history;
     }
 
     void ended(CallRecord<?> call) {
@@ -51,7 +52,7 @@ public final class EventOracle {
         if (call.done() != null
                 && call.done().value() instanceof EventLog.Page page
                 && page.events().stream()
-                        .anyMatch(it -> it.sequence() < next()
+                        .anyMatch(it -> it.sequence() < history.next()
                                 && indexes.get((int) it.sequence() - 1) > cluster.appliedIndex(call.node))) {
             call.report(
                     cluster,
@@ -61,40 +62,16 @@ public final class EventOracle {
         }
     }
 
-    /** A subscription from now, which was requested while {@link #next} was {@code least}, begins at {@code from}. */
-    public void started(int client, long least, long from) {
-        if (from < least || from > next()) {
-            report("WRONG_START", client, "begins at event " + from + ", although the next one was " + least);
-        }
-    }
-
-    /** A subscriber has advanced from one sequence number to another with these events. */
-    public void delivered(int client, String topic, long from, long to, List<Event> events) {
-        if (to < from || to > next()) {
-            report("WRONG_POSITION", client, "moves from event " + from + " to " + to + " of " + published.size());
-            return;
-        }
-        List<Event> expected = published.subList((int) from - 1, (int) to - 1).stream()
-                .filter(it -> it.topic().equals(topic))
-                .toList();
-        if (!sequences(expected).equals(sequences(events))) {
-            report("WRONG_EVENTS", client, "gets the events " + sequences(events) + ", not " + sequences(expected));
-        } else if (!Arrays.deepEquals(payloads(expected), payloads(events))) {
-            report("WRONG_PAYLOAD", client, "gets other payloads than those of " + sequences(events));
-        }
-    }
-
     /** A subscriber cannot continue at this sequence number. */
     public void missed(int client, long from) {
         if (isRetained(from)) {
-            report("WRONGLY_ENDED", client, "is ended at event " + from + ", which is retained");
+            history.report("WRONGLY_ENDED", client, "is ended at event " + from + ", which is retained");
         }
     }
 
     private boolean isRetained(long from) {
         ApplicationSpec limits = cluster.spec().application();
-        List<Event> needed =
-                published.stream().filter(it -> it.sequence() >= from).toList();
+        List<Event> needed = history.since(from);
         long bytes = needed.stream().mapToLong(Event::footprint).sum();
         return needed.size() <= 1 || needed.size() <= limits.eventsMax() && bytes <= limits.eventBytesMax();
     }
@@ -104,17 +81,5 @@ public final class EventOracle {
         return cause == Cause.EVENTS_DISCARDED
                 ? !isRetained(from)
                 : from > indexes.stream().filter(it -> it <= index).count() + 1;
-    }
-
-    private static List<Long> sequences(List<Event> events) {
-        return events.stream().map(Event::sequence).toList();
-    }
-
-    private static Object[] payloads(List<Event> events) {
-        return events.stream().map(Event::payload).toArray();
-    }
-
-    private void report(String code, int client, String what) {
-        cluster.report(EVENTS, code, "the subscription of c" + client + " " + what);
     }
 }

@@ -2,8 +2,10 @@ package dev.seaworthy.sim.server.oracle;
 
 import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.sim.event.Sentence;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
 
 /**
  * Checks the leadership callbacks: they alternate, each term is gained once, and only by a leader that has applied all
@@ -14,7 +16,8 @@ public final class LeadershipOracle {
 
     private record Gain(int node, long appliedIndex) {}
 
-    private final ClusterFacts cluster;
+    private final ViolationSink sink;
+    private final IntToLongFunction appliedIndex;
 
     /** By node, the term that its process has gained and not lost. */
     private final Map<Integer, Long> held = new TreeMap<>();
@@ -22,13 +25,15 @@ public final class LeadershipOracle {
     private final TreeMap<Long, Gain> gainByTerm = new TreeMap<>();
     private final TreeMap<Long, Long> lastCommandByTerm = new TreeMap<>();
 
-    LeadershipOracle(ClusterFacts cluster) {
-        this.cluster = cluster;
+    /** Creates the oracle of one group, with the applied index of each node. */
+    public LeadershipOracle(ViolationSink sink, IntToLongFunction appliedIndex) {
+        this.sink = sink;
+        this.appliedIndex = appliedIndex;
     }
 
     /** A server reports that it leads. */
     public void gained(int node, long term) {
-        Gain gain = new Gain(node, cluster.appliedIndex(node));
+        Gain gain = new Gain(node, appliedIndex.applyAsLong(node));
         if (held.put(node, term) != null) {
             report("NOT_ALTERNATING", node, "gains term " + term + " without having lost the one before");
         } else if (gainByTerm.put(term, gain) != null) {
@@ -44,7 +49,8 @@ public final class LeadershipOracle {
         }
     }
 
-    void executed(LogEntry command) {
+    /** The first replica has applied a command. */
+    public void executed(LogEntry command) {
         lastCommandByTerm.put(command.term(), command.index());
         gainByTerm.tailMap(command.term(), false).forEach(this::checkCaughtUp);
     }
@@ -59,17 +65,18 @@ public final class LeadershipOracle {
         }
     }
 
-    void ran(int node) {
-        if (held.containsKey(node) && cluster.leaderKnownTo(node) != node) {
+    /** A replica has run, and knows this leader. */
+    public void ran(int node, long leaderId) {
+        if (held.containsKey(node) && leaderId != node) {
             report("LOSS_NOT_REPORTED", node, "does not lead, but has not reported the loss");
         }
     }
 
-    void processEnded(int node) {
+    public void processEnded(int node) {
         held.remove(node);
     }
 
     private void report(String code, int node, String what) {
-        cluster.report(LEADERSHIP, code, Sentence.node(node), " " + what);
+        sink.report(LEADERSHIP, code, Sentence.node(node), " " + what);
     }
 }

@@ -14,6 +14,7 @@ import dev.seaworthy.sim.oracle.FencingOracle;
 import dev.seaworthy.sim.oracle.HeldLeaseOracle;
 import dev.seaworthy.sim.server.oracle.CommittedLog.State;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The entry point to the oracles of a served run. Not thread safe. */
@@ -51,6 +52,7 @@ public final class ServerOracles {
     private final LeadershipOracle leadership;
     private final ShutdownOracle shutdowns;
     private final ProposalOracle proposals;
+    private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
     private long relayLimitNanos = -1;
 
     /** Creates the oracles of a run whose machines have not started yet. */
@@ -73,7 +75,7 @@ public final class ServerOracles {
         timers = new TimerOracle(cluster);
         events = new EventOracle(cluster);
         versions = new VersionOracle(cluster);
-        leadership = new LeadershipOracle(cluster);
+        leadership = new LeadershipOracle(cluster, cluster::appliedIndex);
         shutdowns = new ShutdownOracle(cluster);
         proposals = new ProposalOracle(cluster, log);
         members = new MemberOracle(cluster);
@@ -140,6 +142,11 @@ public final class ServerOracles {
         return new ProcessOracle(cluster, this, node);
     }
 
+    /** Returns the oracle for the listener of a process that starts. */
+    public ClusterListenerOracle listenerOf(int node) {
+        return new ClusterListenerOracle(cluster, node, configurations);
+    }
+
     /** Returns the oracle of a watch stream that a member has admitted. */
     public StreamOracle streamOpened(int watcher, int node, Identity user) {
         return new StreamOracle(cluster, log, watches, watcher, node, user);
@@ -179,6 +186,7 @@ public final class ServerOracles {
 
     /** A configuration is committed; the initial one has index 0. */
     public void configured(long index, Configuration configuration) {
+        configurations.put(index, configuration);
         members.committed(index, configuration);
         removals.committed(index, configuration);
     }
@@ -268,7 +276,7 @@ public final class ServerOracles {
     /** The core of a node has run. */
     void ran(int node) {
         keepAlives.checkWaiting(node);
-        leadership.ran(node);
+        leadership.ran(node, cluster.leaderKnownTo(node));
         removals.ran(node);
     }
 

@@ -1,0 +1,5 @@
+/**
+ * Subscriptions to the events of an application, as repeated long polls. Members and hosts share
+ * {@link dev.seaworthy.server.event.EventPolls}, and differ in how they admit and answer a call.
+ */
+package dev.seaworthy.server.event;

@@ -1,0 +1,70 @@
+package dev.seaworthy.sim.application;
+
+import dev.seaworthy.engine.application.EventLog.Event;
+import dev.seaworthy.sim.oracle.ghost.ViolationSink;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** All events of one group. Checks that subscribers get exactly those. Not thread safe. */
+public final class PublishedEvents {
+    /** The property's name. */
+    public static final String EVENTS = "Events";
+
+    private final ViolationSink sink;
+    private final List<Event> published = new ArrayList<>();
+
+    public PublishedEvents(ViolationSink sink) {
+        this.sink = sink;
+    }
+
+    public void add(String topic, byte[] payload) {
+        published.add(new Event(next(), topic, payload));
+    }
+
+    /** The events from a sequence number on. */
+    public List<Event> since(long from) {
+        return published.stream().filter(it -> it.sequence() >= from).toList();
+    }
+
+    /** The sequence number of the next event. */
+    public long next() {
+        return published.size() + 1L;
+    }
+
+    /** A subscription from now, which was requested while {@link #next} was {@code least}, begins at {@code from}. */
+    public void started(int client, long least, long from) {
+        if (from < least || from > next()) {
+            report("WRONG_START", client, "begins at event " + from + ", although the next one was " + least);
+        }
+    }
+
+    /** A subscriber has advanced from one sequence number to another with these events. */
+    public void delivered(int client, String topic, long from, long to, List<Event> events) {
+        if (to < from || to > next()) {
+            report("WRONG_POSITION", client, "moves from event " + from + " to " + to + " of " + published.size());
+            return;
+        }
+        List<Event> expected = published.subList((int) from - 1, (int) to - 1).stream()
+                .filter(it -> it.topic().equals(topic))
+                .toList();
+        if (!sequences(expected).equals(sequences(events))) {
+            report("WRONG_EVENTS", client, "gets the events " + sequences(events) + ", not " + sequences(expected));
+        } else if (!Arrays.deepEquals(payloads(expected), payloads(events))) {
+            report("WRONG_PAYLOAD", client, "gets other payloads than those of " + sequences(events));
+        }
+    }
+
+    private static List<Long> sequences(List<Event> events) {
+        return events.stream().map(Event::sequence).toList();
+    }
+
+    private static Object[] payloads(List<Event> events) {
+        return events.stream().map(Event::payload).toArray();
+    }
+
+    /** Reports a violation by a subscription. */
+    public void report(String code, int client, String what) {
+        sink.report(EVENTS, code, "the subscription of c" + client + " " + what);
+    }
+}
