@@ -4,19 +4,22 @@ import static dev.seaworthy.cli.embedded.CounterLogic.await;
 import static dev.seaworthy.cli.embedded.CounterLogic.bytes;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.client.StateMachineException;
+import dev.seaworthy.client.Subscription;
+import dev.seaworthy.engine.machine.CommandContext;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,21 +94,39 @@ class DegradedHostTest {
     }
 
     @Test
-    void groupsRetainNoEvents() throws Exception {
-        try (GroupCluster cluster =
-                new GroupCluster(home, 1, (id, server) -> server.stateMachines(group -> new MemoryCounter()))) {
-            cluster.client.createGroup(7, List.of(1L)).join();
-            cluster.execute(7, "add");
-            Shell.run("snapshot", "take", "--group", "7", "--endpoints", cluster.endpoints())
-                    .expect(0);
-            Path snapshot = cluster.directory(1)
-                    .resolve("snapshots")
-                    .toFile()
-                    .listFiles()[0]
-                    .toPath();
-            assertFalse(Files.readString(snapshot, StandardCharsets.ISO_8859_1)
-                    .replace("\0", "")
-                    .contains("values"));
+    void eventsOfAllGroupsShareOneBudget() throws Exception {
+        try (GroupCluster cluster = new GroupCluster(
+                home,
+                1,
+                (id, server) -> server.options(GroupCluster.OPTIONS.withMemoryBytesMax(48 << 20))
+                        .stateMachines(group -> new LargeEvents()))) {
+            for (long group = 1; group <= 8; group++) {
+                cluster.client.createGroup(group, List.of(1L)).join();
+                cluster.client.group(group).execute(new byte[0]).join();
+            }
+            // Each has published 4 MiB, and the host may keep 16.
+            CounterLogic.await(() -> LongStream.rangeClosed(1, 8)
+                            .filter(it -> retainsFirstEvent(cluster, it))
+                            .count()
+                    <= 4);
+        }
+    }
+
+    private static boolean retainsFirstEvent(GroupCluster cluster, long groupId) {
+        try (Subscription subscription = cluster.client.group(groupId).subscribe("other", 1, event -> {})) {
+            subscription.started().join();
+            return true;
+        } catch (CompletionException e) {
+            assertTrue(((StateMachineException) e.getCause()).hasMissedEvents(), e::toString);
+            return false;
+        }
+    }
+
+    private static final class LargeEvents extends RemindersTest.Reminders {
+        @Override
+        public byte[] apply(CommandContext context, byte[] command) {
+            context.publish("large", new byte[4 << 20]);
+            return command;
         }
     }
 }
