@@ -189,7 +189,8 @@ final class MonitoredDatabase extends RecordedDatabase {
 
     /** If this instance's own history is not the cause, then it has inherited data that the dump does not show. */
     private void reportDivergence(long at, String difference) {
-        Sentence evidence = Sentence.of("at ", Sentence.index(at), ", ", name, difference);
+        String code = node.factory().equals(workspace.code().current()) ? "" : " with the old code";
+        Sentence evidence = Sentence.of("at ", Sentence.index(at), ", ", name, code, difference);
         diagnosis
                 .cause()
                 .ifPresentOrElse(

@@ -47,6 +47,9 @@ final class CallMonitor implements AttemptMonitor {
         this.minIndex = minIndex;
         process = cluster.host(node).process;
         arrivedNanos = world.now();
+        if (invocation != null) {
+            group.history.onReceived(invocation, node);
+        }
         // A host that has not heard of the group asks the catalog, which may have its own trouble.
         waitsForCatalog = group.hasSessions && process.host().status(group.id).state() == GroupStatus.State.UNKNOWN;
         boolean reads = invocation != null && invocation.operation.request() == ClientRequest.Kind.READ;

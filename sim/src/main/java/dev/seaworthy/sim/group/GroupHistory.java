@@ -16,6 +16,7 @@ import dev.seaworthy.sim.application.HandlerCall;
 import dev.seaworthy.sim.application.PublishedEvents;
 import dev.seaworthy.sim.client.Client;
 import dev.seaworthy.sim.client.ClientOperation;
+import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.client.Script;
 import dev.seaworthy.sim.client.Specification;
 import dev.seaworthy.sim.event.ClientEvent;
@@ -38,6 +39,7 @@ final class GroupHistory {
     static final class Invocation {
         final ClientOperation operation;
         private int number = NOT_RECORDED;
+        private int arrivals;
 
         /** Where in the log it took effect: twice the index for a command, and one more for a read after that. */
         private long position = Witness.ABSENT;
@@ -127,6 +129,19 @@ final class GroupHistory {
                 () -> new ClientEvent.OperationBegun(
                         operation.client(), operation.number(), invocation.number, operation.describe()));
         return invocation;
+    }
+
+    void onReceived(Invocation invocation, int node) {
+        ClientOperation operation = invocation.operation;
+        int attempt = ++invocation.arrivals;
+        cluster.emit(
+                group.id,
+                () -> new ClientEvent.RequestReceived(
+                        operation.client(),
+                        operation.number(),
+                        attempt,
+                        node,
+                        operation.request() == ClientRequest.Kind.READ));
     }
 
     Proposal propose(Invocation invocation, byte[] bytes) {

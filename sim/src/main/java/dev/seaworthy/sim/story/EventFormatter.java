@@ -48,7 +48,9 @@ final class EventFormatter {
         on(
                 MachineEvent.Started.class,
                 TURN + 10,
-                e -> sentence("restarted in ", term(e.term()), " with entries up to ", number(e.last())));
+                e -> e.term() == 0 && e.last() == 0
+                        ? sentence("started with an empty log")
+                        : sentence("restarted in ", term(e.term()), " with entries up to ", number(e.last())));
 
         on(DiskEvent.Rotted.class, BLOW, e -> sentence("suffered bit rot in ", e.what()));
         on(DiskEvent.HeaderLost.class, BLOW, e -> sentence("lost the header of a batch from its disk"));

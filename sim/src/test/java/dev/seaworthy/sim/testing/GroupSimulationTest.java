@@ -1,6 +1,7 @@
 package dev.seaworthy.sim.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -66,6 +67,8 @@ class GroupSimulationTest {
 
         assertEquals("StateMachineAnswers", failure.property());
         assertTrue(failure.violation().story().contains("overflow"), failure::toString);
+        assertTrue(failure.toString().matches("(?s).* add[^\\n]* reached n\\d.*"), failure::toString);
+        assertFalse(failure.toString().contains("restarted"), failure::toString);
     }
 
     @Test

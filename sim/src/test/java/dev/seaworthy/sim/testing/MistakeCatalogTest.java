@@ -84,6 +84,10 @@ class MistakeCatalogTest {
                     .orElse(null);
             if (violation != null) {
                 assertEquals(rule, violation.signature().culprit(), violation.story());
+                assertEquals(
+                        rule.equals("UNGATED_VERSION"),
+                        violation.story().matches(".* with the (old|new) code.*"),
+                        violation.story());
                 assertTrue(violation.story().contains(blame), violation.story());
                 return violation;
             }
