@@ -9,6 +9,8 @@ import dev.seaworthy.sim.testing.SeededSimulation;
 import dev.seaworthy.sim.testing.Simulation;
 import dev.seaworthy.sim.testing.SimulationResult;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
@@ -32,9 +34,14 @@ public final class Trial {
     static final class Sequence {
         private final ScenarioFolder folder;
         private final long shrinkTries;
+        private final long lastSeed;
         private boolean failed;
 
-        Sequence(ScenarioFolder folder, long shrinkTries) {
+        /** Null until a range of seeds has passed. */
+        private List<String> callbacksNeverRun;
+
+        Sequence(ScenarioFolder folder, long shrinkTries, long lastSeed) {
+            this.lastSeed = lastSeed;
             this.folder = folder;
             this.shrinkTries = shrinkTries;
         }
@@ -51,6 +58,14 @@ public final class Trial {
     /** The name in the test report. */
     String name() {
         return saved == null ? "seeds " + fromSeed + " to " + toSeed : "saved " + saved.getFileName();
+    }
+
+    /** The methods that no seed has reached; empty unless this is the last trial of a test that has passed. */
+    List<String> callbacksNeverRun() {
+        boolean isLast = saved == null && toSeed == sequence.lastSeed;
+        return isLast && !sequence.failed && sequence.callbacksNeverRun != null
+                ? sequence.callbacksNeverRun
+                : List.of();
     }
 
     boolean hasRun() {
@@ -84,6 +99,10 @@ public final class Trial {
         }
         SimulationResult result = simulation.seeds(fromSeed, toSeed).run();
         if (result.isClean()) {
+            if (sequence.callbacksNeverRun == null) {
+                sequence.callbacksNeverRun = new ArrayList<>(result.callbacksNeverRun());
+            }
+            sequence.callbacksNeverRun.retainAll(result.callbacksNeverRun());
             return;
         }
         sequence.failed = true;

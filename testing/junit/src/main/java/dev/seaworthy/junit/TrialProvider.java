@@ -46,8 +46,8 @@ final class TrialProvider implements TestTemplateInvocationContextProvider {
         Path path = Path.of(context.getConfigurationParameter(SCENARIOS).orElse(test.folder()));
         String name = context.getRequiredTestClass().getSimpleName() + "." + method.getName();
         ScenarioFolder folder = new ScenarioFolder(path, name);
-        Trial.Sequence sequence = new Trial.Sequence(folder, test.shrinkTries());
         long last = test.from() + seeds - 1;
+        Trial.Sequence sequence = new Trial.Sequence(folder, test.shrinkTries(), last);
         Stream<Trial> saved = folder.saved().stream().map(file -> Trial.ofSaved(sequence, file));
         Stream<Trial> fresh = LongStream.iterate(test.from(), from -> from <= last, from -> from + test.chunk())
                 .mapToObj(from -> Trial.ofSeeds(sequence, from, Math.min(last, from + test.chunk() - 1)));
@@ -82,6 +82,9 @@ final class TrialProvider implements TestTemplateInvocationContextProvider {
             if (!trial.hasRun() && context.getExecutionException().isEmpty()) {
                 throw new ExtensionConfigurationException(
                         context.getRequiredTestMethod() + " has tested nothing: pass its simulation to Trial.run");
+            }
+            if (!trial.callbacksNeverRun().isEmpty()) {
+                context.publishReportEntry("callbacks never run", String.join(", ", trial.callbacksNeverRun()));
             }
         }
     }

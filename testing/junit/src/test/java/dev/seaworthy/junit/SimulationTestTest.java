@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -37,6 +38,7 @@ class SimulationTestTest {
 
     private final List<String> reported = new ArrayList<>();
     private final List<String> messages = new ArrayList<>();
+    private final List<String> entries = new ArrayList<>();
 
     /** Run only by the tests below. Fails while {@link #broken} is set. */
     static class Simulated {
@@ -59,6 +61,14 @@ class SimulationTestTest {
                     .closing(Adder.read())
                     .model(Models.counter())
                     .groupsAtMost(2));
+        }
+    }
+
+    /** Has no queries. */
+    static class WriteOnly {
+        @SimulationTest(seeds = 2, chunk = 1)
+        void aCounter(Trial trial) {
+            trial.run(Simulation.of(() -> new Adder(false)).workload(turn -> Adder.add(1)));
         }
     }
 
@@ -153,6 +163,13 @@ class SimulationTestTest {
     }
 
     @Test
+    void callbacksThatNoSeedReachedAreReportedOnce() {
+        execute(WriteOnly.class);
+        assertEquals(1, entries.size());
+        assertTrue(entries.get(0).contains("query") && !entries.get(0).contains("apply"), entries::toString);
+    }
+
+    @Test
     void moreSeedsCanBeRequestedExternally() {
         execute(Simulated.class, "2");
         assertEquals(List.of("SUCCESSFUL seeds 1 to 2"), reported);
@@ -184,6 +201,11 @@ class SimulationTestTest {
     }
 
     private final class Notes implements TestExecutionListener {
+        @Override
+        public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
+            entries.addAll(entry.getKeyValuePairs().values());
+        }
+
         @Override
         public void executionFinished(TestIdentifier test, TestExecutionResult result) {
             result.getThrowable().ifPresent(failure -> messages.add(String.valueOf(failure.getMessage())));
