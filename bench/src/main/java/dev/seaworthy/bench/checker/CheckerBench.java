@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code checker}: how fast the checker reads and decides histories, optionally compared with another checker. */
 @Command(
@@ -25,9 +28,13 @@ public final class CheckerBench implements Callable<Integer> {
     private static final double BYTES_PER_MEGABYTE = 1 << 20;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final long COUNTED_FROM_NANOS = 1_000_000;
+    private static final int RUNS = 3;
 
     @Option(names = "--histories", paramLabel = "DIR", description = "Histories to decide: a folder with verdicts.txt.")
     private Path histories;
+
+    @Option(names = "--recorded-only", description = "Measure only the histories of --histories.")
+    private boolean recordedOnly;
 
     @Option(
             names = "--porcupine",
@@ -44,31 +51,60 @@ public final class CheckerBench implements Callable<Integer> {
             description = "How long the longest generated history is; default: 1,000,000.")
     private int operationsMax = 1_000_000;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "The best of how many rounds counts; default: 10.")
-    private int rounds = 10;
+    @Option(names = "--rounds", paramLabel = "N", description = "The best of at least N rounds counts; default: 3.")
+    private int rounds = 3;
+
+    @Spec
+    private CommandSpec spec;
 
     private final PrintStream out = System.out;
 
     @Override
     public Integer call() throws IOException {
-        new ReadingSpeed(operationsMax).print(out);
+        if (recordedOnly && histories == null) {
+            throw new ParameterException(spec.commandLine(), "--recorded-only needs --histories");
+        }
         if (porcupine == null) {
             out.println(SKIPPED);
         }
         if (histories != null) {
-            List<BenchHistory> given = BenchHistories.fromFolder(histories);
-            warmUp(given);
-            summarize(decide(given, false));
+            measureRecorded(BenchHistories.fromFolder(histories));
         }
-        List<BenchHistory> curves = BenchHistories.generated(operationsMax);
-        warmUp(curves.subList(0, 1));
-        summarize(decide(curves, true));
+        if (!recordedOnly) {
+            new ReadingSpeed(operationsMax).print(out);
+            List<BenchHistory> curves = BenchHistories.generated(operationsMax);
+            new InProcessTimer(rounds).warmUp(curves);
+            summarize(decide(curves, true));
+        }
         return 0;
     }
 
-    private void warmUp(List<BenchHistory> contests) {
-        InProcessTimer clock = new InProcessTimer(rounds);
-        contests.forEach(clock::measure);
+    /** Prints each run, then the median and range of each group's ratio. The checkers take turns on every history. */
+    private void measureRecorded(List<BenchHistory> recorded) throws IOException {
+        new InProcessTimer(rounds).warmUp(recorded);
+        Map<String, List<Double>> ratios = new LinkedHashMap<>();
+        for (int run = 0; run < RUNS; run++) {
+            List<CheckerComparison> duels = decide(recorded, false);
+            summarize(duels);
+            byGroup(duels.stream().filter(CheckerComparison::isComparable).toList())
+                    .forEach((group, compared) -> ratios.computeIfAbsent(group, absent -> new ArrayList<>())
+                            .add(geometricMean(compared)));
+        }
+        out.println();
+        ratios.forEach(this::printMedian);
+    }
+
+    private void printMedian(String group, List<Double> ratios) {
+        List<Double> sorted = ratios.stream().sorted().toList();
+        int last = sorted.size() - 1;
+        out.printf(
+                Locale.ROOT,
+                "%-12s %.2f times Porcupine's speed (median of %d runs, %.2f to %.2f)%n",
+                group,
+                sorted.get(last / 2),
+                sorted.size(),
+                sorted.get(0),
+                sorted.get(last));
     }
 
     private List<CheckerComparison> decide(List<BenchHistory> contests, boolean print) throws IOException {
@@ -101,14 +137,25 @@ public final class CheckerBench implements Callable<Integer> {
         return duels;
     }
 
-    private void summarize(List<CheckerComparison> duels) {
+    private static Map<String, List<CheckerComparison>> byGroup(List<CheckerComparison> duels) {
         Map<String, List<CheckerComparison>> groups = new LinkedHashMap<>();
         duels.forEach(duel -> groups.computeIfAbsent(duel.contest().group(), group -> new ArrayList<>())
                 .add(duel));
+        return groups;
+    }
+
+    private static double geometricMean(List<CheckerComparison> compared) {
+        return Math.exp(compared.stream()
+                .mapToDouble(duel -> Math.log(duel.ratio()))
+                .average()
+                .orElse(0));
+    }
+
+    private void summarize(List<CheckerComparison> duels) {
         out.printf(
                 "%n%-12s %8s %8s %12s %14s %10s %10s%n",
                 "group", "files", "unknown", "total ms", "Porcupine ms", "ratio", "geo. mean");
-        groups.forEach(this::summarize);
+        byGroup(duels).forEach(this::summarize);
         List<CheckerComparison> slower =
                 duels.stream().filter(CheckerBench::isSlower).toList();
         for (CheckerComparison duel : slower) {
@@ -137,10 +184,7 @@ public final class CheckerBench implements Callable<Integer> {
         long own = (compared.isEmpty() ? duels : compared)
                 .stream().mapToLong(duel -> duel.own().nanos()).sum();
         long other = compared.stream().mapToLong(duel -> duel.other().nanos()).sum();
-        double mean = Math.exp(compared.stream()
-                .mapToDouble(duel -> Math.log(duel.ratio()))
-                .average()
-                .orElse(0));
+        double mean = geometricMean(compared);
         out.printf(
                 Locale.ROOT,
                 "%-12s %8d %8d %12.3f %14s %10s %10s%n",

@@ -18,8 +18,9 @@ import java.util.Map;
 
 /**
  * Another checker, run as a command whose arguments are a time limit in seconds and a file. It prints {@code Ok},
- * {@code Illegal} or {@code Unknown}, and the nanoseconds it took to decide, excluding reading, as the best of three
- * rounds.
+ * {@code Illegal} or {@code Unknown}, and the nanoseconds it took to decide, excluding reading, in its fastest round.
+ * Like {@link InProcessTimer}, it repeats the decision at least three times and for at least 50 ms, unless a round
+ * takes more than a second.
  *
  * <p>The file's first line contains the type of the values ({@code ints} or {@code strings}) and the initial value.
  * Each further line describes an operation: process, invocation, completion (negative: never), key, action, and one or
