@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 /**
  * The entry point: judges a history by the cheapest means that suffices. It first tries the witness, if the system
  * under test supplies one. If that proves nothing, it tries to decide each partition by zones or by the order of a
- * queue, then by finding a value that nothing wrote, and finally by search.
+ * queue, and finally by search, which ends early if an operation saw a value that nothing wrote.
  *
  * <p>An instance reuses its working space between calls, so only one thread at a time may use it. Results depend
  * neither on earlier calls nor on the workers.
@@ -38,7 +38,7 @@ public final class Checker {
     public Checker(Workers workers, BooleanSupplier isOver) {
         cheapestFirst = new PartitionedChecker(
                 "cheapest-first",
-                List.of(new ZoneDecider(), new QueueDecider(), new OriginDecider(), SEARCH),
+                List.of(new ZoneDecider(), new QueueDecider(), new JustInTimeDecider(SEARCH.name(), true)),
                 workers,
                 isOver);
     }
