@@ -168,8 +168,13 @@ final class RetryScheduler {
         }
         int failures = request.attempts - request.attemptsAtReset;
         int rounds = failures / choice.members();
-        long pauseNanos = 1 + (attemptNanos >> Math.max(LAST_PAUSE_HALVINGS, FIRST_PAUSE_HALVINGS + 1 - rounds));
+        long pauseNanos = pauseNanos(rounds);
         wakeAt(request, failures % choice.members() == 0 ? nowNanos + pauseNanos : nowNanos);
+    }
+
+    /** The backoff after so many rounds of failures. */
+    long pauseNanos(int rounds) {
+        return 1 + (attemptNanos >> Math.max(LAST_PAUSE_HALVINGS, FIRST_PAUSE_HALVINGS + 1 - rounds));
     }
 
     private boolean mayRetry(PendingRequest request) {

@@ -10,6 +10,9 @@ import java.util.TreeMap;
  * expired, only commands that were certainly not executed move to a new one. Any other could be executed twice.
  */
 final class SessionCommands {
+    /** So many sessions in a row may expire before the next one is requested only after a pause. */
+    private static final int EXPIRIES_WITHOUT_BACKOFF = 2;
+
     private final RetryScheduler scheduler;
     /** Commands that wait for a session, or for capacity in it. */
     private final TreeMap<Long, PendingRequest> waiting = new TreeMap<>();
@@ -18,6 +21,12 @@ final class SessionCommands {
     private ClientSession current;
     /** The request for a session; null if there is none. */
     private PendingRequest opening;
+
+    /** How many sessions have expired since the last answer. */
+    private int expiries;
+
+    /** The earliest time at which to request a session. */
+    private long reopenNanos = Long.MIN_VALUE;
 
     SessionCommands(RetryScheduler scheduler) {
         this.scheduler = scheduler;
@@ -52,13 +61,32 @@ final class SessionCommands {
             scheduler.send(request);
         }
         if (!waiting.isEmpty() && current == null && opening == null) {
-            opening = scheduler.start(RetryPolicy.READ, new Opening(), Long.MAX_VALUE);
+            opening = scheduler.register(RetryPolicy.READ, new Opening(), Long.MAX_VALUE);
+            if (scheduler.nowNanos() >= reopenNanos) {
+                scheduler.send(opening);
+            } else {
+                opening.reason = "sessions expire at once: there are more clients than the cluster keeps sessions";
+                scheduler.wakeAt(opening, reopenNanos);
+            }
         } else if (waiting.isEmpty() && opening != null) {
             // Deadlines may be shorter than an attempt, and the next command must not wait for the same member.
             scheduler.avoidAwaitedMember(opening);
             scheduler.discard(opening);
             opening = null;
         }
+    }
+
+    /**
+     * If there are too many clients, each new session evicts another before its first command. Backoff with jitter ends
+     * that livelock.
+     */
+    private void replaceSession() {
+        if (++expiries > EXPIRIES_WITHOUT_BACKOFF) {
+            // Fibonacci hashing spreads the consecutive ids of the clients' sessions evenly.
+            long jitter = (current.id().number() * 0x9E3779B97F4A7C15L) >>> 1;
+            reopenNanos = scheduler.nowNanos() + jitter % scheduler.pauseNanos(expiries - EXPIRIES_WITHOUT_BACKOFF);
+        }
+        current = null;
     }
 
     /** Requests a session. An unused session simply expires. */
@@ -118,6 +146,7 @@ final class SessionCommands {
         @Override
         public void onAnswer(PendingRequest request, Send attempt, MemberReply answer) {
             if (answer instanceof MemberReply.Answered answered) {
+                expiries = 0;
                 scheduler.complete(request, new RequestOutcome.Done(answered.result()));
             } else {
                 request.notExecuted.set(attempt.attempt());
@@ -127,7 +156,7 @@ final class SessionCommands {
 
         private void onExpired(PendingRequest request) {
             if (session.equals(current)) {
-                current = null;
+                replaceSession();
             }
             if (request.isInDoubt()) {
                 scheduler.complete(request, new RequestOutcome.Unknown("the session ended before the answer came"));

@@ -86,6 +86,24 @@ class ClientCoreTest {
     }
 
     @Test
+    void sessionsThatKeepExpiringAreReplacedAfterPausesThatDiffer() {
+        Send command = firstCommand();
+        List<Long> pauses = new ArrayList<>();
+        for (int session = 10; session < 20; session++) {
+            long expiredNanos = now;
+            core.onReply(now, command, new MemberReply.Expired());
+            if (session > 11) {
+                assertEquals(List.of(), core.takeEffects());
+                waitForAlarm();
+                pauses.add(now - expiredNanos);
+            }
+            core.onReply(now, only(Send.class), new MemberReply.Opened(new SessionId(7, session)));
+            command = only(Send.class);
+        }
+        assertEquals(4, pauses.stream().skip(4).distinct().count(), pauses::toString);
+    }
+
+    @Test
     void aRefusalAfterAnUnansweredAttemptLeavesTheOutcomeUnknown() {
         firstCommand();
         waitForAlarm();
