@@ -100,7 +100,7 @@ class ReleasedDataTest {
         }
         for (int node = 1; node <= NODES; node++) {
             Path data = home.resolve("node-" + node + "/data");
-            assertTrue(Files.readString(data.resolve("identity")).contains(node == 1 ? "format 5" : "format 1"));
+            assertTrue(Files.readString(data.resolve("identity")).contains(node == 1 ? "format 7" : "format 1"));
             Shell.run("storage", "verify", data.toString()).expect(0);
         }
     }

@@ -192,7 +192,7 @@ class DependencyRulesTest {
                 .beFreeOfCycles()
                 .ignoreDependency(
                         resideInAPackage(Project.BASE + ".storage"),
-                        resideInAPackage(Project.BASE + ".storage.[codec|leveldb|log|segment|snapshot]"))
+                        resideInAPackage(Project.BASE + ".storage.[codec|leveldb|log|rotation|segment|snapshot]"))
                 .ignoreDependency(
                         resideInAPackage(Project.BASE + ".kv"), resideInAPackage(Project.BASE + ".kv.[codec|mvcc|txn]"))
                 .check(Project.classes());

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.rotation.LevelDbSequence;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,7 +60,7 @@ final class FreeSpaceGuard {
         if (usable >= bytes + always() + compactionMax()) {
             return;
         }
-        long needed = bytes + always() + Math.min(compactionMax(), tableBytes());
+        long needed = bytes + always() + Math.min(compactionMax(), tableBytes(directory.toPath()));
         if (usable < needed) {
             throw new DiskFullException(directory.toPath(), usable, needed);
         }
@@ -72,7 +73,9 @@ final class FreeSpaceGuard {
     long leftBytes() {
         long usable = directory.getUsableSpace();
         long atLeast = usable - always() - compactionMax();
-        return atLeast > PLENTY_BYTES ? atLeast : usable - always() - Math.min(compactionMax(), tableBytes());
+        return atLeast > PLENTY_BYTES
+                ? atLeast
+                : usable - always() - Math.min(compactionMax(), tableBytes(directory.toPath()));
     }
 
     /**
@@ -110,13 +113,16 @@ final class FreeSpaceGuard {
         return bytes + bytes / 1024;
     }
 
-    private long tableBytes() {
+    private static long tableBytes(Path directory) {
         long bytes = 0;
-        try (Stream<Path> files = Files.list(directory.toPath())) {
+        try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 bytes += file.toString().endsWith(".sst") ? sizeOf(file) : 0;
+                bytes += LevelDbSequence.isSubfolder(file) ? tableBytes(file) : 0;
             }
             return bytes;
+        } catch (NoSuchFileException deleted) {
+            return 0;
         } catch (IOException | UncheckedIOException e) {
             if (OsErrorAdvice.isShortage(e)) {
                 throw new ShortageException("the size of the tables in " + directory + " is unknown", e.getMessage());

@@ -62,26 +62,16 @@ public record HostDirectory(
             if (HostLogRebuild.isRequested(path) && Files.notExists(LogStoreKind.LEVELDB.in(path))) {
                 throw new StoreException("the rebuild of the log in " + path + " was interrupted: start the host once");
             }
-            return Inspector.withCopy(
-                    path,
-                    LogStoreKind.LEVELDB,
-                    /* packs= */ false,
-                    copy -> {
-                        try (SlotStore slots = FileSlotStore.open(copy.data());
-                                BlobStore blobs = FileBlobStore.view(path.resolve(DataDirectory.SNAPSHOTS))) {
-                            LogFolder.OpenedStore log = Inspector.openCopy(copy, slots, path);
-                            try (OrderedStore store = log.store()) {
-                                return reader.apply(new HostDirectory(
-                                        lock,
-                                        store,
-                                        slots,
-                                        blobs,
-                                        log.verdict(),
-                                        () -> Long.MAX_VALUE,
-                                        packBytesOf(path)));
-                            }
-                        }
-                    });
+            return Inspector.withCopy(LogFolder.ofHost(path), copy -> {
+                try (SlotStore slots = FileSlotStore.open(copy.data());
+                        BlobStore blobs = FileBlobStore.view(path.resolve(DataDirectory.SNAPSHOTS))) {
+                    LogFolder.OpenedStore log = Inspector.openCopy(copy, slots, path);
+                    try (OrderedStore store = log.store()) {
+                        return reader.apply(new HostDirectory(
+                                lock, store, slots, blobs, log.verdict(), () -> Long.MAX_VALUE, packBytesOf(path)));
+                    }
+                }
+            });
         }
     }
 

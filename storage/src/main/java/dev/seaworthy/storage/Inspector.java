@@ -80,19 +80,17 @@ public final class Inspector {
     private static Inspection inspectCopyOf(
             Path directory, List<Inspection.Snapshot> snapshots, Consumer<OrderedStore> reader) {
         Found found = new Found(directory, DataDirectory.identityOf(directory), snapshots);
-        return withCopy(
-                directory,
-                DataDirectory.logStoreOf(directory),
-                /* packs= */ true,
-                copy -> found.inspectCopy(copy, reader));
+        return withCopy(LogFolder.existing(directory), copy -> found.inspectCopy(copy, reader));
     }
 
-    static <T> T withCopy(Path directory, LogStoreKind kind, boolean packs, Function<LogFolder, T> reader) {
+    static <T> T withCopy(LogFolder log, Function<LogFolder, T> reader) {
+        Path directory = log.data();
+        LogStoreKind kind = log.kind();
         Path copy = null;
         try {
             copy = TempDirectories.create(FreeSpaceGuard.forCopy(copiedBytes(kind.in(directory)), OPTIONS), directory);
             copy(directory, copy, kind);
-            return reader.apply(new LogFolder(copy, kind, packs, OPTIONS, SEGMENTS));
+            return reader.apply(new LogFolder(copy, kind, log.format(), OPTIONS, SEGMENTS));
         } catch (IOException e) {
             throw new StoreException("the data directory " + directory + " could not be copied to be looked at", e);
         } finally {

@@ -116,7 +116,12 @@ public final class LevelDbStore implements OrderedStore {
             space.require(0);
             LevelDbStore store = openExclusively(
                     directory, held -> new LevelDbStore(held, openGuarded(directory, options, 0, true), space, null));
-            Directories.sync(directory);
+            try {
+                Directories.sync(directory);
+            } catch (IOException e) {
+                store.close();
+                throw e;
+            }
             return store;
         } catch (IOException e) {
             throw new StoreException("no store could be made in " + directory, e);
@@ -355,6 +360,29 @@ public final class LevelDbStore implements OrderedStore {
             throw hidden;
         }
         pageCache.afterWrite(bytes);
+    }
+
+    /**
+     * Begins to move the write buffer to a table, after waiting for an earlier buffer. Throws as {@link #write} does.
+     */
+    public void flush() {
+        requireUsable();
+        guard.beforeWrite(0);
+        requireSpace();
+        try {
+            // LevelDB does this for a null batch, as which its binding passes a closed one. A manual compaction would
+            // wait for the table, and forever if that cannot be written.
+            org.iq80.leveldb.WriteBatch closedBatch = db.createWriteBatch();
+            closedBatch.close();
+            LevelDbFirstUse.write(db, closedBatch, new WriteOptions());
+        } catch (IOException | RuntimeException e) {
+            throw writeFailure(new WriteBatch(), e);
+        }
+    }
+
+    /** Throws {@link DiskFullException} if every write would. */
+    public void requireSpace() {
+        space.require(0);
     }
 
     private StoreException writeFailure(WriteBatch batch, Exception e) {

@@ -1,9 +1,14 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.storage.log.HeadRecords;
+import dev.seaworthy.storage.rotation.LevelDbSequence;
+import dev.seaworthy.storage.rotation.RotatingStore;
 import dev.seaworthy.storage.segment.SegmentScan;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -11,23 +16,23 @@ import java.util.function.LongSupplier;
  * made and opened.
  *
  * @param data the data directory
- * @param packs whether a log in LevelDB is a {@link PackedStore}
+ * @param format that of a member's directory with such a store, see {@link StoreIdentity}
  */
-record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions levelDb, SegmentOptions segments)
+record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions levelDb, SegmentOptions segments)
         implements LogLocation {
     /** An open store, which the caller has to close, and the verdict on its files. */
     record OpenedStore(OrderedStore store, Verdict verdict) {}
 
     /** A log in the newest format of its kind. */
     LogFolder(Path data, LogStoreKind kind) {
-        this(data, kind, true, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+        this(data, kind, kind.format(), LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
     }
 
     /** The log that the directory's identity describes. Throws what {@link DataDirectory#logStoreOf} does. */
     static LogFolder existing(Path data, LevelDbOptions levelDb, SegmentOptions segments) {
         byte[] identity = DataDirectory.readIdentity(data);
         return new LogFolder(
-                data, StoreIdentity.logStoreOf(identity), !StoreIdentity.isUnpacked(identity), levelDb, segments);
+                data, StoreIdentity.logStoreOf(identity), StoreIdentity.formatOf(identity), levelDb, segments);
     }
 
     static LogFolder existing(Path data) {
@@ -36,7 +41,12 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
 
     /** A log in the oldest format of its kind. */
     static LogFolder unpacked(Path data, LogStoreKind kind) {
-        return new LogFolder(data, kind, false, LevelDbOptions.DEFAULT, SegmentOptions.DEFAULT);
+        return new LogFolder(
+                data,
+                kind,
+                kind == LogStoreKind.LEVELDB ? StoreIdentity.FORMAT : kind.format(),
+                LevelDbOptions.DEFAULT,
+                SegmentOptions.DEFAULT);
     }
 
     /** The store that the groups of a host share. */
@@ -44,13 +54,26 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
         return unpacked(data, LogStoreKind.LEVELDB);
     }
 
-    /** Whether the log is in LevelDB, in the format of releases before 0.3.0. */
-    boolean isUnpacked() {
-        return kind == LogStoreKind.LEVELDB && !packs;
+    /** Whether its kind of store has a newer format. */
+    boolean isOutdated() {
+        return format != kind.format();
     }
 
-    private OrderedStore inFormat(LevelDbStore store) {
-        return packs ? new PackedStore(store) : store;
+    private OrderedStore inFormat(Function<Path, LevelDbStore> opener) {
+        return switch (format) {
+            case StoreIdentity.FORMAT -> opener.apply(path());
+            case StoreIdentity.PACKED_FORMAT -> new PackedStore(opener.apply(path()));
+            // A database ends before its write buffer is full, so it gets one table and no compaction.
+            default ->
+                new RotatingStore(
+                        new LevelDbSequence(path(), levelDb, opener),
+                        levelDb.writeBufferBytes() / 4 * 3L,
+                        PackedStore.PACK_BYTES_MAX);
+        };
+    }
+
+    private static Verdict worse(Verdict one, Verdict other) {
+        return one instanceof Verdict.Clean || other instanceof Verdict.Damaged ? other : one;
     }
 
     @Override
@@ -61,7 +84,7 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
     @Override
     public OrderedStore create() {
         return switch (kind) {
-            case LEVELDB -> inFormat(LevelDbStore.create(path(), levelDb));
+            case LEVELDB -> inFormat(directory -> LevelDbStore.create(directory, levelDb));
             case SEGMENTS -> SegmentStore.create(SegmentDirectory.create(path()), segments);
         };
     }
@@ -70,8 +93,13 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
     public OpenedStore open(SlotStore slots) {
         return switch (kind) {
             case LEVELDB -> {
-                LevelDbLogFiles files = openLevelDb(slots);
-                yield new OpenedStore(inFormat(files.store()), files.verdict());
+                List<Verdict> verdicts = new ArrayList<>();
+                OrderedStore store = inFormat(directory -> {
+                    LevelDbLogFiles files = openLevelDb(directory, slots);
+                    verdicts.add(files.verdict());
+                    return files.store();
+                });
+                yield new OpenedStore(store, verdicts.stream().reduce(new Verdict.Clean(), LogFolder::worse));
             }
             case SEGMENTS -> {
                 SegmentStore store =
@@ -82,9 +110,9 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
     }
 
     /** An interrupted migration or transfer may have taken the space that LevelDB needs to open. */
-    private LevelDbLogFiles openLevelDb(SlotStore slots) {
+    private LevelDbLogFiles openLevelDb(Path directory, SlotStore slots) {
         try {
-            return LevelDbLogFiles.open(path(), slots, levelDb);
+            return LevelDbLogFiles.open(directory, slots, levelDb);
         } catch (DiskFullException full) {
             try {
                 Directories.delete(LogStoreKind.SEGMENTS.in(data));
@@ -93,7 +121,7 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
                 full.addSuppressed(left);
                 throw full;
             }
-            return LevelDbLogFiles.open(path(), slots, levelDb);
+            return LevelDbLogFiles.open(directory, slots, levelDb);
         }
     }
 
@@ -110,7 +138,7 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
     @Override
     public OrderedStore openIntact() {
         return switch (kind) {
-            case LEVELDB -> inFormat(LevelDbStore.open(path(), levelDb));
+            case LEVELDB -> inFormat(directory -> LevelDbStore.open(directory, levelDb));
             case SEGMENTS -> SegmentStore.open(SegmentDirectory.open(path()), segments, SegmentScan::requireIntact);
         };
     }
@@ -126,6 +154,6 @@ record LogFolder(Path data, LogStoreKind kind, boolean packs, LevelDbOptions lev
 
     @Override
     public byte[] encode(StoreIdentity identity) {
-        return isUnpacked() ? identity.encodeUnpacked() : identity.encode(kind);
+        return identity.encode(format);
     }
 }

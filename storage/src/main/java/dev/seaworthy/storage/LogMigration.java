@@ -43,14 +43,14 @@ public final class LogMigration {
     }
 
     /**
-     * Gives a log in LevelDB the faster format of new directories, which releases before 0.3.0 refuse. Copies nothing.
-     * Throws what {@link #migrate(Path, LogStoreKind)} does.
+     * Gives a log in LevelDB the faster format of new directories, which 0.3.0 and earlier releases refuse. Copies
+     * nothing. Throws what {@link #migrate(Path, LogStoreKind)} does.
      *
      * @return false if the log has the newest format of its kind already
      */
     public static boolean upgradeFormat(Path data) {
         return migrate(data, () -> LogFolder.existing(data), from -> new LogFolder(data, from.kind()))
-                .isUnpacked();
+                .isOutdated();
     }
 
     /** Moves the log from a built-in store to a custom one; otherwise like {@link #migrate(Path, LogStoreKind)}. */

@@ -9,10 +9,10 @@ import java.util.Locale;
  */
 public enum LogStoreKind {
     /**
-     * A {@link LevelDbStore}: the default. A log that a release before 0.3.0 has made stays readable for that release
-     * until {@link LogMigration#upgradeFormat} makes it faster.
+     * LevelDB: the default. A log that an earlier release has made stays readable for that release until
+     * {@link LogMigration#upgradeFormat} makes it faster.
      */
-    LEVELDB(StoreIdentity.PACKED_FORMAT, DataDirectory.LOG),
+    LEVELDB(StoreIdentity.ROTATING_FORMAT, DataDirectory.LOG),
 
     /** A {@link SegmentStore}: writes less and needs no native code. Releases that do not know it refuse it. */
     SEGMENTS(2, "segments");

@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.log.MergedScan;
 import dev.seaworthy.storage.segment.Sectors;
 import dev.seaworthy.storage.segment.SegmentBatch;
 import dev.seaworthy.storage.segment.SegmentIndex;
@@ -8,7 +9,6 @@ import dev.seaworthy.storage.segment.SegmentScan;
 import dev.seaworthy.storage.segment.SegmentWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -145,17 +145,7 @@ public final class SegmentStore implements OrderedStore {
     @Override
     public void scan(byte[] from, byte[] to, Visitor visitor) {
         requireUsable();
-        if (Arrays.compareUnsigned(from, to) >= 0) {
-            return;
-        }
-        long next = KeyLayout.firstIndexFrom(from);
-        for (Map.Entry<byte[], byte[]> record : index.records().subMap(from, to).entrySet()) {
-            long end = KeyLayout.firstIndexFrom(record.getKey());
-            scanEntries(next, end, visitor);
-            visitor.pair(record.getKey().clone(), record.getValue().clone());
-            next = end;
-        }
-        scanEntries(next, KeyLayout.firstIndexFrom(to), visitor);
+        MergedScan.run(index.records(), this::scanEntries, from, to, visitor);
     }
 
     private void scanEntries(long first, long end, Visitor visitor) {

@@ -1,6 +1,7 @@
 package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.storage.rotation.RotatingStore;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,6 +32,9 @@ public record StoreIdentity(long clusterId, Member member) {
     /** The format of a {@link HostDirectory} in which each log is a {@link PackedStore}. */
     private static final int PACKED_HOST_FORMAT = 6;
 
+    /** The format of a data directory whose log is a {@link RotatingStore} on LevelDB. */
+    static final int ROTATING_FORMAT = 7;
+
     private static final Pattern STORE = Pattern.compile("store (" + CustomLogFolder.NAME + ")\n\\z");
     private static final Pattern TEXT = Pattern.compile(
             "(seaworthy data directory\nformat ([0-9]{1,9})\n(.*))checksum ([0-9a-f]{8})\n", Pattern.DOTALL);
@@ -42,8 +46,8 @@ public record StoreIdentity(long clusterId, Member member) {
         return encode(logStore.format(), "");
     }
 
-    byte[] encodeUnpacked() {
-        return encode(FORMAT, "");
+    byte[] encode(int format) {
+        return encode(format, "");
     }
 
     byte[] encodeCustom(String store) {
@@ -54,17 +58,21 @@ public record StoreIdentity(long clusterId, Member member) {
         return encode(PACKED_HOST_FORMAT, "");
     }
 
+    static int formatOf(byte[] content) {
+        return Integer.parseInt(verified(content).group(2));
+    }
+
     static boolean isOfHost(byte[] content) {
-        return Integer.parseInt(verified(content).group(2)) == HOST_FORMAT || isOfPackedHost(content);
+        return formatOf(content) == HOST_FORMAT || isOfPackedHost(content);
     }
 
     static boolean isOfPackedHost(byte[] content) {
-        return Integer.parseInt(verified(content).group(2)) == PACKED_HOST_FORMAT;
+        return formatOf(content) == PACKED_HOST_FORMAT;
     }
 
     /** Whether the log is in LevelDB, and must stay readable for releases that know no packs. */
     static boolean isUnpacked(byte[] content) {
-        return Integer.parseInt(verified(content).group(2)) == FORMAT;
+        return formatOf(content) == FORMAT;
     }
 
     private byte[] encode(int format, String rest) {
@@ -93,16 +101,16 @@ public record StoreIdentity(long clusterId, Member member) {
             throw new StoreException("the data directory belongs to a host of many groups, not to a single member: open"
                     + " it with RaftHost, or name another directory");
         }
-        int format = isUnpacked(content)
+        int format = isUnpacked(content) || formatOf(content) == PACKED_FORMAT
                 ? LogStoreKind.LEVELDB.format()
-                : Integer.parseInt(verified(content).group(2));
+                : formatOf(content);
         for (LogStoreKind kind : LogStoreKind.values()) {
             if (kind.format() == format) {
                 return kind;
             }
         }
         throw new StoreException("the data directory has format " + format
-                + " while this release knows only 1 to 6: it was written by a newer release, run that one");
+                + " while this release knows only 1 to 7: it was written by a newer release, run that one");
     }
 
     /** The name of the custom log store, if there is one. */

@@ -59,7 +59,8 @@ enum MediumKind {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            folder = new LogFolder(root, kind, true, LevelDbOptions.DEFAULT, new SegmentOptions(4 << 10, 2, 0));
+            folder =
+                    new LogFolder(root, kind, kind.format(), LevelDbOptions.DEFAULT, new SegmentOptions(4 << 10, 2, 0));
         }
 
         @Override

@@ -67,14 +67,14 @@ class PackedStoreTest {
         assertEquals(pairs(plain), pairs(new PackedStore(below)));
     }
 
-    private static byte[] randomKey(Random random) {
+    static byte[] randomKey(Random random) {
         return random.nextInt(8) == 0
                 ? new byte[] {(byte) ('K' + random.nextInt(3))}
                 : KeyLayout.entryKey(random.nextInt(INDEXES));
     }
 
     /** Runs of puts and deletes that may overlap, with values that may begin like a pack. */
-    private static WriteBatch randomBatch(Random random) {
+    static WriteBatch randomBatch(Random random) {
         WriteBatch batch = new WriteBatch().put(randomKey(random), new byte[] {7});
         for (int runs = random.nextInt(4); runs > 0; runs--) {
             boolean puts = random.nextInt(3) > 0;
@@ -90,11 +90,11 @@ class PackedStoreTest {
         return batch;
     }
 
-    private static List<String> pairs(OrderedStore store) {
+    static List<String> pairs(OrderedStore store) {
         return pairs(store, KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL);
     }
 
-    private static List<String> pairs(OrderedStore store, byte[] from, byte[] to) {
+    static List<String> pairs(OrderedStore store, byte[] from, byte[] to) {
         List<String> pairs = new ArrayList<>();
         HexFormat hex = HexFormat.of();
         store.scan(from, to, (key, value) -> pairs.add(hex.formatHex(key) + "=" + hex.formatHex(value)));

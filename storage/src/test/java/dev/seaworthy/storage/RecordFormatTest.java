@@ -115,9 +115,11 @@ class RecordFormatTest {
     @Test
     void anIdentityIsTextForPeopleWithAChecksum() {
         StoreIdentity identity = new StoreIdentity(-5, new Member(2, 12));
-        String text = "seaworthy data directory\nformat 5\ncluster -5\nnode 2\ndisk 12\nchecksum 7e8bf6f4\n";
+        String text = "seaworthy data directory\nformat 7\ncluster -5\nnode 2\ndisk 12\nchecksum 3f4c966d\n";
         assertEquals(text, new String(identity.encode(LogStoreKind.LEVELDB), StandardCharsets.US_ASCII));
         assertEquals(identity, StoreIdentity.decode(identity.encode(LogStoreKind.LEVELDB)));
+        String packed = "seaworthy data directory\nformat 5\ncluster -5\nnode 2\ndisk 12\nchecksum 7e8bf6f4\n";
+        assertEquals(LogStoreKind.LEVELDB, StoreIdentity.logStoreOf(packed.getBytes(StandardCharsets.US_ASCII)));
         String released = "seaworthy data directory\nformat 1\ncluster -5\nnode 2\ndisk 12\nchecksum fd0537c6\n";
         assertEquals(identity, StoreIdentity.decode(released.getBytes(StandardCharsets.US_ASCII)));
     }

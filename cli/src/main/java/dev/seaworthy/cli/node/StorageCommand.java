@@ -113,14 +113,15 @@ public final class StorageCommand implements Runnable {
     @Command(
             name = "upgrade",
             mixinStandardHelpOptions = true,
-            description = "Give a log in LevelDB the faster format of new nodes, which releases before 0.3.0 refuse.",
+            description =
+                    "Give a log in LevelDB the faster format of new nodes, which 0.3.0 and earlier releases refuse.",
             footerHeading = "%nExit codes: ",
             footer = "0 the log has the newest format, 2 bad usage, or the data is in use, is damaged or cannot be "
                     + "written.")
     int upgrade(@Parameters(paramLabel = "DIR", description = "The data directory.") Path directory) {
         try {
             String outcome = LogMigration.upgradeFormat(directory)
-                    ? " now has the faster format, which releases before 0.3.0 refuse."
+                    ? " now has the faster format, which 0.3.0 and earlier releases refuse."
                     : " has the newest format already.";
             spec.commandLine().getOut().println("The log of " + directory + outcome);
             return ExitCode.CLEAN;

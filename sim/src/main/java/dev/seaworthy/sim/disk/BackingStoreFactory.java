@@ -19,9 +19,12 @@ public interface BackingStoreFactory {
         return (node, disk) -> new SegmentBackingStore(new DrawSequence(draws, RandomStream.SEGMENTS, node, disk));
     }
 
-    /** Every disk is also a packed store, with packs of 64 bytes to 8 KiB, depending on the seed. */
+    /**
+     * Every disk is also a rotating store, with packs of 64 bytes to 8 KiB and databases of 1 to 16 KiB, depending on
+     * the seed.
+     */
     static BackingStoreFactory packed(long seed) {
-        return (node, disk) -> new PackedBackingStore(64 << Math.floorMod(seed / 4, 8));
+        return (node, disk) -> new PackedBackingStore(64 << Math.floorMod(seed / 4, 8), 1024 << Math.floorMod(seed, 5));
     }
 
     /**

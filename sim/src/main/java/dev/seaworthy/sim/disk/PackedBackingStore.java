@@ -2,17 +2,26 @@ package dev.seaworthy.sim.disk;
 
 import dev.seaworthy.storage.DiskFullException;
 import dev.seaworthy.storage.OrderedStore;
-import dev.seaworthy.storage.PackedStore;
 import dev.seaworthy.storage.SlotStore;
+import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.group.PrefixedStore;
+import dev.seaworthy.storage.rotation.RotatingStore;
+import java.util.ArrayList;
+import java.util.List;
 
-/** One disk as the real {@link PackedStore}, on a second simulated disk in place of LevelDB. Not thread safe. */
+/** One disk as the real {@link RotatingStore}, on a second simulated disk in place of LevelDB. Not thread safe. */
 final class PackedBackingStore implements BackingStore {
     private final SimDisk packs = SimDisk.withDeferredSyncs();
     private final int packBytesMax;
+    private final int databaseBytes;
 
-    PackedBackingStore(int packBytesMax) {
+    /** How many writes the disk had at the opening, and after each batch since. A rotation takes several. */
+    private final List<Integer> writes = new ArrayList<>();
+
+    PackedBackingStore(int packBytesMax, int databaseBytes) {
+        this.databaseBytes = databaseBytes;
         this.packBytesMax = packBytesMax;
     }
 
@@ -20,7 +29,19 @@ final class PackedBackingStore implements BackingStore {
     public Opened open(SlotStore slots) {
         // Batches of earlier processes can no longer be lost, and need not be remembered.
         packs.crash(packs.unsynced());
-        return new Opened(new PackedStore(packs.open(), packBytesMax), new Verdict.Clean());
+        writes.clear();
+        writes.add(0);
+        try {
+            OrderedStore store = new RotatingStore(new SimDatabases(packs.open()), databaseBytes, packBytesMax);
+            return new Opened(new PrefixedStore(store, new byte[0], batch -> write(store, batch)), new Verdict.Clean());
+        } catch (StoreException e) {
+            throw new BackingStoreException("the rotating store cannot be opened: " + e.getMessage(), e);
+        }
+    }
+
+    private void write(OrderedStore store, WriteBatch batch) {
+        store.write(batch, true);
+        writes.add(packs.unsynced());
     }
 
     @Override
@@ -40,6 +61,10 @@ final class PackedBackingStore implements BackingStore {
 
     @Override
     public void crash(int lost, CrashRandom chance) {
-        packs.crash(packs.unsynced() - lost);
+        if (lost > 0) {
+            int first = writes.size() - lost;
+            int before = writes.get(first - 1);
+            packs.crash(before + (int) chance.below(writes.get(first) - before, 0));
+        }
     }
 }

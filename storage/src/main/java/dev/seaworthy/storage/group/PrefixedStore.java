@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The keys of a store that begin with a prefix. Writes go to a sink, which decides when they take effect. */
-final class PrefixedStore implements OrderedStore {
+public final class PrefixedStore implements OrderedStore {
     private final OrderedStore store;
     private final byte[] prefix;
     private final Consumer<WriteBatch> sink;
@@ -16,7 +16,7 @@ final class PrefixedStore implements OrderedStore {
     private TreeMap<byte[], byte[]> staged;
 
     /** @param sink takes each batch, with the prefix added to its keys */
-    PrefixedStore(OrderedStore store, byte[] prefix, Consumer<WriteBatch> sink) {
+    public PrefixedStore(OrderedStore store, byte[] prefix, Consumer<WriteBatch> sink) {
         this.store = store;
         this.prefix = prefix;
         this.sink = sink;

@@ -40,7 +40,8 @@ final class CrashChoices {
      * The choices: everything with the last sector torn; then everything, nothing, prefixes, everything except one
      * change, and random subsets, for both contents and names.
      *
-     * @param directories the directories whose name changes may have reached the disk to different degrees
+     * @param directories the directories whose name changes may have reached the disk to different degrees; the empty
+     *     name stands for all others
      */
     static List<CrashDisk.Choice> of(CrashDisk disk, List<String> directories, Random random) {
         List<FileOnDisk.Change> unsure = disk.unsure();

@@ -36,7 +36,7 @@ final class CrashRun {
         this.image = image;
         this.counts = counts;
         this.random = new Random(run.seed());
-        this.disk = new CrashDisk(this.root, directory -> directory.equals(this.root + LEVELDB));
+        this.disk = new CrashDisk(this.root, directory -> directory.startsWith(this.root + LEVELDB));
     }
 
     /** On a disk that writes each sector completely or not at all. */
@@ -91,7 +91,7 @@ final class CrashRun {
         }
         counts.point();
         List<String> directories =
-                List.of(root + "/data", root + "/data/log", root + "/data/segments", root + "/data/snapshots");
+                List.of("", root + "/data", root + "/data/log", root + "/data/segments", root + "/data/snapshots");
         List<CrashDisk.Choice> choices = CrashChoices.of(disk, directories, random);
         for (int i = 0; i < choices.size(); i++) {
             CrashDisk.Choice choice = choices.get(i);
@@ -130,7 +130,9 @@ final class CrashRun {
             }
         } catch (RuntimeException e) {
             // The two refusals that docs/operators/storage.md names as limits.
-            if (sectorTorn && e instanceof AmnesiaException && e.getMessage().contains("file MANIFEST-")) {
+            if (sectorTorn
+                    && e instanceof AmnesiaException
+                    && e.getMessage().matches("(?s).*file (db-\\d+/)?MANIFEST-.*")) {
                 counts.tornManifest();
             } else if (unguarded != null
                     && e instanceof AmnesiaException

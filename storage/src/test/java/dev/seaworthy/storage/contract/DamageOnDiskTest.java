@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -37,7 +39,7 @@ class DamageOnDiskTest {
     private static final int STEPS = 30;
     private static final int PAYLOAD_BYTES_MAX = 300;
 
-    private final WorkloadPlan course = new WorkloadPlan(5, PAYLOAD_BYTES_MAX);
+    private WorkloadPlan course = new WorkloadPlan(5, PAYLOAD_BYTES_MAX);
     private final Map<String, Integer> outcomes = new TreeMap<>();
     private final List<String> findings = new ArrayList<>();
     private Path scratch;
@@ -99,6 +101,37 @@ class DamageOnDiskTest {
         assertHarmless("missing files", gone);
     }
 
+    @Test
+    void damageToOneOfSeveralDatabasesIsHarmlessOrDetected() throws IOException {
+        Run run = new Run(5, 200_000, STEPS, 1, 64 << 10);
+        course = run.course();
+        Path data = scratch.resolve("sound");
+        ReplicaFiles.create(data, LogStoreKind.LEVELDB);
+        try (ReplicaFiles home = ReplicaFiles.open(data, run)) {
+            IntStream.rangeClosed(1, STEPS).mapToObj(course::step).forEach(home::write);
+        }
+        Map<String, byte[]> sound = Images.read(data);
+        List<String> databases = sound.keySet().stream()
+                .filter(name -> name.matches("log/db-\\d+"))
+                .toList();
+        assertTrue(databases.size() > 1, databases::toString);
+        for (String database : databases) {
+            judge(sound, database, null, true, database + " gone");
+        }
+        int cases = 0;
+        for (String name : filesThatMatter(sound)) {
+            byte[] content = sound.get(name);
+            judge(sound, name, null, true, name + " gone");
+            for (int at = 0; at < content.length; at += 1 + content.length / (TORTURE ? 300 : 5), cases++) {
+                byte[] damaged = content.clone();
+                damaged[at] ^= 1;
+                judge(sound, name, damaged, false, name + " changed at byte " + at);
+                judge(sound, name, Arrays.copyOf(content, at), false, name + " cut to " + at + " bytes");
+            }
+        }
+        assertHarmless("several databases", cases);
+    }
+
     /** A directory that was opened once, and a reopened one, in which LevelDB has part of the log in a table. */
     private List<Map<String, byte[]>> directories(LogStoreKind kind) throws IOException {
         Path data = scratch.resolve("sound");
@@ -135,7 +168,7 @@ class DamageOnDiskTest {
             throws IOException {
         Map<String, byte[]> image = new TreeMap<>(sound);
         if (gone) {
-            image.remove(name);
+            image.keySet().removeIf(path -> path.equals(name) || path.startsWith(name + "/"));
         } else {
             image.put(name, damaged);
         }

@@ -55,7 +55,7 @@ class KillTest {
             int number = generation / GENERATIONS_PER_DIRECTORY;
             Path root = Files.createDirectories(scratch.resolve("d" + number));
             boolean last = generation == GENERATIONS - 1 || (generation + 1) % GENERATIONS_PER_DIRECTORY == 0;
-            Run run = new Run(number, PAYLOAD_BYTES_MAX, last ? 5 : 100_000, 1).on(kind);
+            Run run = new Run(number, PAYLOAD_BYTES_MAX, last ? 5 : 100_000, 1, 1 << 20).on(kind);
             // A killed process loses no mark, no matter how late it would have been synced.
             Process writer = Child.start(root, number % 2 == 0 ? run : run.withMarksLater(), Map.of());
             if (last) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Records the file calls of a run, builds the disks that a power failure at any point could have left, and opens them
@@ -73,13 +74,15 @@ class PowerFailureTest {
         assertTrue(counts.coincidences() <= tolerated, () -> "too many coincidences: " + counts);
     }
 
-    @Test
-    void acknowledgedWritesSurviveWhileLevelDbCreatesAndRemovesFiles() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void acknowledgedWritesSurviveWhileLevelDbCreatesAndRemovesFiles(boolean rotates) throws Exception {
         CrashCounts counts = new CrashCounts();
         for (int seed = 1; seed <= (TORTURE ? 6 : 1); seed++) {
-            Run run = new Run(seed, 20_000, 60, 2, 64 << 10);
+            Run run = new Run(seed, 20_000, 60, 2, 64 << 10).rotating(rotates);
             Path root = scratch.resolve("files" + seed);
             List<Recording.Call> calls = Recording.of(recorder, root, run, 0);
+            assertEquals(rotates, Files.notExists(root.resolve("data/log/CURRENT")));
             crashRun(root, run, counts).checkWhereNamesChange(calls, TORTURE ? 0.5 : 0.01);
             Images.delete(root);
         }
@@ -101,17 +104,18 @@ class PowerFailureTest {
     }
 
     /** LevelDB itself goes on after such a failure, and deletes files that the MANIFEST on disk still names. */
-    @Test
-    void afterASyncOfTheManifestThatFailedTheWriterStopsAndNothingIsLost() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void afterASyncOfTheManifestThatFailedTheWriterStopsAndNothingIsLost(boolean rotates) throws Exception {
         CrashCounts counts = new CrashCounts();
         for (int sync = 2; sync <= (TORTURE ? 14 : 5); sync++) {
-            Run run = new Run(3, 20_000, TORTURE ? 500 : 150, 1, 64 << 10);
+            Run run = new Run(3, 20_000, TORTURE ? 500 : 150, 1, 64 << 10).rotating(rotates);
             Path root = scratch.resolve("manifest" + sync);
             List<Recording.Call> calls = Recording.of(recorder, root, run, sync, "MANIFEST");
             assertTrue(Files.exists(root.resolve("failed")), "the writer did not notice that sync " + sync + " failed");
             crashRun(root, run, counts)
                     .withWholeSectors()
-                    .withUnguarded(compactedAtOnce(root))
+                    .withUnguarded(rotates ? null : compactedAtOnce(root))
                     .checkFromFailure(calls, TORTURE ? 1 : 0.1);
             Images.delete(root);
         }

@@ -6,6 +6,7 @@ import dev.seaworthy.engine.host.LogStart;
 import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.engine.host.StorageBatch;
 import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LevelDbOptions;
 import dev.seaworthy.storage.LogMigration;
 import dev.seaworthy.storage.LogStoreKind;
@@ -15,7 +16,11 @@ import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.zip.CRC32C;
 
 /** Everything a replica has on its disk, accessed through the production code. */
 final class ReplicaFiles implements AutoCloseable {
@@ -36,6 +41,16 @@ final class ReplicaFiles implements AutoCloseable {
 
     static void create(Path directory, LogStoreKind logStore) {
         DataDirectory.init(directory, IDENTITY, Workload.CONFIGURATION, logStore);
+    }
+
+    /** Gives a new directory the format of release 0.3.0. */
+    static void useSingleDatabase(Path directory) throws IOException {
+        Path identity = directory.resolve("identity");
+        String text = Files.readString(identity).replace("format 7", "format 5").replaceFirst("checksum .*\n", "");
+        CRC32C crc = new CRC32C();
+        crc.update(text.getBytes(StandardCharsets.US_ASCII));
+        text += "checksum " + HexFormat.of().toHexDigits((int) crc.getValue()) + "\n";
+        Directories.replace(identity, text.getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Opens a directory as a restart does, with production options for LevelDB and exact marks. */

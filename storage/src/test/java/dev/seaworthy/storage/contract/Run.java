@@ -16,6 +16,7 @@ import java.util.List;
  * @param markSync when marks are synced
  * @param logStore where the log is at first
  * @param migrates whether the log is moved to the other kind of store after each closing
+ * @param rotates false for a single LevelDB database, as hosts and older directories have
  */
 record Run(
         long seed,
@@ -25,7 +26,8 @@ record Run(
         int writeBufferBytes,
         MarkSync markSync,
         LogStoreKind logStore,
-        boolean migrates) {
+        boolean migrates,
+        boolean rotates) {
     Run(long seed, int payloadBytesMax, int steps, int openings) {
         this(seed, payloadBytesMax, steps, openings, LevelDbOptions.DEFAULT.writeBufferBytes());
     }
@@ -40,20 +42,26 @@ record Run(
                 writeBufferBytes,
                 MarkSync.BEFORE_ACKNOWLEDGING,
                 LogStoreKind.LEVELDB,
-                false);
+                false,
+                true);
     }
 
     /** The same, with marks that are only synced when idle, which a writer never is. */
     Run withMarksLater() {
-        return new Run(seed, payloadBytesMax, steps, openings, writeBufferBytes, MarkSync.LATER, logStore, migrates);
+        return new Run(
+                seed, payloadBytesMax, steps, openings, writeBufferBytes, MarkSync.LATER, logStore, migrates, rotates);
     }
 
     Run on(LogStoreKind kind) {
-        return new Run(seed, payloadBytesMax, steps, openings, writeBufferBytes, markSync, kind, migrates);
+        return new Run(seed, payloadBytesMax, steps, openings, writeBufferBytes, markSync, kind, migrates, rotates);
     }
 
     Run migrating() {
-        return new Run(seed, payloadBytesMax, steps, openings, writeBufferBytes, markSync, logStore, true);
+        return new Run(seed, payloadBytesMax, steps, openings, writeBufferBytes, markSync, logStore, true, rotates);
+    }
+
+    Run rotating(boolean wanted) {
+        return new Run(seed, payloadBytesMax, steps, openings, writeBufferBytes, markSync, logStore, migrates, wanted);
     }
 
     WorkloadPlan course() {
@@ -69,7 +77,8 @@ record Run(
                 Integer.toString(writeBufferBytes),
                 markSync.name(),
                 logStore.name(),
-                Boolean.toString(migrates));
+                Boolean.toString(migrates),
+                Boolean.toString(rotates));
     }
 
     /** Parses the arguments of a process, the first of which is its directory. */
@@ -82,6 +91,7 @@ record Run(
                 Integer.parseInt(arguments[5]),
                 MarkSync.valueOf(arguments[6]),
                 LogStoreKind.valueOf(arguments[7]),
-                Boolean.parseBoolean(arguments[8]));
+                Boolean.parseBoolean(arguments[8]),
+                Boolean.parseBoolean(arguments[9]));
     }
 }

@@ -36,6 +36,9 @@ final class Writer {
                 say('o');
                 if (!Files.exists(data.resolve("identity"))) {
                     ReplicaFiles.create(data, run.logStore());
+                    if (!run.rotates()) {
+                        ReplicaFiles.useSingleDatabase(data);
+                    }
                 }
                 acks.note(AckFile.ACKNOWLEDGED, 0);
             }

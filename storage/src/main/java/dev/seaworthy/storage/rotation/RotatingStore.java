@@ -1,0 +1,316 @@
+package dev.seaworthy.storage.rotation;
+
+import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.DiskFullException;
+import dev.seaworthy.storage.KeyLayout;
+import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.PackedStore;
+import dev.seaworthy.storage.ShortageException;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.log.MergedScan;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Keeps a log in a sequence of small databases, and frees space by deleting a whole one. In a single LevelDB database,
+ * compactions read and rewrite every entry, only to drop it later.
+ *
+ * <ul>
+ *   <li>Only the newest database is written to, so a batch stays one atomic write. It is always synced.
+ *   <li>The newest database holds all records that are not entries, and the {@link EntryRanges} that are valid in the
+ *       older ones. Deleting or replacing an older entry only narrows these.
+ *   <li>A database is deleted only if the first batch of the newest one does not name it. If damage cuts later batches
+ *       off, all that is then named still exists.
+ * </ul>
+ *
+ * <p>It holds any keys below {@link KeyLayout#AFTER_ALL}, but suits only those of a log: all records except entries are
+ * kept in memory. Used by one thread at a time; must not be written from within a scan.
+ */
+public final class RotatingStore implements OrderedStore {
+    /** About what a change takes in LevelDB's memory beyond its key and value. */
+    private static final int CHANGE_OVERHEAD_BYTES = 32;
+
+    /** Each database takes file descriptors, so in a very long log their size doubles after every so many. */
+    private static final int DATABASES_PER_SIZE = 16;
+
+    /** More unneeded databases than this are worth a rotation before the newest one is full. */
+    private static final int UNNEEDED_DATABASES_MAX = 4;
+
+    private final DatabaseSequence sequence;
+    private final long databaseBytes;
+    private final int packBytesMax;
+    private final NavigableSet<Long> existing;
+    private final TreeMap<byte[], byte[]> records = new TreeMap<>(Arrays::compareUnsigned);
+
+    /** Replaced as a whole, because {@link #failure} reads it on any thread. */
+    private volatile NavigableMap<Long, OrderedStore> open = new TreeMap<>();
+
+    private volatile StoreException backgroundFailure;
+    private EntryRanges ranges = EntryRanges.NONE;
+
+    /** The ranges of the older databases, as the newest one stores them. */
+    private EntryRanges stored = EntryRanges.NONE;
+
+    private int neededOlder;
+    private long newest;
+    private long newestBytes;
+
+    /** The newest database has no entry below this index. */
+    private long newestFrom = Long.MAX_VALUE;
+
+    /** Why all operations are refused; null while the store is usable. */
+    private String refusal;
+
+    /**
+     * Opens the newest database, and the older ones that it names.
+     *
+     * @param databaseBytes how much is written to a database before the next one begins
+     * @param packBytesMax for the {@link PackedStore} of each database
+     * @throws AmnesiaException if one of them is missing
+     */
+    public RotatingStore(DatabaseSequence sequence, long databaseBytes, int packBytesMax) {
+        this.sequence = sequence;
+        this.databaseBytes = databaseBytes;
+        this.packBytesMax = packBytesMax;
+        existing = new TreeSet<>(sequence.numbers());
+        newest = existing.isEmpty() ? 0 : existing.last();
+        existing.add(newest);
+        try {
+            load();
+        } catch (RuntimeException | Error e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void load() {
+        OrderedStore database = add(newest, sequence.open(newest));
+        byte[] record = database.get(EntryRanges.KEY);
+        if (record == null && newest > 0) {
+            throw new AmnesiaException("database " + newest + " of the log has lost its first batch");
+        }
+        setStored(record == null ? EntryRanges.NONE : EntryRanges.decode(record));
+        for (long number : stored.databases()) {
+            if (!existing.contains(number)) {
+                throw new AmnesiaException("database " + number + " of the log is missing");
+            }
+            add(number, sequence.open(number));
+        }
+        database.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, this::onLoaded);
+        stored.ranges().forEach(range -> ranges = ranges.with(range));
+    }
+
+    private void onLoaded(byte[] key, byte[] value) {
+        newestBytes += bytesOf(key, value);
+        if (KeyLayout.isEntryKey(key)) {
+            long index = KeyLayout.indexOf(key);
+            newestFrom = Math.min(newestFrom, index);
+            ranges = ranges.with(new EntryRanges.Range(index, index + 1, newest));
+        } else {
+            records.put(key, value);
+        }
+    }
+
+    private static long bytesOf(byte[] key, byte[] value) {
+        return (long) CHANGE_OVERHEAD_BYTES + key.length + (value == null ? 0 : value.length);
+    }
+
+    private OrderedStore add(long number, OrderedStore database) {
+        NavigableMap<Long, OrderedStore> all = new TreeMap<>(open);
+        all.put(number, new PackedStore(database, packBytesMax));
+        open = all;
+        return all.get(number);
+    }
+
+    private void setStored(EntryRanges older) {
+        stored = older;
+        neededOlder = older.databases().size();
+    }
+
+    @Override
+    public void write(WriteBatch batch, boolean sync) {
+        change(() -> {
+            if (newestBytes >= databaseBytes << (neededOlder / DATABASES_PER_SIZE)
+                    || existing.size() - 1 - neededOlder > UNNEEDED_DATABASES_MAX) {
+                rotate();
+            }
+            append(batch);
+        });
+    }
+
+    private void change(Runnable steps) {
+        requireUsable();
+        try {
+            throwIfPresent(backgroundFailure);
+            steps.run();
+        } catch (DiskFullException | ShortageException e) {
+            throw e;
+        } catch (RuntimeException | Error e) {
+            refusal = "is not used any more because a write failed: close it, look at the disk, and open it again";
+            throw e;
+        }
+    }
+
+    private void append(WriteBatch batch) {
+        WriteBatch changes = new WriteBatch();
+        for (WriteBatch.Change change : batch.changes()) {
+            long index = KeyLayout.isEntryKey(change.key()) ? KeyLayout.indexOf(change.key()) : Long.MAX_VALUE;
+            newestFrom = change.value() == null ? newestFrom : Math.min(newestFrom, index);
+            if (index >= newestFrom) {
+                changes.changes().add(change);
+            }
+        }
+        EntryRanges next = ranges.after(batch, newest);
+        EntryRanges older = next.outside(newest);
+        boolean narrows = !older.equals(stored);
+        if (narrows) {
+            changes.put(EntryRanges.KEY, older.encode());
+        }
+        open.get(newest).write(changes, true);
+        ranges = next;
+        if (narrows) {
+            setStored(older);
+        }
+        for (WriteBatch.Change change : changes.changes()) {
+            newestBytes += bytesOf(change.key(), change.value());
+            if (!KeyLayout.isEntryKey(change.key()) && !Arrays.equals(change.key(), EntryRanges.KEY)) {
+                records.compute(change.key().clone(), (key, old) -> copyOf(change.value()));
+            }
+        }
+    }
+
+    private static byte[] copyOf(byte[] value) {
+        return value == null ? null : value.clone();
+    }
+
+    private void rotate() {
+        throwIfPresent(failure());
+        NavigableSet<Long> needed = ranges.databases();
+        if (needed.contains(newest)) {
+            sequence.seal(newest);
+        }
+        WriteBatch content = new WriteBatch().put(EntryRanges.KEY, ranges.encode());
+        records.forEach(content::put);
+        add(newest + 1, sequence.create(newest + 1, content));
+        existing.add(++newest);
+        newestBytes = 0;
+        newestFrom = Long.MAX_VALUE;
+        setStored(ranges);
+        for (long number : List.copyOf(existing.headSet(newest))) {
+            if (!needed.contains(number)) {
+                delete(number);
+            }
+        }
+    }
+
+    private void delete(long number) {
+        NavigableMap<Long, OrderedStore> rest = new TreeMap<>(open);
+        OrderedStore database = rest.remove(number);
+        open = rest;
+        if (database != null) {
+            database.close();
+            // An error of the disk must not disappear with its database.
+            throwIfPresent(database.failure());
+        }
+        sequence.delete(number);
+        existing.remove(number);
+    }
+
+    /** Entries that damage has removed from an older database are never deleted one by one. */
+    @Override
+    public void reclaimEntriesBefore(byte[] entryKey) {
+        requireUsable();
+        ranges = ranges.without(0, KeyLayout.indexOf(entryKey));
+    }
+
+    @Override
+    public void reclaimSpace() {
+        change(() -> {
+            if (ranges.databases().containsAll(existing.headSet(newest))) {
+                open.get(newest).reclaimSpace();
+            } else {
+                rotate();
+            }
+        });
+    }
+
+    @Override
+    public long lastEntryStoredWith(long index) {
+        return index >= newestFrom ? open.get(newest).lastEntryStoredWith(index) : index;
+    }
+
+    @Override
+    public byte[] get(byte[] key) {
+        requireUsable();
+        if (!KeyLayout.isEntryKey(key)) {
+            return copyOf(records.get(key));
+        }
+        EntryRanges.Range range = ranges.find(KeyLayout.indexOf(key));
+        return range == null ? null : open.get(range.database()).get(key);
+    }
+
+    @Override
+    public void scan(byte[] from, byte[] to, Visitor visitor) {
+        requireUsable();
+        MergedScan.run(records, this::scanEntries, from, to, visitor);
+    }
+
+    private void scanEntries(long first, long end, Visitor visitor) {
+        for (EntryRanges.Range range : ranges.ranges()) {
+            long from = Math.max(first, range.first());
+            long to = Math.min(end, range.end());
+            if (from < to) {
+                // A packed store that has just been opened needs two passes for a scan that has an end.
+                byte[] bound = KeyLayout.entryKey(end == Long.MAX_VALUE ? end : to);
+                open.get(range.database()).scan(KeyLayout.entryKey(from), bound, (key, value) -> {
+                    if (KeyLayout.isEntryKey(key) && KeyLayout.indexOf(key) < to) {
+                        visitor.pair(key, value);
+                    }
+                });
+            }
+        }
+    }
+
+    @Override
+    public StoreException failure() {
+        for (OrderedStore database : open.values()) {
+            StoreException failure = database.failure();
+            if (failure != null) {
+                backgroundFailure = failure;
+            }
+        }
+        return backgroundFailure;
+    }
+
+    /** Closes all databases, even if one fails. */
+    @Override
+    public void close() {
+        refusal = "is closed";
+        StoreException failure = null;
+        for (OrderedStore database : open.values()) {
+            try {
+                database.close();
+            } catch (StoreException e) {
+                failure = e;
+            }
+        }
+        throwIfPresent(failure);
+    }
+
+    private static void throwIfPresent(StoreException failure) {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private void requireUsable() {
+        if (refusal != null) {
+            throw new StoreException("the store " + refusal);
+        }
+    }
+}
