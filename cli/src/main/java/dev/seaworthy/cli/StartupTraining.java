@@ -5,6 +5,8 @@ import dev.seaworthy.cli.node.ClusterInitializer;
 import dev.seaworthy.cli.node.LoopbackPorts;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +35,8 @@ public final class StartupTraining {
             // The launcher runs this at a low priority, possibly beside a busy node.
             run((command + " --timeout=5m --endpoints=" + ports.get(0)).split(" "));
         }
+        // Loads most of what a node with TLS needs, without a certificate.
+        GrpcSslContexts.forClient().build().newEngine(ByteBufAllocator.DEFAULT).beginHandshake();
         System.exit(ExitCode.CLEAN);
     }
 

@@ -9,9 +9,10 @@ public final class NodeJvm {
 
     /**
      * LevelDB uses JNI, and Protobuf and Netty use {@code sun.misc.Unsafe}; JDK 24 and newer warn about both. The C2
-     * thresholds are raised because, with the defaults, compiling costs more than it saves in the first minutes. With
-     * the default {@code MetaspaceSize}, loading classes triggers a collection of the whole restored state. Netty's
-     * leak detector would take a stack trace of every 128th buffer.
+     * thresholds are raised because, with the defaults, compiling costs more than it saves in the first minutes. Those
+     * of the ciphers are lowered: without C2, AES-GCM is 50 times slower. With the default {@code MetaspaceSize},
+     * loading classes triggers a collection of the whole restored state. Netty's leak detector would take a stack trace
+     * of every 128th buffer, and its key stores, which exist only in memory, would hash an empty password 10,000 times.
      */
     public static final List<String> OPTIONS = List.of(
             "-XX:+IgnoreUnrecognizedVMOptions",
@@ -22,7 +23,11 @@ public final class NodeJvm {
             "-XX:Tier4InvocationThreshold=50000",
             "-XX:Tier4MinInvocationThreshold=6000",
             "-XX:Tier4CompileThreshold=150000",
-            "-XX:Tier4BackEdgeThreshold=400000");
+            "-XX:Tier4BackEdgeThreshold=400000",
+            "-XX:CompileCommand=quiet",
+            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.GHASH::*,0.005",
+            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.CounterMode::*,0.005",
+            "-Dkeystore.pkcs12.keyPbeIterationCount=1");
 
     private NodeJvm() {}
 }
