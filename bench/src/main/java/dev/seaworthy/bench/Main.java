@@ -8,6 +8,7 @@ import dev.seaworthy.bench.node.DurableBench;
 import dev.seaworthy.bench.node.FootprintBench;
 import dev.seaworthy.bench.node.ListsBench;
 import dev.seaworthy.bench.node.NodeBench;
+import dev.seaworthy.bench.node.RestartBench;
 import dev.seaworthy.bench.node.StartBench;
 import dev.seaworthy.bench.node.StoreBench;
 import dev.seaworthy.bench.node.WatchBench;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Spec;
             GroupsBench.class,
             ListsBench.class,
             NodeBench.class,
+            RestartBench.class,
             StartBench.class,
             StorageBench.class,
             StoreBench.class,

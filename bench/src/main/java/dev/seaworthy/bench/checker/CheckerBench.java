@@ -1,5 +1,6 @@
 package dev.seaworthy.bench.checker;
 
+import dev.seaworthy.bench.machine.Spread;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -91,20 +92,8 @@ public final class CheckerBench implements Callable<Integer> {
                             .add(geometricMean(compared)));
         }
         out.println();
-        ratios.forEach(this::printMedian);
-    }
-
-    private void printMedian(String group, List<Double> ratios) {
-        List<Double> sorted = ratios.stream().sorted().toList();
-        int last = sorted.size() - 1;
-        out.printf(
-                Locale.ROOT,
-                "%-12s %.2f times Porcupine's speed (median of %d runs, %.2f to %.2f)%n",
-                group,
-                sorted.get(last / 2),
-                sorted.size(),
-                sorted.get(0),
-                sorted.get(last));
+        ratios.forEach((group, runs) ->
+                out.printf("%-12s %s times Porcupine's speed%n", group, Spread.of(runs, Double::doubleValue)));
     }
 
     private List<CheckerComparison> decide(List<BenchHistory> contests, boolean print) throws IOException {

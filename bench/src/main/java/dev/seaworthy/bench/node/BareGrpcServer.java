@@ -47,7 +47,8 @@ final class BareGrpcServer {
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(BareGrpcServer.class.getName(), Integer.toString(port)));
         Path log = Files.createDirectories(folder).resolve("log");
-        return ServerCluster.of("bare gRPC", List.of(ServerProcess.start(command, port, log)));
+        return ServerCluster.of(
+                "bare gRPC", List.of(ServerProcess.start(command, port, log)), ClusterSecurity.PLAINTEXT);
     }
 
     /** Serves on the port that the argument names, until it is killed. */

@@ -124,7 +124,8 @@ public final class DurableBench implements Callable<Integer> {
     }
 
     private long addMember(int peerPort) {
-        ManagedChannel channel = ServerCluster.connect(processes.get(0).port());
+        ManagedChannel channel =
+                ClusterSecurity.PLAINTEXT.connect(processes.get(0).port());
         try {
             return ClusterGrpc.newBlockingStub(channel)
                     .memberAdd(MemberAddRequest.newBuilder()

@@ -28,33 +28,34 @@ final class EtcdServers {
 
     /** Starts a new cluster in this folder, which is created. */
     static ServerCluster start(Path program, Path folder, int nodes) throws IOException {
+        return start(program, folder, nodes, ClusterSecurity.PLAINTEXT);
+    }
+
+    static ServerCluster start(Path program, Path folder, int nodes, ClusterSecurity security) throws IOException {
         int[] ports = FreePorts.find(2 * nodes);
         List<String> peers = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
-            peers.add("n" + i + "=" + url(ports[nodes + i]));
+            peers.add("n" + i + "=" + security.url(ports[nodes + i]));
         }
         List<ServerProcess> processes = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             Path home = Files.createDirectories(folder.resolve("node-" + i));
-            List<String> command = List.of(
+            List<String> command = new ArrayList<>(List.of(
                     program.toString(),
                     "--name=n" + i,
                     "--data-dir=" + home.resolve("data"),
-                    "--listen-peer-urls=" + url(ports[nodes + i]),
-                    "--initial-advertise-peer-urls=" + url(ports[nodes + i]),
-                    "--listen-client-urls=" + url(ports[i]),
-                    "--advertise-client-urls=" + url(ports[i]),
+                    "--listen-peer-urls=" + security.url(ports[nodes + i]),
+                    "--initial-advertise-peer-urls=" + security.url(ports[nodes + i]),
+                    "--listen-client-urls=" + security.url(ports[i]),
+                    "--advertise-client-urls=" + security.url(ports[i]),
                     "--initial-cluster=" + String.join(",", peers),
                     "--initial-cluster-state=new",
                     "--quota-backend-bytes=" + QUOTA_BYTES,
                     "--logger=zap",
-                    "--log-level=warn");
+                    "--log-level=warn"));
+            command.addAll(security.etcdFlags());
             processes.add(ServerProcess.start(command, ports[i], home.resolve("log")));
         }
-        return ServerCluster.of("etcd", processes);
-    }
-
-    private static String url(int port) {
-        return "http://127.0.0.1:" + port;
+        return ServerCluster.of("etcd", processes, security);
     }
 }

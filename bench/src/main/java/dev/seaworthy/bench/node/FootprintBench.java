@@ -181,7 +181,7 @@ public final class FootprintBench implements Callable<Integer> {
         int leader = servers.processes().get(servers.awaitLeader()).port();
         List<ManagedChannel> channels = new ArrayList<>();
         for (int i = 0; i < CONNECTIONS; i++) {
-            channels.add(ServerCluster.connect(leader));
+            channels.add(ClusterSecurity.PLAINTEXT.connect(leader));
         }
         try {
             LoadGenerator.fill(channels, keys, valueBytes);

@@ -97,11 +97,11 @@ public final class ListsBench implements Callable<Integer> {
         long termBefore = term(servers);
         List<ManagedChannel> channels = new ArrayList<>();
         for (int i = 0; i < count; i += CLIENTS_PER_CONNECTION) {
-            channels.add(ServerCluster.connect(
+            channels.add(ClusterSecurity.PLAINTEXT.connect(
                     servers.processes().get(channels.size() % NODES).port()));
         }
-        ManagedChannel puts =
-                ServerCluster.connect(servers.ports(TargetServers.LEADER).get(0));
+        ManagedChannel puts = ClusterSecurity.PLAINTEXT.connect(
+                servers.ports(TargetServers.LEADER).get(0));
         stopped = false;
         try {
             for (int i = 0; i < count; i++) {

@@ -98,9 +98,7 @@ final class LoadGenerator {
      * @throws IOException if too many requests fail, or some never end
      */
     RoundResult run(ServerCluster servers, long rampNanos, long forNanos, List<Long> all) throws IOException {
-        for (int i = 0; i < cell.clients(); i++) {
-            new Client(i).startNext();
-        }
+        start();
         pause(rampNanos);
         failures.reset();
         List<Long> self = List.of(ProcessHandle.current().pid());
@@ -117,8 +115,7 @@ final class LoadGenerator {
         double generator = ResourceUsage.of(self).since(selfBefore).cpuSeconds();
         double known = ResourceUsage.of(all).since(allBefore).cpuSeconds() + generator;
         MachineCpuTime machine = MachineCpuTime.now().since(machineBefore);
-        stopped = true;
-        drain();
+        stop();
         return new RoundResult(
                 seconds,
                 nanos.copy(),
@@ -127,6 +124,24 @@ final class LoadGenerator {
                 generator,
                 Math.max(0, machine.busy() - known) / seconds,
                 machine.stolenShare());
+    }
+
+    /** Starts the load, without measuring it. */
+    void start() {
+        for (int i = 0; i < cell.clients(); i++) {
+            new Client(i).startNext();
+        }
+    }
+
+    /** Waits for the outstanding requests. Throws as {@link #run} does. */
+    void stop() throws IOException {
+        stopped = true;
+        drain();
+    }
+
+    /** How many requests have been answered since the start. */
+    long answered() {
+        return answered.sum();
     }
 
     private void recordFailure(Throwable why) {

@@ -23,13 +23,15 @@ final class LoadJson {
             ObjectNode system = all.addObject();
             system.put("name", it.system());
             system.put("requestsPerSecond", it.perSecond());
-            system.put("p50Millis", it.p50());
-            system.put("p99Millis", it.p99());
-            system.put("p999Millis", it.p999());
-            system.put("serverCpuMicrosPerRequest", it.cpuMicros());
-            system.put("compilingShare", it.compilingShare());
-            system.put("writtenBytesPerRequest", it.writtenBytes());
-            system.put("generatorCpuMicrosPerRequest", it.generatorCpuMicros());
+            ArrayNode runs = system.putArray("requestsPerSecondByRun");
+            it.runs().forEach(run -> runs.add(run.perSecond()));
+            system.put("p50Millis", it.median(RoundResult::p50Millis));
+            system.put("p99Millis", it.median(RoundResult::p99Millis));
+            system.put("p999Millis", it.median(RoundResult::p999Millis));
+            system.put("serverCpuMicrosPerRequest", it.median(RoundResult::cpuMicros));
+            system.put("compilingShare", it.median(RoundResult::compilingShare));
+            system.put("writtenBytesPerRequest", it.median(RoundResult::writtenBytes));
+            system.put("generatorCpuMicrosPerRequest", it.median(RoundResult::generatorCpuMicros));
             system.put("failures", it.failures());
             system.put("foreignCores", it.foreignCores());
             system.put("stolenShare", it.stolenShare());
@@ -38,12 +40,16 @@ final class LoadJson {
             BenchCaseResult one = systems.get(0);
             BenchCaseResult other = systems.get(1);
             ObjectNode ratio = node.putObject("ratio");
-            ratio.put("requestsPerSecond", LoadTable.ratio(one, other, BenchCaseResult::perSecond));
-            ratio.put("p50", LoadTable.ratio(one, other, BenchCaseResult::p50));
-            ratio.put("p99", LoadTable.ratio(one, other, BenchCaseResult::p99));
-            ratio.put("p999", LoadTable.ratio(one, other, BenchCaseResult::p999));
-            ratio.put("serverCpu", LoadTable.ratio(one, other, BenchCaseResult::cpuMicros));
-            ratio.put("writtenBytes", LoadTable.ratio(one, other, BenchCaseResult::writtenBytes));
+            ratio.put(
+                    "requestsPerSecond",
+                    one.ratioTo(other, RoundResult::perSecond).median());
+            ratio.put("p50", one.ratioTo(other, RoundResult::p50Millis).median());
+            ratio.put("p99", one.ratioTo(other, RoundResult::p99Millis).median());
+            ratio.put("p999", one.ratioTo(other, RoundResult::p999Millis).median());
+            ratio.put("serverCpu", one.ratioTo(other, RoundResult::cpuMicros).median());
+            ratio.put(
+                    "writtenBytes",
+                    one.ratioTo(other, RoundResult::writtenBytes).median());
         }
     }
 

@@ -2,7 +2,6 @@ package dev.seaworthy.bench.node;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Prints the cells as they are measured: one line for each system, and one for the ratio of the first to the second.
@@ -20,16 +19,15 @@ final class LoadTable {
     private double stolenMost;
 
     void printHeader() {
-        System.out.println(
-                "Latencies in ms. cpu: microseconds of all servers' processor time per request. written: bytes"
-                        + " they had written");
+        System.out.println("Medians of the runs. Latencies in ms. cpu: microseconds of all servers' processor time per"
+                + " request. written: bytes they had written");
         System.out.println("to disks per request. ratio: the first system to the second; above 1 is better for"
                 + " requests/s, below 1 for the rest.");
         System.out.println(
                 "other: processors that worked for something else meanwhile; !: so much that times mean" + " little.");
         System.out.println();
         System.out.println(
-                "load   value  clients | system      requests/s      p50      p99    p99.9      cpu   written"
+                "load   value  clients | system      requests/s      p50      p99    p99.9      cpu  jit   written"
                         + " |  other");
     }
 
@@ -49,12 +47,12 @@ final class LoadTable {
                     i == 0 ? what : blank,
                     it.system(),
                     it.perSecond(),
-                    it.p50(),
-                    it.p99(),
-                    it.p999(),
-                    it.cpuMicros(),
-                    WHOLE * it.compilingShare(),
-                    it.writtenBytes(),
+                    it.median(RoundResult::p50Millis),
+                    it.median(RoundResult::p99Millis),
+                    it.median(RoundResult::p999Millis),
+                    it.median(RoundResult::cpuMicros),
+                    WHOLE * it.median(RoundResult::compilingShare),
+                    it.median(RoundResult::writtenBytes),
                     it.foreignCores(),
                     isDisturbed(it) ? " !" : "",
                     it.failures() == 0 ? "" : " " + it.failures() + " failed");
@@ -63,18 +61,20 @@ final class LoadTable {
             BenchCaseResult one = systems.get(0);
             BenchCaseResult other = systems.get(1);
             // Reads write nothing.
-            double written = ratio(one, other, BenchCaseResult::writtenBytes);
+            double written = one.ratioTo(other, RoundResult::writtenBytes).median();
             System.out.printf(
                     Locale.ROOT,
                     "%s %-10s %11.2f %8.2f %8.2f %8.2f %8.2f      %9s |%n",
                     blank,
                     "ratio",
-                    ratio(one, other, BenchCaseResult::perSecond),
-                    ratio(one, other, BenchCaseResult::p50),
-                    ratio(one, other, BenchCaseResult::p99),
-                    ratio(one, other, BenchCaseResult::p999),
-                    ratio(one, other, BenchCaseResult::cpuMicros),
+                    one.ratioTo(other, RoundResult::perSecond).median(),
+                    one.ratioTo(other, RoundResult::p50Millis).median(),
+                    one.ratioTo(other, RoundResult::p99Millis).median(),
+                    one.ratioTo(other, RoundResult::p999Millis).median(),
+                    one.ratioTo(other, RoundResult::cpuMicros).median(),
                     Double.isFinite(written) ? String.format(Locale.ROOT, "%.2f", written) : "-");
+            System.out.println(blank + " ranges: requests/s " + one.ratioTo(other, RoundResult::perSecond) + ", p99 "
+                    + one.ratioTo(other, RoundResult::p99Millis));
         }
         cells++;
         disturbed += systems.stream().anyMatch(LoadTable::isDisturbed) ? 1 : 0;
@@ -103,9 +103,5 @@ final class LoadTable {
 
     private static boolean isDisturbed(BenchCaseResult it) {
         return it.foreignCores() > FOREIGN_CORES_MAX || it.stolenShare() > STOLEN_SHARE_MAX;
-    }
-
-    static double ratio(BenchCaseResult one, BenchCaseResult other, ToDoubleFunction<BenchCaseResult> figure) {
-        return figure.applyAsDouble(one) / figure.applyAsDouble(other);
     }
 }

@@ -1,5 +1,6 @@
 package dev.seaworthy.bench.node;
 
+import dev.seaworthy.bench.machine.Turns;
 import dev.seaworthy.cli.node.LogStoreOption;
 import dev.seaworthy.storage.Directories;
 import io.grpc.ManagedChannel;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -30,7 +32,7 @@ public final class NodeBench implements Callable<Integer> {
     private static final int NODES = 3;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final long RAMP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final double WARM_UP_TURN_SECONDS = 1;
+    private static final double WARM_UP_ROUND_SECONDS = 10;
     private static final double COMPILING_SHARE_MAX = 0.03;
     private static final double WHOLE = 100;
 
@@ -40,23 +42,17 @@ public final class NodeBench implements Callable<Integer> {
     @Option(names = "--dir", paramLabel = "DIR", description = "Where to write; default: the current directory.")
     private Path directory = Path.of("");
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "N",
-            description = "How long each system is measured per line; default: 4.")
-    private double seconds = 4;
+    @Option(names = "--seconds", paramLabel = "N", description = "The length of a run; default: 15.")
+    private double seconds = 15;
 
-    @Option(
-            names = "--turns",
-            paramLabel = "N",
-            description = "In how many turns, one system after the other; default: 2.")
-    private int turns = 2;
+    @Option(names = "--runs", paramLabel = "N", description = "Runs of each system per line, in turns; default: 3.")
+    private int runs = 3;
 
     @Option(
             names = "--warm-up",
             paramLabel = "N",
-            description = "How many seconds of load each system has before all at most; less where its compilers have"
-                    + " little left to do; default: 120.")
+            description = "Seconds of the measured load before the first size of values, and a quarter of that before"
+                    + " each other; fewer once a system's compilers have little left to do; default: 120.")
     private int warmUpSeconds = 120;
 
     @Option(names = "--load", split = ",", paramLabel = "KIND", description = "put, get, mixed; default: all three.")
@@ -81,6 +77,9 @@ public final class NodeBench implements Callable<Integer> {
     @Option(names = "--keys", paramLabel = "N", description = "How many keys the load uses; default: 10,000.")
     private int keys = LoadGenerator.KEYS;
 
+    @Option(names = "--tls", description = "Mutual TLS for clients and peers. Needs openssl.")
+    private boolean tls;
+
     @Option(names = "--alone", description = "Without etcd.")
     private boolean withoutEtcd;
 
@@ -98,7 +97,8 @@ public final class NodeBench implements Callable<Integer> {
             split = " ",
             paramLabel = "OPTIONS",
             description = "Options of the nodes' JVMs; default: ${DEFAULT-VALUE}.",
-            defaultValue = "-XX:+UseG1GC -XX:MaxGCPauseMillis=25 -Xmx2g")
+            defaultValue =
+                    "-XX:+UseG1GC -XX:MaxGCPauseMillis=25 -XX:+UseTransparentHugePages -ea:dev.seaworthy... -Xmx2g")
     private List<String> jvm;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the figures there, too.")
@@ -120,16 +120,17 @@ public final class NodeBench implements Callable<Integer> {
         Path root = Files.createTempDirectory(directory.toAbsolutePath(), "node-bench");
         List<ServerCluster> systems = new ArrayList<>();
         try {
+            ClusterSecurity security = tls ? ClusterSecurity.tls(root) : ClusterSecurity.PLAINTEXT;
             systems.add(SeaworthyServers.createCluster(root.resolve("seaworthy"), NODES, jvm, logStore.kind())
-                    .start());
+                    .start(security));
             Optional<Path> etcd = withoutEtcd ? Optional.empty() : EtcdServers.program();
             if (baseline != null) {
                 var build = new SeaworthyServers.Build(
                         "baseline", baseline.toAbsolutePath().toString());
                 systems.add(SeaworthyServers.createCluster(root.resolve("baseline"), build, NODES, jvm, logStore.kind())
-                        .start());
+                        .start(security));
             } else if (etcd.isPresent()) {
-                systems.add(EtcdServers.start(etcd.get(), root.resolve("etcd"), NODES));
+                systems.add(EtcdServers.start(etcd.get(), root.resolve("etcd"), NODES, security));
             } else if (!withoutEtcd) {
                 System.out.println("There is no etcd on the PATH, so there is nothing to compare with (on Debian:"
                         + " apt-get install etcd-server).");
@@ -146,11 +147,10 @@ public final class NodeBench implements Callable<Integer> {
         }
     }
 
-    private void measure(List<ServerCluster> systems) throws IOException {
+    private void measure(List<ServerCluster> systems) throws IOException, InterruptedException {
         Map<String, Long> terms = new TreeMap<>();
         for (ServerCluster servers : systems) {
             terms.put(servers.name(), servers.term());
-            warmUp(servers, systems);
         }
         LoadTable table = new LoadTable();
         LoadJson file = new LoadJson();
@@ -158,7 +158,7 @@ public final class NodeBench implements Callable<Integer> {
         table.printHeader();
         for (int value : values) {
             for (ServerCluster servers : systems) {
-                fill(servers, value);
+                warmUp(servers, value, systems);
             }
             for (RequestMix workload : workloads) {
                 for (int outstanding : clients) {
@@ -184,23 +184,22 @@ public final class NodeBench implements Callable<Integer> {
     }
 
     /** Runs loads of all shapes that will be measured, until JIT compilers use little of the servers' time. */
-    private void warmUp(ServerCluster servers, List<ServerCluster> systems) throws IOException {
-        fill(servers, values.get(0));
+    private void warmUp(ServerCluster servers, int valueBytes, List<ServerCluster> systems) throws IOException {
+        fill(servers, valueBytes);
+        double turnSeconds = WARM_UP_ROUND_SECONDS / (workloads.size() * clients.size());
         double share = 1;
         double seconds = 0;
-        while (seconds < warmUpSeconds && share > COMPILING_SHARE_MAX) {
+        int secondsMax = valueBytes == values.get(0) ? warmUpSeconds : warmUpSeconds / 4;
+        while (seconds < secondsMax && share > COMPILING_SHARE_MAX) {
             double cpu = 0;
             double compiling = 0;
             for (RequestMix workload : workloads) {
                 for (int outstanding : clients) {
-                    RoundResult turn = run(
-                            new BenchCase(workload, values.get(0), outstanding, keys),
-                            servers,
-                            WARM_UP_TURN_SECONDS,
-                            systems);
+                    RoundResult turn =
+                            run(new BenchCase(workload, valueBytes, outstanding, keys), servers, turnSeconds, systems);
                     cpu += turn.servers().cpuSeconds();
                     compiling += turn.servers().compilingSeconds();
-                    seconds += WARM_UP_TURN_SECONDS + RAMP_NANOS / NANOS_PER_SECOND;
+                    seconds += turnSeconds + RAMP_NANOS / NANOS_PER_SECOND;
                 }
             }
             share = compiling / cpu;
@@ -213,19 +212,12 @@ public final class NodeBench implements Callable<Integer> {
                 WHOLE * share);
     }
 
-    private List<BenchCaseResult> figures(BenchCase cell, List<ServerCluster> systems) throws IOException {
-        List<List<RoundResult>> taken = new ArrayList<>();
-        systems.forEach(it -> taken.add(new ArrayList<>()));
-        for (int turn = 0; turn < turns; turn++) {
-            for (int i = 0; i < systems.size(); i++) {
-                taken.get(i).add(run(cell, systems.get(i), seconds / turns, systems));
-            }
-        }
-        List<BenchCaseResult> figures = new ArrayList<>();
-        for (int i = 0; i < systems.size(); i++) {
-            figures.add(BenchCaseResult.of(systems.get(i).name(), taken.get(i)));
-        }
-        return figures;
+    private List<BenchCaseResult> figures(BenchCase cell, List<ServerCluster> systems)
+            throws IOException, InterruptedException {
+        List<List<RoundResult>> taken = Turns.take(runs, systems, servers -> run(cell, servers, seconds, systems));
+        return IntStream.range(0, systems.size())
+                .mapToObj(i -> new BenchCaseResult(systems.get(i).name(), taken.get(i)))
+                .toList();
     }
 
     private RoundResult run(BenchCase cell, ServerCluster servers, double forSeconds, List<ServerCluster> systems)
@@ -236,7 +228,7 @@ public final class NodeBench implements Callable<Integer> {
         List<ManagedChannel> connections = new ArrayList<>();
         int count = Math.max(ports.size(), cell.clients() / CLIENTS_PER_CONNECTION);
         for (int i = 0; i < count; i++) {
-            connections.add(ServerCluster.connect(ports.get(i % ports.size())));
+            connections.add(servers.security().connect(ports.get(i % ports.size())));
         }
         try {
             return new LoadGenerator(cell, connections)

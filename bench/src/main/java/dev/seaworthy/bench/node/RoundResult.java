@@ -21,4 +21,46 @@ record RoundResult(
         ResourceUsage servers,
         double generatorCpuSeconds,
         double foreignCores,
-        double stolenShare) {}
+        double stolenShare) {
+    private static final double MICROS_PER_SECOND = 1e6;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    double perSecond() {
+        return nanos.getTotalCount() / seconds;
+    }
+
+    double p50Millis() {
+        return nanos.getValueAtPercentile(50) / NANOS_PER_MILLI;
+    }
+
+    double p99Millis() {
+        return nanos.getValueAtPercentile(99) / NANOS_PER_MILLI;
+    }
+
+    double p999Millis() {
+        return nanos.getValueAtPercentile(99.9) / NANOS_PER_MILLI;
+    }
+
+    /** Of all servers, per request. */
+    double cpuMicros() {
+        return perRequest(servers.cpuSeconds() * MICROS_PER_SECOND);
+    }
+
+    /** The part of the servers' processor time that JIT compilers took, from 0 to 1. */
+    double compilingShare() {
+        return servers.cpuSeconds() == 0 ? 0 : servers.compilingSeconds() / servers.cpuSeconds();
+    }
+
+    /** By all servers, per request. */
+    double writtenBytes() {
+        return perRequest((double) servers.writtenBytes());
+    }
+
+    double generatorCpuMicros() {
+        return perRequest(generatorCpuSeconds * MICROS_PER_SECOND);
+    }
+
+    private double perRequest(double total) {
+        return total / (double) Math.max(1, nanos.getTotalCount());
+    }
+}

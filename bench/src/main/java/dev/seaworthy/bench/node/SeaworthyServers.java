@@ -63,14 +63,24 @@ record SeaworthyServers(Path folder, Build build, List<String> jvm, int[] client
 
     /** Starts all nodes. */
     ServerCluster start() throws IOException {
+        return start(ClusterSecurity.PLAINTEXT);
+    }
+
+    ServerCluster start(ClusterSecurity security) throws IOException {
+        return ServerCluster.of(build.name(), startNodes(command(build, jvm), folder, clientPorts, security), security);
+    }
+
+    static List<ServerProcess> startNodes(
+            List<String> program, Path folder, int[] clientPorts, ClusterSecurity security) throws IOException {
         List<ServerProcess> processes = new ArrayList<>();
         for (int i = 0; i < clientPorts.length; i++) {
             Path home = folder.resolve("node-" + (i + 1));
-            List<String> command = command(
-                    build, jvm, "node", "--config=" + home.resolve("node.properties"), "--stop-at-end-of-input");
+            List<String> command = new ArrayList<>(program);
+            command.addAll(List.of("node", "--config=" + home.resolve("node.properties"), "--stop-at-end-of-input"));
+            command.addAll(security.nodeFlags());
             processes.add(ServerProcess.start(command, clientPorts[i], home.resolve("log")));
         }
-        return ServerCluster.of(build.name(), processes);
+        return processes;
     }
 
     static String addresses(int[] ports, int from, int count) {

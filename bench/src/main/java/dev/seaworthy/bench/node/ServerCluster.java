@@ -12,7 +12,6 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,8 @@ import java.util.concurrent.locks.LockSupport;
  * @param processes its servers
  * @param channels a channel to each server, in the same order, for requests that are not part of the load
  */
-record ServerCluster(String name, List<ServerProcess> processes, List<ManagedChannel> channels)
+record ServerCluster(
+        String name, List<ServerProcess> processes, List<ManagedChannel> channels, ClusterSecurity security)
         implements AutoCloseable {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -34,11 +34,12 @@ record ServerCluster(String name, List<ServerProcess> processes, List<ManagedCha
     private static final long COMPACT_SECONDS = 30;
 
     /** Creates a cluster from started servers. */
-    static ServerCluster of(String name, List<ServerProcess> processes) {
+    static ServerCluster of(String name, List<ServerProcess> processes, ClusterSecurity security) {
         return new ServerCluster(
                 name,
-                List.copyOf(processes),
-                processes.stream().map(it -> connect(it.port())).toList());
+                new ArrayList<>(processes),
+                processes.stream().map(it -> security.connect(it.port())).toList(),
+                security);
     }
 
     /** Starts the same servers on their data, after {@link #close}. */
@@ -47,7 +48,7 @@ record ServerCluster(String name, List<ServerProcess> processes, List<ManagedCha
         for (ServerProcess process : processes) {
             started.add(process.startAgain());
         }
-        return of(name, started);
+        return of(name, started, security);
     }
 
     /** The resident memory of each server, in words. */
@@ -57,15 +58,6 @@ record ServerCluster(String name, List<ServerProcess> processes, List<ManagedCha
             all.add((ResourceUsage.of(List.of(pid)).residentBytes() >> 20) + " MiB");
         }
         return String.join(", ", all);
-    }
-
-    /** Opens a new connection whose callbacks run on the thread that reads the answers. */
-    static ManagedChannel connect(int port) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", port)
-                .usePlaintext()
-                .directExecutor()
-                .disableRetry()
-                .build();
     }
 
     List<Long> pids() {
@@ -146,18 +138,29 @@ record ServerCluster(String name, List<ServerProcess> processes, List<ManagedCha
      * @throws IOException if it does not answer in time
      */
     void awaitRead() throws IOException {
+        awaitRead(0, PAUSE_NANOS);
+    }
+
+    /** Starts a server that has been killed, and waits until it has answered a linearizable read. */
+    void restart(int place) throws IOException {
+        processes.set(place, processes.get(place).startAgain());
+        // Frequent attempts would take processor time from the server.
+        awaitRead(place, 10 * PAUSE_NANOS);
+    }
+
+    private void awaitRead(int place, long pauseNanos) throws IOException {
         long deadline = System.nanoTime() + TIMEOUT_NANOS;
         RangeRequest any =
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
         while (System.nanoTime() < deadline) {
             try {
-                KVGrpc.newBlockingStub(channels.get(0))
+                KVGrpc.newBlockingStub(channels.get(place))
                         .withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS)
                         .range(any);
                 return;
             } catch (StatusRuntimeException notYet) {
-                channels.get(0).resetConnectBackoff();
-                LockSupport.parkNanos(PAUSE_NANOS);
+                channels.get(place).resetConnectBackoff();
+                LockSupport.parkNanos(pauseNanos);
             }
         }
         throw new IOException(name + " does not answer");

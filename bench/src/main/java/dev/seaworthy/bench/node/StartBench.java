@@ -1,13 +1,11 @@
 package dev.seaworthy.bench.node;
 
-import dev.seaworthy.bench.machine.FreePorts;
 import dev.seaworthy.bench.machine.ResourceUsage;
 import dev.seaworthy.storage.Directories;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -46,15 +44,15 @@ public final class StartBench implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Path own = Path.of(System.getProperty("seaworthy.home", "."), "seaworthy");
-        for (Path launcher : baseline == null ? List.of(own) : List.of(own, baseline)) {
+        Launcher own = Launcher.CURRENT;
+        for (Launcher launcher : baseline == null ? List.of(own) : List.of(own, new Launcher(baseline))) {
             Path root = Files.createTempDirectory(directory.toAbsolutePath(), "start-bench");
             try {
-                run("env", "SEAWORTHY_CLASS_CACHE=wait", launcher.toString(), "--version");
+                launcher.prepare();
                 System.out.println(launcher.equals(own) ? "seaworthy" : "baseline");
-                measureStarts(launcher.toString(), root.resolve("one"));
+                measureStarts(launcher, root.resolve("one"));
                 if (seconds >= FINAL_WINDOWS * WINDOW_SECONDS) {
-                    measureWarmUp(launcher.toString(), root.resolve("three"));
+                    measureWarmUp(launcher, root.resolve("three"));
                 }
             } finally {
                 Directories.delete(root);
@@ -63,16 +61,16 @@ public final class StartBench implements Callable<Integer> {
         return 0;
     }
 
-    private void measureStarts(String launcher, Path folder) throws IOException, InterruptedException {
+    private void measureStarts(Launcher launcher, Path folder) throws IOException, InterruptedException {
         double[] starts = new double[ROUNDS];
         double[] cpu = new double[ROUNDS];
         double[] gets = new double[ROUNDS];
-        ServerCluster node = start(launcher, folder, 1);
+        ServerCluster node = launcher.start(folder, 1, ClusterSecurity.PLAINTEXT);
         try {
             node.awaitRead();
             String endpoints =
                     "--endpoints=127.0.0.1:" + node.processes().get(0).port();
-            run(launcher, "put", "k", "v", endpoints);
+            launcher.run("put", "k", "v", endpoints);
             for (int round = 0; round < ROUNDS; round++) {
                 node.close();
                 long begun = System.nanoTime();
@@ -81,7 +79,7 @@ public final class StartBench implements Callable<Integer> {
                 starts[round] = secondsSince(begun);
                 cpu[round] = ResourceUsage.of(node.pids()).cpuSeconds();
                 begun = System.nanoTime();
-                run(launcher, "get", "k", endpoints);
+                launcher.run("get", "k", endpoints);
                 gets[round] = secondsSince(begun);
             }
             // The warm-up of the load generator must not count as that of the cluster.
@@ -100,9 +98,9 @@ public final class StartBench implements Callable<Integer> {
                 median(gets));
     }
 
-    private void measureWarmUp(String launcher, Path folder) throws IOException, InterruptedException {
+    private void measureWarmUp(Launcher launcher, Path folder) throws IOException, InterruptedException {
         double[] rates = new double[seconds / WINDOW_SECONDS];
-        try (ServerCluster nodes = start(launcher, folder, 3)) {
+        try (ServerCluster nodes = launcher.start(folder, 3, ClusterSecurity.PLAINTEXT)) {
             for (int window = 0; window < rates.length; window++) {
                 rates[window] = putsPerSecond(nodes);
             }
@@ -122,44 +120,15 @@ public final class StartBench implements Callable<Integer> {
 
     private static double putsPerSecond(ServerCluster nodes) throws IOException {
         int port = nodes.ports(TargetServers.LEADER).get(0);
-        List<ManagedChannel> connections = Stream.generate(() -> ServerCluster.connect(port))
+        List<ManagedChannel> connections = Stream.generate(() -> ClusterSecurity.PLAINTEXT.connect(port))
                 .limit(CONNECTIONS)
                 .toList();
         try {
             RoundResult round = new LoadGenerator(PUTS, connections)
                     .run(nodes, 0, TimeUnit.SECONDS.toNanos(WINDOW_SECONDS), nodes.pids());
-            return round.nanos().getTotalCount() / round.seconds();
+            return round.perSecond();
         } finally {
             connections.forEach(ManagedChannel::shutdownNow);
-        }
-    }
-
-    private static ServerCluster start(String launcher, Path folder, int nodes)
-            throws IOException, InterruptedException {
-        int[] ports = FreePorts.find(2 * nodes);
-        run(
-                launcher,
-                "init",
-                "--dir=" + folder,
-                "--clients=" + SeaworthyServers.addresses(ports, 0, nodes),
-                "--peers=" + SeaworthyServers.addresses(ports, nodes, nodes));
-        List<ServerProcess> processes = new ArrayList<>();
-        for (int i = 0; i < nodes; i++) {
-            Path home = folder.resolve("node-" + (i + 1));
-            List<String> command =
-                    List.of(launcher, "node", "--config=" + home.resolve("node.properties"), "--stop-at-end-of-input");
-            processes.add(ServerProcess.start(command, ports[i], home.resolve("log")));
-        }
-        return ServerCluster.of(launcher, processes);
-    }
-
-    private static void run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        if (process.waitFor() != 0) {
-            throw new IOException("this command has failed: " + String.join(" ", command));
         }
     }
 

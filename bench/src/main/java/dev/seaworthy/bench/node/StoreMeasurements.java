@@ -199,7 +199,7 @@ final class StoreMeasurements {
         for (int server : stopped) {
             processes.set(server, processes.get(server).startAgain());
         }
-        servers = new ServerCluster(servers.name(), processes, servers.channels());
+        servers = new ServerCluster(servers.name(), processes, servers.channels(), servers.security());
     }
 
     private void removeAll() throws IOException {

@@ -148,7 +148,7 @@ public final class WatchBench implements Callable<Integer> {
         ExecutorService threads = Executors.newFixedThreadPool(mix.clients);
         try {
             for (int i = 0; i < count; i += WATCHES_PER_STREAM) {
-                ManagedChannel channel = ServerCluster.connect(
+                ManagedChannel channel = ClusterSecurity.PLAINTEXT.connect(
                         servers.processes().get(channels.size() % NODES).port());
                 channels.add(channel);
                 watch(channel, Math.min(WATCHES_PER_STREAM, count - i), created, times.events);
