@@ -36,15 +36,6 @@ final class HostRequests {
             int bytes,
             PendingRequests.FailureOutcomes<O> ends,
             BiConsumer<GroupHost, Consumer<O>> request) {
-        return submit(groupId, bytes, ends, request, outcome -> {});
-    }
-
-    <O> CompletableFuture<O> submit(
-            long groupId,
-            int bytes,
-            PendingRequests.FailureOutcomes<O> ends,
-            BiConsumer<GroupHost, Consumer<O>> request,
-            Consumer<O> onEnd) {
         long weight = FairShare.REQUEST_OVERHEAD_BYTES + (long) bytes;
         if (!memory.tryTake(groupId, weight)) {
             return CompletableFuture.completedFuture(ends.overloaded().get());
@@ -54,9 +45,7 @@ final class HostRequests {
         CompletableFuture<Void> unused = pending.submit(0, (host, done) -> request.accept(host, done::accept))
                 .thenAccept(outcome -> {
                     memory.release(groupId, weight);
-                    O typed = typed(outcome, ends);
-                    result.complete(typed);
-                    onEnd.accept(typed);
+                    result.complete(typed(outcome, ends));
                 });
         return result;
     }

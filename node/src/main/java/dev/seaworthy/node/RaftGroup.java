@@ -92,8 +92,8 @@ public final class RaftGroup {
 
     private CompletableFuture<ReadOutcome> read(byte[] query, BiConsumer<GroupHost, ReadOutcome.Listener> ask) {
         Objects.requireNonNull(query, "query");
-        return requests.submit(
-                id, query.length, READ_FAILURES, (it, done) -> ask.accept(it, turns.counting(done)), turns::onTaken);
+        return turns.takenOnCompletion(
+                requests.submit(id, query.length, READ_FAILURES, (it, done) -> ask.accept(it, turns.counting(done))));
     }
 
     /** See {@link RaftNode#transferLeadership}. A host that balances leaders may later move this one again. */

@@ -327,7 +327,7 @@ public final class RaftNode implements AutoCloseable {
 
     private CompletableFuture<ReadOutcome> read(
             PendingRequests<Replica, ReadOutcome> kind, byte[] query, BiConsumer<Replica, ReadOutcome.Listener> ask) {
-        return kind.submit(query.length, (it, done) -> ask.accept(it, turns.counting(done)), turns::onTaken);
+        return turns.takenOnCompletion(kind.submit(query.length, (it, done) -> ask.accept(it, turns.counting(done))));
     }
 
     /**

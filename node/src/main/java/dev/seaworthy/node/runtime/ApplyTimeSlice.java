@@ -2,6 +2,7 @@ package dev.seaworthy.node.runtime;
 
 import dev.seaworthy.engine.host.ReadOutcome;
 import dev.seaworthy.engine.host.WorkBudget;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -40,9 +41,12 @@ public final class ApplyTimeSlice implements WorkBudget {
         };
     }
 
-    /** Counts an answer as taken. */
-    public void onTaken(ReadOutcome outcome) {
-        untakenBytes.addAndGet(-bytes(outcome));
+    /** Counts an answer as taken when its future completes, and returns the future for the user. */
+    public CompletableFuture<ReadOutcome> takenOnCompletion(CompletableFuture<ReadOutcome> answer) {
+        CompletableFuture<ReadOutcome> unused =
+                answer.whenComplete((outcome, failure) -> untakenBytes.addAndGet(-bytes(outcome)));
+        // If the caller could end this one, by a timeout for example, its answer would never count as taken.
+        return answer.copy();
     }
 
     private static long bytes(ReadOutcome outcome) {

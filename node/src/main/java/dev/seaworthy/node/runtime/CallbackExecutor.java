@@ -135,25 +135,17 @@ public final class CallbackExecutor {
         }
         do {
             for (int i = 0; i < CALLBACKS_PER_TURN; i++) {
-                Runnable next = takeNext();
-                if (next == null) {
-                    return;
+                Runnable next;
+                synchronized (this) {
+                    next = waiting.poll();
+                    if (next == null) {
+                        holder = Holder.NOBODY;
+                        return;
+                    }
                 }
                 run(next);
             }
         } while (!isContinuedLater());
-    }
-
-    /** Returns null, and gives the callbacks up, if none is waiting. Only that needs the lock. */
-    private Runnable takeNext() {
-        Runnable next = waiting.poll();
-        if (next == null) {
-            synchronized (this) {
-                next = waiting.poll();
-                holder = next == null ? Holder.NOBODY : holder;
-            }
-        }
-        return next;
     }
 
     private static void run(Runnable callback) {

@@ -17,10 +17,6 @@ public final class Inbox<T> {
     private final long frameBytesMax;
     private final Executor announcer;
     private final Object lock = new Object();
-
-    /** Always the same object, so that an announcer can run it once for many requests. */
-    private final Runnable announcement = this::notifyIfNonEmpty;
-
     private Runnable arrived = () -> {};
     private List<Consumer<T>> inputs = new ArrayList<>();
     private long frameBytes;
@@ -88,7 +84,7 @@ public final class Inbox<T> {
         }
         // Each request is announced separately: another thread's announcement may be waiting behind its current work.
         try {
-            announcer.execute(announcement);
+            announcer.execute(this::notifyIfNonEmpty);
         } catch (RejectedExecutionException e) {
             notifyIfNonEmpty();
         }
