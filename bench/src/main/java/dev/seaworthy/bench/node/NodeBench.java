@@ -45,7 +45,10 @@ public final class NodeBench implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "N", description = "The length of a run; default: 15.")
     private double seconds = 15;
 
-    @Option(names = "--runs", paramLabel = "N", description = "Runs of each system per line, in turns; default: 3.")
+    @Option(
+            names = {"--runs", "--turns"},
+            paramLabel = "N",
+            description = "Runs of each system per line, in turns; default: 3.")
     private int runs = 3;
 
     @Option(
