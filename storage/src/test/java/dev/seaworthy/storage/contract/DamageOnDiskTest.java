@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A small data directory, damaged at every position in turn. It opens with exactly what was written to it, or reports
@@ -55,10 +55,10 @@ class DamageOnDiskTest {
     }
 
     @ParameterizedTest
-    @EnumSource(LogStoreKind.class)
-    void everyChangedByteIsHarmlessOrDetected(LogStoreKind kind) throws IOException {
+    @CsvSource({"LEVELDB, true", "LEVELDB, false", "SEGMENTS, true"})
+    void everyChangedByteIsHarmlessOrDetected(LogStoreKind kind, boolean rotates) throws IOException {
         int changed = 0;
-        for (Map<String, byte[]> sound : directories(kind)) {
+        for (Map<String, byte[]> sound : directories(kind, rotates)) {
             for (String name : filesThatMatter(sound)) {
                 byte[] content = sound.get(name);
                 for (int at = 0; at < content.length; at += STRIDE) {
@@ -73,10 +73,10 @@ class DamageOnDiskTest {
     }
 
     @ParameterizedTest
-    @EnumSource(LogStoreKind.class)
-    void everyTruncatedFileIsHarmlessOrDetected(LogStoreKind kind) throws IOException {
+    @CsvSource({"LEVELDB, true", "LEVELDB, false", "SEGMENTS, true"})
+    void everyTruncatedFileIsHarmlessOrDetected(LogStoreKind kind, boolean rotates) throws IOException {
         int cut = 0;
-        for (Map<String, byte[]> sound : directories(kind)) {
+        for (Map<String, byte[]> sound : directories(kind, rotates)) {
             for (String name : filesThatMatter(sound)) {
                 byte[] content = sound.get(name);
                 for (int length = 0; length < content.length; length += STRIDE) {
@@ -89,10 +89,10 @@ class DamageOnDiskTest {
     }
 
     @ParameterizedTest
-    @EnumSource(LogStoreKind.class)
-    void everyMissingFileIsHarmlessOrDetected(LogStoreKind kind) throws IOException {
+    @CsvSource({"LEVELDB, true", "LEVELDB, false", "SEGMENTS, true"})
+    void everyMissingFileIsHarmlessOrDetected(LogStoreKind kind, boolean rotates) throws IOException {
         int gone = 0;
-        for (Map<String, byte[]> sound : directories(kind)) {
+        for (Map<String, byte[]> sound : directories(kind, rotates)) {
             for (String name : filesThatMatter(sound)) {
                 judge(sound, name, null, true, name + " gone");
                 gone++;
@@ -133,9 +133,9 @@ class DamageOnDiskTest {
     }
 
     /** A directory that was opened once, and a reopened one, in which LevelDB has part of the log in a table. */
-    private List<Map<String, byte[]>> directories(LogStoreKind kind) throws IOException {
+    private List<Map<String, byte[]>> directories(LogStoreKind kind, boolean rotates) throws IOException {
         Path data = scratch.resolve("sound");
-        ReplicaFiles.create(data, kind);
+        ReplicaFiles.create(data, kind, rotates);
         try (ReplicaFiles home = ReplicaFiles.open(data)) {
             for (int step = 1; step < STEPS; step++) {
                 home.write(course.step(step));
@@ -146,7 +146,7 @@ class DamageOnDiskTest {
         }
         Map<String, byte[]> both = Images.read(data);
         Path fresh = scratch.resolve("fresh");
-        ReplicaFiles.create(fresh, kind);
+        ReplicaFiles.create(fresh, kind, rotates);
         try (ReplicaFiles home = ReplicaFiles.open(fresh)) {
             for (int step = 1; step <= STEPS; step++) {
                 home.write(course.step(step));

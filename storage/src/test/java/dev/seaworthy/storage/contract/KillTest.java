@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A writing process is killed at any time, even while it opens the directory. The next process finds everything that
@@ -49,13 +49,15 @@ class KillTest {
     }
 
     @ParameterizedTest
-    @EnumSource(LogStoreKind.class)
-    void acknowledgedWritesSurviveAnyNumberOfKills(LogStoreKind kind) throws Exception {
+    @CsvSource({"LEVELDB, true", "LEVELDB, false", "SEGMENTS, true"})
+    void acknowledgedWritesSurviveAnyNumberOfKills(LogStoreKind kind, boolean rotates) throws Exception {
         for (int generation = 0; generation < GENERATIONS; generation++) {
             int number = generation / GENERATIONS_PER_DIRECTORY;
             Path root = Files.createDirectories(scratch.resolve("d" + number));
             boolean last = generation == GENERATIONS - 1 || (generation + 1) % GENERATIONS_PER_DIRECTORY == 0;
-            Run run = new Run(number, PAYLOAD_BYTES_MAX, last ? 5 : 100_000, 1, 1 << 20).on(kind);
+            Run run = new Run(number, PAYLOAD_BYTES_MAX, last ? 5 : 100_000, 1, 1 << 20)
+                    .on(kind)
+                    .rotating(rotates);
             // A killed process loses no mark, no matter how late it would have been synced.
             Process writer = Child.start(root, number % 2 == 0 ? run : run.withMarksLater(), Map.of());
             if (last) {

@@ -43,8 +43,15 @@ final class ReplicaFiles implements AutoCloseable {
         DataDirectory.init(directory, IDENTITY, Workload.CONFIGURATION, logStore);
     }
 
-    /** Gives a new directory the format of release 0.3.0. */
-    static void useSingleDatabase(Path directory) throws IOException {
+    /** @param rotates false for the format of release 0.3.0, with a single LevelDB database */
+    static void create(Path directory, LogStoreKind logStore, boolean rotates) throws IOException {
+        create(directory, logStore);
+        if (!rotates) {
+            useSingleDatabase(directory);
+        }
+    }
+
+    private static void useSingleDatabase(Path directory) throws IOException {
         Path identity = directory.resolve("identity");
         String text = Files.readString(identity).replace("format 7", "format 5").replaceFirst("checksum .*\n", "");
         CRC32C crc = new CRC32C();

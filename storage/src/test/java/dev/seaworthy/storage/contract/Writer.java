@@ -35,10 +35,7 @@ final class Writer {
             if (AckFile.last(root, AckFile.ACKNOWLEDGED) < 0) {
                 say('o');
                 if (!Files.exists(data.resolve("identity"))) {
-                    ReplicaFiles.create(data, run.logStore());
-                    if (!run.rotates()) {
-                        ReplicaFiles.useSingleDatabase(data);
-                    }
+                    ReplicaFiles.create(data, run.logStore(), run.rotates());
                 }
                 acks.note(AckFile.ACKNOWLEDGED, 0);
             }
