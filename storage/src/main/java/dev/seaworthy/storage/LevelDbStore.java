@@ -359,7 +359,12 @@ public final class LevelDbStore implements OrderedStore {
             failed = true;
             throw hidden;
         }
-        pageCache.afterWrite(bytes);
+        try {
+            pageCache.afterWrite(bytes);
+        } catch (StoreException e) {
+            failed = true;
+            throw e;
+        }
     }
 
     /**
