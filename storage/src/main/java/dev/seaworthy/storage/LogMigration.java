@@ -2,8 +2,10 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.storage.log.BatchCopier;
 import dev.seaworthy.storage.log.DurabilityMarks;
 import dev.seaworthy.storage.log.LogScan;
+import dev.seaworthy.storage.rotation.RotatingStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +26,6 @@ import java.util.stream.Stream;
  * therefore starts with its whole log, and repeating the migration removes what was left over. Stateless.
  */
 public final class LogMigration {
-    private static final int BATCH_BYTES = 1 << 20;
-
     private LogMigration() {}
 
     /**
@@ -43,14 +43,24 @@ public final class LogMigration {
     }
 
     /**
-     * Gives a log in LevelDB the faster format of new directories, which 0.3.0 and earlier releases refuse. Copies
-     * nothing. Throws what {@link #migrate(Path, LogStoreKind)} does.
+     * Gives a log in LevelDB the faster format of new directories, which 0.3.0 and earlier releases refuse. Needs and
+     * throws what {@link #migrate(Path, LogStoreKind)} does. If it is interrupted, the log is whole in either format,
+     * and repeating it frees the space of the old one.
      *
      * @return false if the log has the newest format of its kind already
      */
     public static boolean upgradeFormat(Path data) {
-        return migrate(data, () -> LogFolder.existing(data), from -> new LogFolder(data, from.kind()))
-                .isOutdated();
+        return locked(data, (identity, owner) -> {
+            LogFolder from = LogFolder.existing(data);
+            LogFolder to = new LogFolder(data, from.kind());
+            migrate(from, to, identity, owner);
+            try (OrderedStore store = to.openIntact()) {
+                if (store instanceof RotatingStore rotating) {
+                    rotating.splitFirstDatabase();
+                }
+            }
+            return from.isOutdated();
+        });
     }
 
     /** Moves the log from a built-in store to a custom one; otherwise like {@link #migrate(Path, LogStoreKind)}. */
@@ -79,14 +89,24 @@ public final class LogMigration {
 
     /** Returns the source, which is determined under the directory's lock. */
     private static <L extends LogLocation> L migrate(Path data, Supplier<L> source, Function<L, LogLocation> target) {
+        return locked(data, (identity, owner) -> {
+            L from = source.get();
+            migrate(from, target.apply(from), identity, owner);
+            return from;
+        });
+    }
+
+    private interface Steps<T> {
+        T run(StoreIdentity identity, FileOwner owner) throws IOException;
+    }
+
+    private static <T> T locked(Path data, Steps<T> steps) {
         StoreIdentity identity = DataDirectory.identityOf(data);
         DirectoryLock lock = DirectoryLock.acquire(data);
         try {
             FileOwner owner = FileOwner.of(data.resolve(DataDirectory.IDENTITY));
             try {
-                L from = source.get();
-                migrate(from, target.apply(from), identity, owner);
-                return from;
+                return steps.run(identity, owner);
             } finally {
                 // Even opening a store creates files.
                 changeOwner(data, owner);
@@ -143,7 +163,7 @@ public final class LogMigration {
         Directories.delete(to.path());
         try {
             try (OrderedStore target = to.create()) {
-                Copier copier = new Copier(target);
+                BatchCopier copier = new BatchCopier(target);
                 source.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, copier);
                 copier.flush();
             }
@@ -179,32 +199,6 @@ public final class LogMigration {
             if (Files.exists(path)) {
                 owner.give(path);
             }
-        }
-    }
-
-    /** Writes the pairs of a scan in synced batches. */
-    private static final class Copier implements OrderedStore.Visitor {
-        private final OrderedStore target;
-        private WriteBatch batch = new WriteBatch();
-        private long bytes;
-
-        private Copier(OrderedStore target) {
-            this.target = target;
-        }
-
-        @Override
-        public void pair(byte[] key, byte[] value) {
-            batch.put(key, value);
-            bytes += value.length;
-            if (bytes >= BATCH_BYTES) {
-                flush();
-            }
-        }
-
-        private void flush() {
-            target.write(batch, true);
-            batch = new WriteBatch();
-            bytes = 0;
         }
     }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,7 +38,7 @@ class RotatingStoreTest {
         LevelDbStore.create(log).close();
     }
 
-    private OrderedStore open() {
+    private RotatingStore open() {
         return new RotatingStore(new LevelDbSequence(log, LevelDbOptions.DEFAULT, LevelDbStore::open), VALUE_BYTES, 12);
     }
 
@@ -104,11 +105,68 @@ class RotatingStoreTest {
     }
 
     @Test
-    void olderDatabasesLeaveTheMemory() {
+    void olderDatabasesAreClosedAndReadWithoutWritingATable() throws IOException {
         try (OrderedStore store = open()) {
             append(store, 0, 3);
+            // Only an open database has second names for its files.
+            assertEquals(List.of("000003.log"), dataFiles(1));
+            assertEquals(3, pairs(store).size());
         }
-        assertEquals(1, LevelDbStore.examine(log).tables());
+        try (OrderedStore store = open()) {
+            assertEquals(3, pairs(store).size());
+        }
+        assertEquals(List.of("000003.log"), dataFiles(1));
+    }
+
+    private List<String> dataFiles(int database) throws IOException {
+        try (Stream<Path> files = Files.list(log.resolve("db-00000" + database))) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.contains(".log") || name.contains(".sst"))
+                    .toList();
+        }
+    }
+
+    @Test
+    void databaseThatHasATableFromARestartReleasesItsWriteBufferToo() {
+        try (OrderedStore store = open()) {
+            store.write(new WriteBatch().put(KeyLayout.entryKey(0), new byte[1]), true);
+        }
+        try (OrderedStore store = open()) {
+            append(store, 1, 4);
+        }
+        assertEquals(2, LevelDbStore.examine(log).tables());
+    }
+
+    @Test
+    void entriesThatWereNeverDeletedOneByOneDoNotKeepTheirDatabase() {
+        try (OrderedStore store = open()) {
+            append(store, 0, 3);
+            store.reclaimEntriesBefore(KeyLayout.entryKey(2));
+            store.reclaimSpace();
+            assertEquals(List.of(2L, 3L), databases());
+        }
+    }
+
+    @Test
+    void splitSingleDatabaseIsFreedInPartsAndKeepsItsPairs() {
+        int entries = 3_000;
+        List<String> before;
+        try (OrderedStore single = new PackedStore(LevelDbStore.open(log))) {
+            WriteBatch batch = new WriteBatch().put(KeyLayout.LOG_START, new byte[] {1});
+            IntStream.range(0, entries).forEach(index -> batch.put(KeyLayout.entryKey(index), new byte[VALUE_BYTES]));
+            single.write(batch, true);
+            before = pairs(single);
+        }
+        try (RotatingStore store = open()) {
+            store.splitFirstDatabase();
+        }
+        assertEquals(List.of(1L, 2L, 3L, 4L), databases());
+        try (OrderedStore store = open()) {
+            assertEquals(before, pairs(store));
+            deleteBefore(store, entries - 1);
+            store.reclaimSpace();
+        }
+        assertEquals(List.of(3L, 5L), databases());
     }
 
     @Test

@@ -39,6 +39,9 @@ public interface BackingStore {
         return false;
     }
 
+    /** The simulated disk is full, and its open store was asked to free space. By default, does nothing. */
+    default void reclaimSpace() {}
+
     /** How a batch fails. */
     enum Failure {
         /** It is rejected, and the store stays usable. */

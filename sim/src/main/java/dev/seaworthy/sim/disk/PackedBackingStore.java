@@ -20,6 +20,8 @@ final class PackedBackingStore implements BackingStore {
     /** How many writes the disk had at the opening, and after each batch since. A rotation takes several. */
     private final List<Integer> writes = new ArrayList<>();
 
+    private OrderedStore opened;
+
     PackedBackingStore(int packBytesMax, int databaseBytes) {
         this.databaseBytes = databaseBytes;
         this.packBytesMax = packBytesMax;
@@ -33,6 +35,7 @@ final class PackedBackingStore implements BackingStore {
         writes.add(0);
         try {
             OrderedStore store = new RotatingStore(new SimDatabases(packs.open()), databaseBytes, packBytesMax);
+            opened = store;
             return new Opened(new PrefixedStore(store, new byte[0], batch -> write(store, batch)), new Verdict.Clean());
         } catch (StoreException e) {
             throw new BackingStoreException("the rotating store cannot be opened: " + e.getMessage(), e);
@@ -42,6 +45,11 @@ final class PackedBackingStore implements BackingStore {
     private void write(OrderedStore store, WriteBatch batch) {
         store.write(batch, true);
         writes.add(packs.unsynced());
+    }
+
+    @Override
+    public void reclaimSpace() {
+        opened.reclaimSpace();
     }
 
     @Override

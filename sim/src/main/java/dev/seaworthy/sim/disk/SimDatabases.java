@@ -41,7 +41,14 @@ record SimDatabases(OrderedStore store) implements DatabaseSequence {
     }
 
     @Override
-    public void seal(long number) {}
+    public OrderedStore openSealed(long number) {
+        return open(number);
+    }
+
+    @Override
+    public OrderedStore seal(long number) {
+        return open(number);
+    }
 
     /** In two steps, between which the power may fail. */
     @Override

@@ -81,6 +81,9 @@ public final class SimStore implements OrderedStore {
     @Override
     public void reclaimSpace() {
         disk.files().compact();
+        if (below != null) {
+            backingStore.reclaimSpace();
+        }
     }
 
     @Override

@@ -326,8 +326,20 @@ public final class LevelDbLogScan {
         return end;
     }
 
-    private static int blockEnd(int at) {
+    static int blockEnd(int at) {
         return (at / BLOCK_BYTES + 1) * BLOCK_BYTES;
+    }
+
+    /**
+     * The offset of the byte that comes so many bytes of a record's data later.
+     *
+     * @param at an offset in the data of a fragment, or its end if that is the end of a block
+     */
+    static int skipData(int at, int bytes) {
+        int blockEnd = blockEnd(at - 1);
+        int beyond = bytes - (blockEnd - at);
+        int perBlock = BLOCK_BYTES - HEAD_BYTES;
+        return beyond < 0 ? at + bytes : blockEnd + beyond / perBlock * BLOCK_BYTES + HEAD_BYTES + beyond % perBlock;
     }
 
     private Result torn(int at, String reason) {

@@ -15,11 +15,18 @@ public interface DatabaseSequence {
     /** Opens a database, which the caller has to close. */
     OrderedStore open(long number);
 
+    /** The same for one that is no longer written to. Only its entries need to be readable. */
+    OrderedStore openSealed(long number);
+
     /** Durably creates a database, and leaves it open. After a crash, it has this content or does not exist. */
     OrderedStore create(long number, WriteBatch content);
 
-    /** Lets an open database release the memory that it needs only while it is written to. */
-    void seal(long number);
+    /**
+     * Releases the memory that an open database needs only while it is written to.
+     *
+     * @return the store that takes its place, as from {@link #openSealed}
+     */
+    OrderedStore seal(long number);
 
     /** Deletes a database that is not open. That is neither atomic nor durable. */
     void delete(long number);

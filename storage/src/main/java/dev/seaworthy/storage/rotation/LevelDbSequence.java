@@ -8,6 +8,7 @@ import dev.seaworthy.storage.OsErrorAdvice;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.leveldb.LevelDbLogReader;
 import dev.seaworthy.storage.leveldb.NativeLibrary;
 import dev.seaworthy.storage.platform.OperatingSystem;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -45,7 +47,7 @@ public final class LevelDbSequence implements DatabaseSequence {
     private final TreeMap<Long, LevelDbStore> open = new TreeMap<>();
 
     /** The database that may still be writing its table; negative for none. */
-    private long lastSealed = -1;
+    private long lastFlushed = -1;
 
     /** @param opener opens the database in a directory */
     public LevelDbSequence(Path folder, LevelDbOptions options, Function<Path, LevelDbStore> opener) {
@@ -100,6 +102,21 @@ public final class LevelDbSequence implements DatabaseSequence {
         return open.get(number);
     }
 
+    /** LevelDB opens what the reader cannot, and so also gives the verdict on damage. */
+    @Override
+    public OrderedStore openSealed(long number) {
+        Optional<LevelDbLogReader> reader = readerOf(number).filter(LevelDbLogReader::isIntact);
+        return reader.isPresent() ? reader.get() : open(number);
+    }
+
+    private Optional<LevelDbLogReader> readerOf(long number) {
+        try {
+            return LevelDbLogReader.of(directoryOf(number));
+        } catch (IOException e) {
+            throw failure("the files in " + directoryOf(number) + " could not be listed", e);
+        }
+    }
+
     @Override
     public OrderedStore create(long number, WriteBatch content) {
         Path directory = directoryOf(number);
@@ -134,14 +151,26 @@ public final class LevelDbSequence implements DatabaseSequence {
         }
     }
 
+    /** A database is closed without a table, unless it has one already: from a restart, or because it is large. */
     @Override
-    public void seal(long number) {
+    public OrderedStore seal(long number) {
         // This waits for the previous table, so two write buffers are the most, as in a single database.
-        if (open.containsKey(lastSealed)) {
-            open.get(lastSealed).flush();
+        if (open.containsKey(lastFlushed)) {
+            open.get(lastFlushed).flush();
         }
-        open.get(number).flush();
-        lastSealed = number;
+        lastFlushed = -1;
+        LevelDbStore database = open.get(number);
+        Optional<LevelDbLogReader> reader = readerOf(number);
+        if (reader.isEmpty()) {
+            database.flush();
+            lastFlushed = number;
+            return database;
+        }
+        open.remove(number).close();
+        if (database.failure() != null) {
+            throw database.failure();
+        }
+        return reader.get();
     }
 
     /** Keeps what is not LevelDB's, such as the ends that were cut from damaged files. */

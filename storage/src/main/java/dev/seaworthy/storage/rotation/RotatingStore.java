@@ -8,6 +8,7 @@ import dev.seaworthy.storage.PackedStore;
 import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.log.BatchCopier;
 import dev.seaworthy.storage.log.MergedScan;
 import java.util.Arrays;
 import java.util.List;
@@ -45,6 +46,10 @@ public final class RotatingStore implements OrderedStore {
     private final long databaseBytes;
     private final int packBytesMax;
     private final NavigableSet<Long> existing;
+
+    /** The older databases that still have their write buffers, because a rotation was refused halfway. */
+    private final NavigableSet<Long> unsealed = new TreeSet<>();
+
     private final TreeMap<byte[], byte[]> records = new TreeMap<>(Arrays::compareUnsigned);
 
     /** Replaced as a whole, because {@link #failure} reads it on any thread. */
@@ -99,7 +104,7 @@ public final class RotatingStore implements OrderedStore {
             if (!existing.contains(number)) {
                 throw new AmnesiaException("database " + number + " of the log is missing");
             }
-            add(number, sequence.open(number));
+            add(number, sequence.openSealed(number));
         }
         database.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, this::onLoaded);
         stored.ranges().forEach(range -> ranges = ranges.with(range));
@@ -191,12 +196,10 @@ public final class RotatingStore implements OrderedStore {
     private void rotate() {
         throwIfPresent(failure());
         NavigableSet<Long> needed = ranges.databases();
-        if (needed.contains(newest)) {
-            sequence.seal(newest);
-        }
         WriteBatch content = new WriteBatch().put(EntryRanges.KEY, ranges.encode());
         records.forEach(content::put);
         add(newest + 1, sequence.create(newest + 1, content));
+        unsealed.add(newest);
         existing.add(++newest);
         newestBytes = 0;
         newestFrom = Long.MAX_VALUE;
@@ -204,7 +207,10 @@ public final class RotatingStore implements OrderedStore {
         for (long number : List.copyOf(existing.headSet(newest))) {
             if (!needed.contains(number)) {
                 delete(number);
+            } else if (unsealed.contains(number)) {
+                add(number, sequence.seal(number));
             }
+            unsealed.remove(number);
         }
     }
 
@@ -219,6 +225,26 @@ public final class RotatingStore implements OrderedStore {
         }
         sequence.delete(number);
         existing.remove(number);
+    }
+
+    /**
+     * Copies the entries of database 0 to the newest databases, and deletes it. A log that began as a single database
+     * would otherwise keep all of that on the disk until its last entry is compacted. Throws as {@link #write} does,
+     * and may be interrupted and repeated.
+     */
+    public void splitFirstDatabase() {
+        if (!existing.contains(0L)) {
+            return;
+        }
+        change(this::rotate);
+        BatchCopier copier = new BatchCopier(this);
+        for (EntryRanges.Range range : ranges.ranges()) {
+            if (range.database() == 0) {
+                scanEntries(range.first(), range.end(), copier);
+            }
+        }
+        copier.flush();
+        change(this::rotate);
     }
 
     /** Entries that damage has removed from an older database are never deleted one by one. */
