@@ -46,6 +46,9 @@ rem The shell script explains these options. The JVM chooses the garbage collect
 set sw_jvm=-XX:TieredStopAtLevel=1
 for %%c in (campaign check explore hash replay shrink sim zoo) do if "%~1"=="%%c" set sw_jvm=
 if "%~1"=="node" set sw_jvm=-XX:MaxGCPauseMillis=25 -XX:+ExitOnOutOfMemoryError -Dio.netty.leakDetection.level=disabled
+set sw_early=-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider
+set sw_tls=-XX:CompileCommand=quiet "%sw_early%.GHASH::*,0.005" "%sw_early%.CounterMode::*,0.005"
+if "%~1"=="node" set sw_jvm=%sw_jvm% %sw_tls% -Dkeystore.pkcs12.keyPbeIterationCount=1
 set sw_jvm=%sw_jvm% -Dfile.encoding=UTF-8 -ea:dev.seaworthy... -XX:-OmitStackTraceInFastThrow -XX:+EnableDynamicAgentLoading
 if %sw_version% geq 24 set sw_jvm=%sw_jvm% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 set "sw_path=%sw_jars%\*"
