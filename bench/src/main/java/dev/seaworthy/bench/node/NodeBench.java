@@ -100,8 +100,7 @@ public final class NodeBench implements Callable<Integer> {
             split = " ",
             paramLabel = "OPTIONS",
             description = "Options of the nodes' JVMs; default: ${DEFAULT-VALUE}.",
-            defaultValue =
-                    "-XX:+UseG1GC -XX:MaxGCPauseMillis=25 -XX:+UseTransparentHugePages -ea:dev.seaworthy... -Xmx2g")
+            defaultValue = "-XX:+UseG1GC -XX:MaxGCPauseMillis=25 -ea:dev.seaworthy... -Xmx2g")
     private List<String> jvm;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the figures there, too.")
