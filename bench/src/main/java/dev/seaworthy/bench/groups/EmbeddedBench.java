@@ -1,16 +1,11 @@
 package dev.seaworthy.bench.groups;
 
-import dev.seaworthy.bench.machine.MachineCpuTime;
-import dev.seaworthy.bench.machine.ResourceUsage;
-import dev.seaworthy.bench.machine.Spread;
 import dev.seaworthy.bench.machine.Turns;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -22,19 +17,6 @@ import picocli.CommandLine.Option;
         description = "One group on three processes, without a client protocol: durable puts per second, processor time"
                 + " and bytes written.")
 public final class EmbeddedBench implements Callable<Integer> {
-    private static final int HOSTS = 3;
-
-    /** Processes that use less of a processor than this have finished their compactions. */
-    private static final double IDLE_CORES_MAX = 0.2;
-
-    private static final int IDLE_CHECK_MILLIS = 200;
-
-    private record Run(long puts, double seconds, long failures, ResourceUsage usage, double stolenShare) {
-        double perSecond() {
-            return puts / seconds;
-        }
-    }
-
     @Option(names = "--dir", paramLabel = "DIR", description = "Where to write; default: the current directory.")
     private Path directory = Path.of("");
 
@@ -80,10 +62,13 @@ public final class EmbeddedBench implements Callable<Integer> {
             for (int value : values) {
                 int warmUp = (value == values.get(0) ? warmUpSeconds : warmUpSeconds / 4) / inFlight.size();
                 for (int puts : inFlight) {
-                    Turns.take(1, clusters, hosts -> run(hosts, value, puts, warmUp));
+                    Turns.take(1, clusters, hosts -> PutRun.measure(hosts, value, puts, warmUp));
                 }
                 for (int puts : inFlight) {
-                    print(value, puts, Turns.take(runs, clusters, hosts -> run(hosts, value, puts, seconds)));
+                    print(
+                            value,
+                            puts,
+                            Turns.take(runs, clusters, hosts -> PutRun.measure(hosts, value, puts, seconds)));
                 }
             }
         } finally {
@@ -94,57 +79,15 @@ public final class EmbeddedBench implements Callable<Integer> {
         return 0;
     }
 
-    private static Run run(HostProcesses hosts, int value, int inFlightPuts, int forSeconds)
-            throws IOException, InterruptedException {
-        hosts.ask("value " + value);
-        hosts.ask("load " + inFlightPuts);
-        TimeUnit.MILLISECONDS.sleep(500);
-        long failedBefore = hosts.sum("failures");
-        MachineCpuTime machineBefore = MachineCpuTime.now();
-        ResourceUsage usageBefore = ResourceUsage.of(hosts.pids());
-        long before = hosts.committed()[0];
-        long begun = System.nanoTime();
-        TimeUnit.SECONDS.sleep(forSeconds);
-        Run run = new Run(
-                hosts.committed()[0] - before,
-                (System.nanoTime() - begun) / 1e9,
-                hosts.sum("failures") - failedBefore,
-                ResourceUsage.of(hosts.pids()).since(usageBefore),
-                MachineCpuTime.now().since(machineBefore).stolenShare());
-        hosts.ask("load 0");
-        awaitIdle(hosts);
-        return run;
-    }
-
-    /** The background work of one system must not fall into the turn of the next. */
-    private static void awaitIdle(HostProcesses hosts) throws IOException, InterruptedException {
-        ResourceUsage before;
-        do {
-            before = ResourceUsage.of(hosts.pids());
-            TimeUnit.MILLISECONDS.sleep(IDLE_CHECK_MILLIS);
-        } while (ResourceUsage.of(hosts.pids()).since(before).cpuSeconds() > IDLE_CORES_MAX * IDLE_CHECK_MILLIS / 1e3);
-    }
-
-    private void print(int value, int inFlightPuts, List<List<Run>> taken) {
+    private void print(int value, int inFlightPuts, List<List<PutRun>> taken) {
         for (int i = 0; i < systems.size(); i++) {
-            List<Run> own = taken.get(i);
             System.out.printf(
                     Locale.ROOT,
-                    "%-8s %,5d B x %,5d: %,8.0f puts/s, ratio %s; %5.1f us of processor time per put,"
-                            + " %2.0f %% compiling;"
-                            + " %,6.0f B written per put and node; %,d failed; the host kept up to %.0f %%%n",
+                    "%-8s %,5d B x %,5d: %s%n",
                     systems.get(i).name().toLowerCase(Locale.ROOT),
                     value,
                     inFlightPuts,
-                    Spread.of(own, Run::perSecond).median(),
-                    Spread.ofRatios(own, taken.get(0), Run::perSecond),
-                    Spread.of(own, it -> 1e6 * it.usage.cpuSeconds() / it.puts).median(),
-                    Spread.of(own, it -> 100 * it.usage.compilingSeconds() / it.usage.cpuSeconds())
-                            .median(),
-                    Spread.of(own, it -> (double) it.usage.writtenBytes() / it.puts / HOSTS)
-                            .median(),
-                    own.stream().mapToLong(Run::failures).sum(),
-                    100 * Spread.of(own, Run::stolenShare).max());
+                    PutRun.summarize(taken.get(i), taken.get(0)));
         }
     }
 }

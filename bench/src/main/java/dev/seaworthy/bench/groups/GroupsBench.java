@@ -1,16 +1,18 @@
 package dev.seaworthy.bench.groups;
 
 import dev.seaworthy.bench.machine.ResourceUsage;
+import dev.seaworthy.bench.machine.Spread;
+import dev.seaworthy.bench.machine.Turns;
 import dev.seaworthy.engine.group.HostOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,7 +40,8 @@ public final class GroupsBench implements Callable<Integer> {
             names = "--systems",
             split = ",",
             paramLabel = "NAME",
-            description = "For busy groups: host, node (one group), jraft, ratis. Default: host,node.")
+            description = "For busy groups: host, node (one group), jraft, ratis. Ratios are to the first."
+                    + " Default: host,node.")
     private List<GroupSystem> systems = List.of(GroupSystem.HOST, GroupSystem.NODE);
 
     @Option(
@@ -56,6 +59,9 @@ public final class GroupsBench implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "SECONDS", description = "Of each measurement; default: 15.")
     private int seconds = 15;
 
+    @Option(names = "--runs", paramLabel = "N", description = "Runs of each system with busy groups; default: 3.")
+    private int runs = 3;
+
     @Option(names = "--jvm", split = " ", paramLabel = "OPTIONS", description = "Of the hosts; default: -Xmx2g.")
     private List<String> jvmOptions = List.of("-Xmx2g");
 
@@ -66,12 +72,8 @@ public final class GroupsBench implements Callable<Integer> {
             measureIdle();
         }
         for (int groups : busyGroups) {
-            double first = 0;
-            for (GroupSystem system : systems) {
-                if (groups > 0 && groups <= system.groupsMax) {
-                    double rate = measureBusy(system, groups, first);
-                    first = first == 0 ? rate : first;
-                }
+            if (groups > 0) {
+                measureBusy(groups);
             }
         }
         for (int round = 0; failoverGroups > 0 && round < FAILOVER_ROUNDS; round++) {
@@ -107,39 +109,33 @@ public final class GroupsBench implements Callable<Integer> {
         }
     }
 
-    /** @param baseline the rate of the first system; 0 if this is the first */
-    private double measureBusy(GroupSystem system, int groups, double baseline) throws Exception {
-        try (HostProcesses hosts = new HostProcesses(system, directory, jvmOptions)) {
-            hosts.createGroups(groups);
-            int perGroup = Math.max(1, Math.round((float) inFlight / groups));
-            hosts.ask("load " + perGroup);
-            TimeUnit.SECONDS.sleep(warmUpSeconds);
-            long failedBefore = hosts.sum("failures");
-            ResourceUsage usageBefore = ResourceUsage.of(hosts.pids());
-            long[] before = hosts.committed();
-            long begun = System.nanoTime();
-            TimeUnit.SECONDS.sleep(seconds);
-            long[] after = hosts.committed();
-            double elapsed = (System.nanoTime() - begun) / 1e9;
-            ResourceUsage usage = ResourceUsage.of(hosts.pids()).since(usageBefore);
-            long[] puts = IntStream.range(0, groups)
-                    .mapToLong(i -> after[i] - before[i])
-                    .toArray();
-            long total = Arrays.stream(puts).sum();
-            double rate = total / elapsed;
-            print(
-                    "%,5d groups x %,d in flight, %-5s %,8.0f puts/s (%.2f), %5.1f us of processor time per put,"
-                            + " %2.0f %% of it compiling; slowest group %.2f of the mean; %,d failed",
-                    groups,
-                    perGroup,
-                    system.name().toLowerCase(Locale.ROOT),
-                    rate,
-                    baseline == 0 ? 1 : rate / baseline,
-                    1e6 * usage.cpuSeconds() / total,
-                    100 * usage.compilingSeconds() / usage.cpuSeconds(),
-                    (double) Arrays.stream(puts).min().orElseThrow() * groups / total,
-                    hosts.sum("failures") - failedBefore);
-            return rate;
+    private void measureBusy(int groups) throws Exception {
+        List<GroupSystem> able =
+                systems.stream().filter(system -> groups <= system.groupsMax).toList();
+        int perGroup = Math.max(1, Math.round((float) inFlight / groups));
+        List<HostProcesses> clusters = new ArrayList<>();
+        try {
+            for (GroupSystem system : able) {
+                HostProcesses hosts = new HostProcesses(system, directory, jvmOptions);
+                clusters.add(hosts);
+                hosts.createGroups(groups);
+                PutRun.measure(hosts, PutState.VALUE_BYTES, perGroup, warmUpSeconds);
+            }
+            List<List<PutRun>> taken =
+                    Turns.take(runs, clusters, hosts -> PutRun.measure(hosts, PutState.VALUE_BYTES, perGroup, seconds));
+            for (int i = 0; i < able.size(); i++) {
+                print(
+                        "%,5d groups x %,d in flight, %-5s %s; slowest group %.2f of the mean",
+                        groups,
+                        perGroup,
+                        able.get(i).name().toLowerCase(Locale.ROOT),
+                        PutRun.summarize(taken.get(i), taken.get(0)),
+                        Spread.of(taken.get(i), PutRun::slowestShare).median());
+            }
+        } finally {
+            for (HostProcesses hosts : clusters) {
+                hosts.close();
+            }
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Three processes of a system, each with a {@link HostAgent}. They end with this one. */
 final class HostProcesses implements AutoCloseable {
-    private static final int HOSTS = 3;
+    static final int HOSTS = 3;
     private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private record Host(Process process, Path log) {}

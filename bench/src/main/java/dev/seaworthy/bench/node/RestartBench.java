@@ -1,6 +1,7 @@
 package dev.seaworthy.bench.node;
 
 import dev.seaworthy.bench.machine.MachineCpuTime;
+import dev.seaworthy.bench.machine.ResourceUsage;
 import dev.seaworthy.bench.machine.Spread;
 import dev.seaworthy.bench.machine.Turns;
 import dev.seaworthy.storage.Directories;
@@ -33,7 +34,12 @@ public final class RestartBench implements Callable<Integer> {
     private static final int LOAD_BEFORE_SECONDS = 5;
     private static final int DOWN_SECONDS = 4;
 
-    private record Restart(double seconds, double putsPerSecond, double stolenShare) {}
+    /**
+     * @param statusSeconds until the server first answered at all
+     * @param cpuSeconds the processor time that it used until it served
+     */
+    private record Restart(
+            double seconds, double statusSeconds, double cpuSeconds, double putsPerSecond, double stolenShare) {}
 
     @Option(names = "--dir", paramLabel = "DIR", description = "Where to write; default: the current directory.")
     private Path directory = Path.of("");
@@ -75,9 +81,12 @@ public final class RestartBench implements Callable<Integer> {
         for (int i = 0; i < systems.size(); i++) {
             System.out.printf(
                     Locale.ROOT,
-                    "%-10s %s s, under %,.0f puts/s; the host kept up to %.0f %% of the time%n",
+                    "%-10s %s s, with its first status after %.1f s and %.1f s of processor time, under %,.0f puts/s;"
+                            + " the host kept up to %.0f %% of the time%n",
                     systems.get(i).name(),
                     Spread.of(restarts.get(i), Restart::seconds),
+                    Spread.of(restarts.get(i), Restart::statusSeconds).median(),
+                    Spread.of(restarts.get(i), Restart::cpuSeconds).median(),
                     Spread.of(restarts.get(i), Restart::putsPerSecond).median(),
                     100 * Spread.of(restarts.get(i), Restart::stolenShare).max());
         }
@@ -106,11 +115,19 @@ public final class RestartBench implements Callable<Integer> {
             MachineCpuTime machine = MachineCpuTime.now();
             long begun = System.nanoTime();
             servers.restart(follower);
+            double statusSeconds = (System.nanoTime() - begun) / 1e9;
+            servers.awaitCaughtUp(follower);
             double seconds = (System.nanoTime() - begun) / 1e9;
+            double cpuSeconds =
+                    ResourceUsage.of(List.of(servers.pids().get(follower))).cpuSeconds();
             double rate = (double) (load.answered() - putsBefore) / (DOWN_SECONDS + seconds);
             load.stop();
             return new Restart(
-                    seconds, rate, MachineCpuTime.now().since(machine).stolenShare());
+                    seconds,
+                    statusSeconds,
+                    cpuSeconds,
+                    rate,
+                    MachineCpuTime.now().since(machine).stolenShare());
         } finally {
             connections.forEach(ManagedChannel::shutdownNow);
         }

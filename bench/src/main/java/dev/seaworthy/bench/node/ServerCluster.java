@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * A cluster on this machine with one process per server. Not thread-safe.
@@ -30,6 +31,10 @@ record ServerCluster(
         implements AutoCloseable {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** Frequent attempts would take processor time from a server that starts on a busy machine. */
+    private static final long RESTART_PAUSE_NANOS = 10 * PAUSE_NANOS;
+
     private static final long CALL_SECONDS = 2;
     private static final long COMPACT_SECONDS = 30;
 
@@ -138,25 +143,33 @@ record ServerCluster(
      * @throws IOException if it does not answer in time
      */
     void awaitRead() throws IOException {
-        awaitRead(0, PAUSE_NANOS);
+        awaitAnswer(0, PAUSE_NANOS, ServerCluster::readBy);
     }
 
-    /** Starts a server that has been killed, and waits until it has answered a linearizable read. */
+    /** Starts a server that has been killed, and waits until it has answered a request for its status. */
     void restart(int place) throws IOException {
         processes.set(place, processes.get(place).startAgain());
-        // Frequent attempts would take processor time from the server.
-        awaitRead(place, 10 * PAUSE_NANOS);
+        awaitAnswer(place, RESTART_PAUSE_NANOS, ServerCluster::statusBy);
     }
 
-    private void awaitRead(int place, long pauseNanos) throws IOException {
+    /** Waits until a server that was restarted has answered a linearizable read. */
+    void awaitCaughtUp(int place) throws IOException {
+        awaitAnswer(place, RESTART_PAUSE_NANOS, ServerCluster::readBy);
+    }
+
+    private static void readBy(Channel channel) {
+        KVGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS)
+                .range(RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k"))
+                        .build());
+    }
+
+    private void awaitAnswer(int place, long pauseNanos, Consumer<Channel> call) throws IOException {
         long deadline = System.nanoTime() + TIMEOUT_NANOS;
-        RangeRequest any =
-                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
         while (System.nanoTime() < deadline) {
             try {
-                KVGrpc.newBlockingStub(channels.get(place))
-                        .withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS)
-                        .range(any);
+                call.accept(channels.get(place));
                 return;
             } catch (StatusRuntimeException notYet) {
                 channels.get(place).resetConnectBackoff();

@@ -1,0 +1,83 @@
+package dev.seaworthy.bench.groups;
+
+import dev.seaworthy.bench.machine.MachineCpuTime;
+import dev.seaworthy.bench.machine.ResourceUsage;
+import dev.seaworthy.bench.machine.Spread;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One turn of a system under a load of puts.
+ *
+ * @param slowestShare the puts of the slowest group, divided by the mean of all groups
+ * @param stolenShare the part of the processors' time that the machine's host took
+ */
+record PutRun(long puts, double seconds, double slowestShare, long failures, ResourceUsage usage, double stolenShare) {
+    private static final int RAMP_MILLIS = 500;
+
+    /** Processes that use less of a processor than this have finished their compactions. */
+    private static final double IDLE_CORES_MAX = 0.2;
+
+    private static final int IDLE_CHECK_MILLIS = 200;
+
+    /** Runs the load, with so many puts in flight for each group, and waits until the processes are idle again. */
+    static PutRun measure(HostProcesses hosts, int valueBytes, int inFlight, int seconds)
+            throws IOException, InterruptedException {
+        hosts.ask("value " + valueBytes);
+        hosts.ask("load " + inFlight);
+        TimeUnit.MILLISECONDS.sleep(RAMP_MILLIS);
+        long failedBefore = hosts.sum("failures");
+        MachineCpuTime machineBefore = MachineCpuTime.now();
+        ResourceUsage usageBefore = ResourceUsage.of(hosts.pids());
+        long[] before = hosts.committed();
+        long begun = System.nanoTime();
+        TimeUnit.SECONDS.sleep(seconds);
+        long[] after = hosts.committed();
+        double elapsed = (System.nanoTime() - begun) / 1e9;
+        Arrays.setAll(after, group -> after[group] - before[group]);
+        var puts = Arrays.stream(after).summaryStatistics();
+        PutRun run = new PutRun(
+                puts.getSum(),
+                elapsed,
+                puts.getMin() / puts.getAverage(),
+                hosts.sum("failures") - failedBefore,
+                ResourceUsage.of(hosts.pids()).since(usageBefore),
+                MachineCpuTime.now().since(machineBefore).stolenShare());
+        hosts.ask("load 0");
+        awaitIdle(hosts);
+        return run;
+    }
+
+    /** The background work of one system must not fall into the turn of the next. */
+    private static void awaitIdle(HostProcesses hosts) throws IOException, InterruptedException {
+        ResourceUsage before;
+        do {
+            before = ResourceUsage.of(hosts.pids());
+            TimeUnit.MILLISECONDS.sleep(IDLE_CHECK_MILLIS);
+        } while (ResourceUsage.of(hosts.pids()).since(before).cpuSeconds() > IDLE_CORES_MAX * IDLE_CHECK_MILLIS / 1e3);
+    }
+
+    double perSecond() {
+        return puts / seconds;
+    }
+
+    /** The medians of a system's runs, and its ratio to another system's runs in the same turns. */
+    static String summarize(List<PutRun> runs, List<PutRun> baseline) {
+        return String.format(
+                Locale.ROOT,
+                "%,8.0f puts/s, ratio %s; %5.1f us of processor time per put, %2.0f %% compiling;"
+                        + " %,6.0f B written per put and node; %,d failed; the host kept up to %.0f %%",
+                Spread.of(runs, PutRun::perSecond).median(),
+                Spread.ofRatios(runs, baseline, PutRun::perSecond),
+                Spread.of(runs, it -> 1e6 * it.usage.cpuSeconds() / it.puts).median(),
+                Spread.of(runs, it -> 100 * it.usage.compilingSeconds() / it.usage.cpuSeconds())
+                        .median(),
+                Spread.of(runs, it -> (double) it.usage.writtenBytes() / it.puts / HostProcesses.HOSTS)
+                        .median(),
+                runs.stream().mapToLong(PutRun::failures).sum(),
+                100 * Spread.of(runs, PutRun::stolenShare).max());
+    }
+}
