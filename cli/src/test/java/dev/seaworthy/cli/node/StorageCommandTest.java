@@ -195,6 +195,7 @@ class StorageCommandTest {
         assertTrue(Files.readString(data.resolve("identity")).contains("format 1"), "every release opens it");
 
         assertTrue(Shell.run(upgrade).expect(0).out().contains("now has the faster format"));
+        assertFalse(Files.exists(data.resolve("log/CURRENT")), "the single database could not be freed in parts");
         assertTrue(Shell.run(upgrade).expect(0).out().contains("has the newest format already"));
         assertTrue(migrate("leveldb", 0).out().contains("is in leveldb already"));
         assertEquals(before, run(0, "verify").out());
