@@ -360,7 +360,8 @@ public final class LevelDbStore implements OrderedStore {
             throw hidden;
         }
         try {
-            pageCache.afterWrite(bytes);
+            // A manual compaction truncates the log file on its own thread.
+            pageCache.afterWrite(bytes, reclaimer.isIdle());
         } catch (StoreException e) {
             failed = true;
             throw e;

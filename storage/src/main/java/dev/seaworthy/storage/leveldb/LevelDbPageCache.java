@@ -23,7 +23,7 @@ import java.util.Comparator;
  * <p>The new part is also a hole, so every sync that reaches a new page has to write the file's metadata as well. If
  * batches are tiny, it is faster to preallocate the part, by writing back one byte of each page and syncing once.
  *
- * <p>No byte of the file changes, as long as LevelDB does not write meanwhile: call this only on the writing thread.
+ * <p>No byte of the file changes. Used only by the thread that writes to the database.
  */
 public final class LevelDbPageCache {
     private static final int PAGE_BYTES = 4 << 10;
@@ -59,8 +59,13 @@ public final class LevelDbPageCache {
         this.directory = directory;
     }
 
-    /** @throws StoreException if a sync has failed. Other errors only cost speed */
-    public void afterWrite(long batchBytes) {
+    /**
+     * Prepares the newest part of the file, if LevelDB has added one.
+     *
+     * @param exclusive whether no other thread can change the file meanwhile; if one can, it is only read
+     * @throws StoreException if a sync has failed. Other errors only cost speed
+     */
+    public void afterWrite(long batchBytes, boolean exclusive) {
         batchesSinceExtension++;
         bytesSinceCheck += batchBytes;
         bytesSinceExtension += batchBytes;
@@ -76,7 +81,7 @@ public final class LevelDbPageCache {
             }
             long size = log == null ? 0 : Files.size(log);
             if (size > cachedBytes) {
-                boolean preallocates = bytesSinceExtension <= batchesSinceExtension * TINY_BATCH_BYTES;
+                boolean preallocates = exclusive && bytesSinceExtension <= batchesSinceExtension * TINY_BATCH_BYTES;
                 prepare(Math.max(cachedBytes, size - EXTENSION_BYTES), size, preallocates);
                 cachedBytes = size;
                 bytesSinceExtension = 0;

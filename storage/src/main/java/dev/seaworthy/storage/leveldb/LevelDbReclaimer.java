@@ -71,7 +71,8 @@ public final class LevelDbReclaimer {
         }
     }
 
-    private boolean isIdle() {
+    /** Whether no compaction of this class is running. Only the calling thread can start one. */
+    public boolean isIdle() {
         return thread == null || !thread.isAlive();
     }
 
