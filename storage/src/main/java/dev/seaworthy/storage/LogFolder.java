@@ -63,7 +63,7 @@ record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions levelD
         return switch (format) {
             case StoreIdentity.FORMAT -> opener.apply(path());
             case StoreIdentity.PACKED_FORMAT -> new PackedStore(opener.apply(path()));
-            // A database ends before its write buffer is full, so it gets one table and no compaction.
+            // A database ends before its write buffer is full, so it needs no table and no compaction.
             default ->
                 new RotatingStore(
                         new LevelDbSequence(path(), levelDb, opener),

@@ -2,6 +2,7 @@ package dev.seaworthy.storage;
 
 import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.storage.leveldb.LevelDbFiles;
 import dev.seaworthy.storage.log.BatchCopier;
 import dev.seaworthy.storage.log.DurabilityMarks;
 import dev.seaworthy.storage.log.LogScan;
@@ -43,24 +44,41 @@ public final class LogMigration {
     }
 
     /**
-     * Gives a log in LevelDB the faster format of new directories, which 0.3.0 and earlier releases refuse. Needs and
-     * throws what {@link #migrate(Path, LogStoreKind)} does. If it is interrupted, the log is whole in either format,
-     * and repeating it frees the space of the old one.
+     * Gives a log in LevelDB the faster format of new directories, which 0.3.0 and earlier releases refuse. If there is
+     * space for a second copy of the log, it also divides the old database, whose space could otherwise be freed only
+     * as a whole. If that is interrupted, the log is intact, and repeating it completes it. Throws what
+     * {@link #migrate(Path, LogStoreKind)} does.
      *
-     * @return false if the log has the newest format of its kind already
+     * @return false if the log had the newest format of its kind already
      */
     public static boolean upgradeFormat(Path data) {
         return locked(data, (identity, owner) -> {
             LogFolder from = LogFolder.existing(data);
             LogFolder to = new LogFolder(data, from.kind());
             migrate(from, to, identity, owner);
-            try (OrderedStore store = to.openIntact()) {
-                if (store instanceof RotatingStore rotating) {
-                    rotating.splitFirstDatabase();
+            if (hasFirstDatabase(data) && hasSpaceToSplit(to)) {
+                try (RotatingStore store = (RotatingStore) to.openIntact()) {
+                    store.splitFirstDatabase();
                 }
             }
             return from.isOutdated();
         });
+    }
+
+    /**
+     * Whether a data directory still has the LevelDB database with which its log began. After {@link #upgradeFormat},
+     * that means that there was no space to divide it. Throws what {@link DataDirectory#identityOf} does.
+     */
+    public static boolean hasFirstDatabase(Path data) {
+        return DataDirectory.logStoreOf(data) == LogStoreKind.LEVELDB
+                && Files.exists(LogStoreKind.LEVELDB.in(data).resolve(LevelDbFiles.CURRENT));
+    }
+
+    /** A node must be able to start, which may write a table, even if the copy is interrupted at its very end. */
+    private static boolean hasSpaceToSplit(LogFolder log) {
+        LevelDbCondition files = LevelDbStore.examine(log.path());
+        return log.leftBytes().getAsLong()
+                >= files.tableBytes() + files.logBytes() + 2L * log.levelDb().writeBufferBytes();
     }
 
     /** Moves the log from a built-in store to a custom one; otherwise like {@link #migrate(Path, LogStoreKind)}. */

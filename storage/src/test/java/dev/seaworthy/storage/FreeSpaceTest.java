@@ -1,6 +1,7 @@
 package dev.seaworthy.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -57,6 +58,25 @@ class FreeSpaceTest {
         // The store needs 80 MiB plus the size of its tables, of which there are none. Full is less than 256 MiB more.
         assertEquals(DiskCondition.OK, conditionOf("size=345m"));
         assertEquals(DiskCondition.FULL, conditionOf("size=330m"));
+    }
+
+    @Test
+    void upgradeWithoutSpaceForACopyKeepsTheOldDatabaseAndCanBeRepeated() throws IOException {
+        try (SmallDisk disk = SmallDisk.mount(root.resolve("disk"), "size=160m")) {
+            Path data = disk.directory().resolve("data");
+            StoreIdentity identity = new StoreIdentity(1, LogModel.member(1));
+            DataDirectory.init(data, identity, LogModel.CONFIGURATION, LogStoreKind.SEGMENTS);
+            LogMigration.migrate(data, LogStoreKind.LEVELDB);
+            Path other = Files.write(disk.directory().resolve("other"), new byte[40 * MIB]);
+
+            assertTrue(LogMigration.upgradeFormat(data));
+            assertTrue(LogMigration.hasFirstDatabase(data));
+            DataDirectory.open(data, identity).close();
+
+            Files.delete(other);
+            assertFalse(LogMigration.upgradeFormat(data));
+            assertFalse(LogMigration.hasFirstDatabase(data));
+        }
     }
 
     private DiskCondition conditionOf(String size) throws IOException {

@@ -102,7 +102,7 @@ public final class StorageCommand implements Runnable {
             PrintWriter out = spec.commandLine().getOut();
             out.println("The log of " + directory + outcome + ".");
             if (DataDirectory.hasUnpackedLog(directory)) {
-                out.println("Once you need no rollback to 0.2.0, `seaworthy storage upgrade` makes it faster.");
+                out.println("Once you need no rollback to 0.3.0, `seaworthy storage upgrade` makes it faster.");
             }
             return ExitCode.CLEAN;
         } catch (StoreException e) {
@@ -123,7 +123,12 @@ public final class StorageCommand implements Runnable {
             String outcome = LogMigration.upgradeFormat(directory)
                     ? " now has the faster format, which 0.3.0 and earlier releases refuse."
                     : " has the newest format already.";
-            spec.commandLine().getOut().println("The log of " + directory + outcome);
+            PrintWriter out = spec.commandLine().getOut();
+            out.println("The log of " + directory + outcome);
+            if (LogMigration.hasFirstDatabase(directory)) {
+                out.println("The disk has no space for a second copy of the log, so its old database can be freed only"
+                        + " as a whole, some snapshots from now. To divide it, free space and repeat this command.");
+            }
             return ExitCode.CLEAN;
         } catch (StoreException e) {
             throw new BadInputException(e.getMessage(), e);

@@ -36,7 +36,7 @@ public final class RotatingStore implements OrderedStore {
     /** About what a change takes in LevelDB's memory beyond its key and value. */
     private static final int CHANGE_OVERHEAD_BYTES = 32;
 
-    /** Each database takes file descriptors, so in a very long log their size doubles after every so many. */
+    /** A batch may store the range of every database, so in a very long log their size doubles after so many. */
     private static final int DATABASES_PER_SIZE = 16;
 
     /** More unneeded databases than this are worth a rotation before the newest one is full. */
@@ -233,9 +233,7 @@ public final class RotatingStore implements OrderedStore {
      * and may be interrupted and repeated.
      */
     public void splitFirstDatabase() {
-        if (!existing.contains(0L)) {
-            return;
-        }
+        // Once it is sealed, writing from within its scan is safe: it is deleted only after its last entry is copied.
         change(this::rotate);
         BatchCopier copier = new BatchCopier(this);
         for (EntryRanges.Range range : ranges.ranges()) {
