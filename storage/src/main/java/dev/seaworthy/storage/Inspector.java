@@ -45,7 +45,7 @@ public final class Inspector {
         return inspectDirectory(directory, false);
     }
 
-    /** Like {@link #inspect}, but also reads and verifies every byte of every snapshot and of the log's store. */
+    /** Like {@link #inspect}, but also reads and verifies every snapshot, and all of the log that a node may read. */
     public static Inspection verify(Path directory) {
         return inspectDirectory(directory, true);
     }

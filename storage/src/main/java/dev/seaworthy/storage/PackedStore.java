@@ -58,6 +58,15 @@ public final class PackedStore implements OrderedStore {
         this.packBytesMax = packBytesMax;
     }
 
+    /** Replaces this store with one that reads the same pairs from elsewhere, and need not find its packs again. */
+    public PackedStore movedTo(OrderedStore sameContent) {
+        PackedStore moved = new PackedStore(sameContent, packBytesMax);
+        moved.packs.putAll(packs);
+        moved.knownFrom = knownFrom;
+        moved.highestIndex = highestIndex;
+        return moved;
+    }
+
     @Override
     public void write(WriteBatch batch, boolean sync) {
         WriteBatch packed = new WriteBatch();

@@ -2,6 +2,8 @@ package dev.seaworthy.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.DiskCondition;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Entries that a snapshot covers, but that no later batch has deleted yet. */
 @Timeout(60)
@@ -40,27 +43,49 @@ class CompactedEntriesTest {
     @TempDir
     Path data;
 
+    private LevelDbOptions levelDb = LevelDbOptions.DEFAULT;
+
     private DataDirectory open() {
-        return DataDirectory.open(
-                data, IDENTITY, MarkSync.LATER, LevelDbOptions.DEFAULT, new SegmentOptions(1 << 20, 0, 0));
+        return DataDirectory.open(data, IDENTITY, MarkSync.LATER, levelDb, new SegmentOptions(1 << 20, 0, 0));
+    }
+
+    private static void fill(DataDirectory directory) {
+        for (int first = 1; first < ENTRIES; first += 100) {
+            List<LogEntry> entries = LongStream.range(first, first + 100)
+                    .mapToObj(index -> new LogEntry(index, 1, EntryKind.COMMAND, new byte[ENTRY_BYTES]))
+                    .toList();
+            directory.log().write(new StorageBatch(first, new HardState(1, null, 0, false), 0, null, entries));
+        }
+    }
+
+    private static void compact(DataDirectory directory, long lastIndex) {
+        EntryId last = new EntryId(1, lastIndex);
+        SnapshotMeta snapshot = directory.snapshots().save(last, 0, 0, LogModel.CONFIGURATION, out -> out.write(1));
+        directory.log().write(new StorageBatch(ENTRIES + 1, null, 0, new LogStart(snapshot, last), List.of()));
     }
 
     private void fillAndCompact(LogStoreKind kind) {
         DataDirectory.init(data, IDENTITY, LogModel.CONFIGURATION, kind);
         try (DataDirectory directory = open()) {
-            for (int first = 1; first < ENTRIES; first += 100) {
-                List<LogEntry> entries = LongStream.range(first, first + 100)
-                        .mapToObj(index -> new LogEntry(index, 1, EntryKind.COMMAND, new byte[ENTRY_BYTES]))
-                        .toList();
-                directory.log().write(new StorageBatch(first, new HardState(1, null, 0, false), 0, null, entries));
-            }
+            fill(directory);
         }
         // Opening again moves the entries from LevelDB's log file into a table.
         try (DataDirectory directory = open()) {
-            EntryId last = new EntryId(1, ENTRIES - 1);
-            SnapshotMeta snapshot = directory.snapshots().save(last, 0, 0, LogModel.CONFIGURATION, out -> out.write(1));
-            directory.log().write(new StorageBatch(1, null, 0, new LogStart(snapshot, last), List.of()));
+            compact(directory, ENTRIES - 1);
         }
+    }
+
+    /** Database 1 is closed, and begins with a batch without entries, followed by the entries from 801 to 1,600. */
+    private DataDirectory openWithClosedDatabases() {
+        levelDb = new LevelDbOptions(4 << 20, levelDb.blockBytes(), 0);
+        DataDirectory.init(data, IDENTITY, LogModel.CONFIGURATION, LogStoreKind.LEVELDB);
+        DataDirectory directory = open();
+        fill(directory);
+        return directory;
+    }
+
+    private void flipBitInClosedDatabase(int offset) throws IOException {
+        flipBit(data.resolve("log/db-000001/000003.log"), size -> offset);
     }
 
     private Stream<File> files(LogStoreKind kind) {
@@ -73,6 +98,10 @@ class CompactedEntriesTest {
                 .max(Comparator.comparingLong(File::length))
                 .orElseThrow()
                 .toPath();
+        flipBit(file, offsetOfSize);
+    }
+
+    private static void flipBit(Path file, LongUnaryOperator offsetOfSize) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[(int) offsetOfSize.applyAsLong(bytes.length)] ^= 1;
         Files.write(file, bytes);
@@ -84,6 +113,35 @@ class CompactedEntriesTest {
         assertFalse(Inspector.verify(data).isDamaged());
         flipBit(".sst", size -> size / 2);
         assertTrue(Inspector.verify(data).isDamaged());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4, 20, 32_768 + 6, 100_000})
+    void theirDamageInAClosedDatabaseCostsNoOtherEntry(int offset) throws IOException {
+        try (DataDirectory directory = openWithClosedDatabases()) {
+            flipBitInClosedDatabase(offset);
+            compact(directory, 1_000);
+            assertEquals(1_000, directory.log().read(1, ENTRIES).size());
+        }
+        assertFalse(Inspector.verify(data).isDamaged());
+        try (DataDirectory directory = open()) {
+            assertEquals(new Verdict.Clean(), directory.verdict());
+            assertEquals(1_000, directory.log().read(1, ENTRIES).size());
+        }
+    }
+
+    @Test
+    void damageAfterThemInAClosedDatabaseIsDetected() throws IOException {
+        try (DataDirectory directory = openWithClosedDatabases()) {
+            flipBitInClosedDatabase(250 * ENTRY_BYTES);
+            compact(directory, 900);
+            assertThrows(StoreException.class, () -> directory.log().read(1, ENTRIES));
+        }
+        assertTrue(Inspector.verify(data).isDamaged());
+        try (DataDirectory directory = open()) {
+            assertInstanceOf(Verdict.Damaged.class, directory.verdict());
+            assertEquals(100, directory.log().read(1, ENTRIES).size());
+        }
     }
 
     @Test

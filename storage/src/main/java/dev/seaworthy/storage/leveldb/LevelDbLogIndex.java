@@ -1,8 +1,6 @@
 package dev.seaworthy.storage.leveldb;
 
-import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.KeyLayout;
-import dev.seaworthy.storage.LevelDbCondition.Ending;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -16,6 +14,9 @@ import java.util.zip.CRC32C;
 /**
  * Where the current value of each entry key lies in the only log file of a LevelDB database. Takes 20 bytes per key.
  * Immutable.
+ *
+ * <p>Damaged batches are left out, because they may hold only entries that the log no longer needs. Otherwise the log
+ * detects the loss: an entry is missing, or an older one has the wrong term and hash.
  *
  * <p>A record of the file is a batch: the number of its first change (8 bytes, little-endian), the number of its
  * changes (4), and the changes. A change is a tag, a key and, for a put, a value; the last two follow their size, which
@@ -39,25 +40,25 @@ final class LevelDbLogIndex {
     private final int[] offsets;
     private final int[] sizes;
     private final int[] checksums;
+    private final boolean isFirstLog;
 
-    private LevelDbLogIndex(Map<Long, Value> values) {
+    private LevelDbLogIndex(Map<Long, Value> values, boolean isFirstLog) {
+        this.isFirstLog = isFirstLog;
         indexes = values.values().stream().mapToLong(Value::index).toArray();
         offsets = values.values().stream().mapToInt(Value::offset).toArray();
         sizes = values.values().stream().mapToInt(Value::bytes).toArray();
         checksums = values.values().stream().mapToInt(Value::checksum).toArray();
     }
 
-    /** @throws DamagedStoreException unless the file is intact, and begins with the first change of its database */
     static LevelDbLogIndex of(Path log) throws IOException {
         Replay replay = new Replay();
-        LevelDbLogScan.Result result = LevelDbLogScan.of(log, replay);
-        if (result.ending() != Ending.CLEAN) {
-            throw new DamagedStoreException(log, result.offset(), result.reason(), null);
-        }
-        if (result.records() == 0) {
-            throw new DamagedStoreException(log, DamagedStoreException.WHOLE_FILE, "holds nothing", null);
-        }
-        return new LevelDbLogIndex(replay.values);
+        boolean isWritten = LevelDbLogScan.visitSoundRecords(log, replay);
+        return new LevelDbLogIndex(replay.values, isWritten && !replay.continuesAnotherFile);
+    }
+
+    /** False if the file is empty, or visibly begins after the first change of its database. */
+    boolean isFirstLog() {
+        return isFirstLog;
     }
 
     /** The number of values with a lower index. */
@@ -78,16 +79,15 @@ final class LevelDbLogIndex {
 
     private static final class Replay implements LevelDbLogScan.Visitor {
         private final TreeMap<Long, Value> values = new TreeMap<>();
-        private long nextChange = 1;
+        private boolean continuesAnotherFile;
 
         @Override
         public String record(long offset, byte[] data) {
             ByteBuffer batch = ByteBuffer.wrap(data).order(ByteOrder.LITTLE_ENDIAN);
             try {
-                if (batch.getLong() != nextChange) {
-                    return "batches are missing before this one";
-                }
-                for (int left = batch.getInt(); left > 0; left--, nextChange++) {
+                long firstChange = batch.getLong();
+                continuesAnotherFile |= offset == 0 && firstChange != 1;
+                for (int left = batch.getInt(); left > 0; left--) {
                     apply(batch, Math.toIntExact(offset));
                 }
                 return batch.hasRemaining() ? "a batch has more changes than it says" : null;

@@ -21,8 +21,8 @@ import java.util.Optional;
  * Reads the log entries of a closed LevelDB database that has a single log file and no table. LevelDB would have to
  * keep that file's content in memory, or write it a second time as a table. Other keys are not visible.
  *
- * <p>The first read verifies the whole file, and every read verifies what it returns. A read takes a file descriptor
- * while it runs, and throws {@link ShortageException} without one. Used by one thread at a time.
+ * <p>The first read indexes the file, without its damaged batches. Every read verifies what it returns. It takes a file
+ * descriptor while it runs, and throws {@link ShortageException} without one. Used by one thread at a time.
  */
 public final class LevelDbLogReader implements OrderedStore {
     private final Path log;
@@ -48,14 +48,9 @@ public final class LevelDbLogReader implements OrderedStore {
                 : Optional.empty();
     }
 
-    /** Whether the file is undamaged, and has all batches since its database was created. */
-    public boolean isIntact() {
-        try {
-            index();
-            return true;
-        } catch (DamagedStoreException e) {
-            return false;
-        }
+    /** Whether this is the log file with which the database began. If not, the database has lost a table. */
+    public boolean isFirstLog() {
+        return index().isFirstLog();
     }
 
     private LevelDbLogIndex index() {

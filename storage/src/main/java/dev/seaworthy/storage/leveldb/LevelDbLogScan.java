@@ -7,6 +7,7 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.zip.CRC32C;
 
@@ -114,9 +115,25 @@ public final class LevelDbLogScan {
 
     /** Scans a file, one block at a time. */
     public static Result of(Path path, Visitor visitor) throws IOException {
+        return open(path, scan -> scan.scan(visitor));
+    }
+
+    /**
+     * Visits the sound records of a file, and skips the others.
+     *
+     * @return false if the file has only zeros
+     */
+    static boolean visitSoundRecords(Path path, Visitor visitor) throws IOException {
+        return open(path, scan -> {
+            scan.scanPastDamage(visitor);
+            return scan.written > 0;
+        });
+    }
+
+    private static <T> T open(Path path, Function<LevelDbLogScan, T> reader) throws IOException {
         try (RandomAccessFile in = new RandomAccessFile(path.toFile(), "r")) {
             int size = Math.toIntExact(in.length());
-            return new LevelDbLogScan(size, at -> read(in, at, Math.min(BLOCK_BYTES, size - at))).scan(visitor);
+            return reader.apply(new LevelDbLogScan(size, at -> read(in, at, Math.min(BLOCK_BYTES, size - at))));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -170,6 +187,25 @@ public final class LevelDbLogScan {
         return inRecord
                 ? torn(recordAt, "its last record has no end")
                 : new Result(Ending.CLEAN, sound, written, sound, "", records);
+    }
+
+    private void scanPastDamage(Visitor visitor) {
+        for (int at = 0; at < written; ) {
+            int end = soundFragmentEnd(at);
+            if (end < 0 || addFragment(at, end, visitor) != null) {
+                inRecord = false;
+            }
+            at = end < 0 ? endOfUnsound(at) : end;
+        }
+    }
+
+    /**
+     * Where to resume after a damaged fragment, or after the filling of a block. A search byte by byte could find a
+     * record within a user's value.
+     */
+    private int endOfUnsound(int at) {
+        int end = fragmentEnd(at);
+        return end >= 0 && soundFragmentEnd(end) >= 0 ? end : blockEnd(at);
     }
 
     /** Adds a sound fragment. Returns what is wrong with its position or the completed record; null if nothing is. */

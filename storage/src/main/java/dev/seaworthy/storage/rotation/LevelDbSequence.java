@@ -102,10 +102,10 @@ public final class LevelDbSequence implements DatabaseSequence {
         return open.get(number);
     }
 
-    /** LevelDB opens what the reader cannot, and so also gives the verdict on damage. */
+    /** LevelDB opens what the reader cannot, and so also gives the verdict on a lost table. */
     @Override
     public OrderedStore openSealed(long number) {
-        Optional<LevelDbLogReader> reader = readerOf(number).filter(LevelDbLogReader::isIntact);
+        Optional<LevelDbLogReader> reader = readerOf(number).filter(LevelDbLogReader::isFirstLog);
         return reader.isPresent() ? reader.get() : open(number);
     }
 

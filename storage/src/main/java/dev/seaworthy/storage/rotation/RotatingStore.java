@@ -53,7 +53,7 @@ public final class RotatingStore implements OrderedStore {
     private final TreeMap<byte[], byte[]> records = new TreeMap<>(Arrays::compareUnsigned);
 
     /** Replaced as a whole, because {@link #failure} reads it on any thread. */
-    private volatile NavigableMap<Long, OrderedStore> open = new TreeMap<>();
+    private volatile NavigableMap<Long, PackedStore> open = new TreeMap<>();
 
     private volatile StoreException backgroundFailure;
     private EntryRanges ranges = EntryRanges.NONE;
@@ -126,8 +126,9 @@ public final class RotatingStore implements OrderedStore {
     }
 
     private OrderedStore add(long number, OrderedStore database) {
-        NavigableMap<Long, OrderedStore> all = new TreeMap<>(open);
-        all.put(number, new PackedStore(database, packBytesMax));
+        NavigableMap<Long, PackedStore> all = new TreeMap<>(open);
+        PackedStore replaced = all.get(number);
+        all.put(number, replaced == null ? new PackedStore(database, packBytesMax) : replaced.movedTo(database));
         open = all;
         return all.get(number);
     }
@@ -215,7 +216,7 @@ public final class RotatingStore implements OrderedStore {
     }
 
     private void delete(long number) {
-        NavigableMap<Long, OrderedStore> rest = new TreeMap<>(open);
+        NavigableMap<Long, PackedStore> rest = new TreeMap<>(open);
         OrderedStore database = rest.remove(number);
         open = rest;
         if (database != null) {

@@ -79,21 +79,35 @@ class LevelDbLogReaderTest {
     }
 
     @Test
-    void damageIsReportedBeforeAndAfterTheFirstRead() throws IOException {
+    void damagedBatchIsLeftOutOrReportedIfItWasIndexedBefore() throws IOException {
         Path log = writeTwoBatches();
         LevelDbLogReader indexed = reader("db");
-        assertTrue(indexed.isIntact());
+        assertTrue(indexed.isFirstLog());
 
         byte[] content = Files.readAllBytes(log);
         content[100] ^= 1;
         Files.write(log, content);
 
         assertThrows(DamagedStoreException.class, () -> indexed.get(KeyLayout.entryKey(0)));
-        assertFalse(reader("db").isIntact());
+        assertEquals(entries(indexed, 1, 2), entries(reader("db"), 0, 2));
     }
 
     @Test
-    void fileThatLacksTheFirstBatchOfItsDatabaseIsNotIntact() throws IOException {
+    void recordWithinAValueIsNotReadAfterDamage() throws IOException {
+        byte[] records = Arrays.copyOf(Files.readAllBytes(writeTwoBatches()), 1_000);
+        try (LevelDbStore store = LevelDbStore.create(home.resolve("outer"))) {
+            store.write(new WriteBatch().put(KeyLayout.entryKey(2), records), true);
+        }
+        Path log = home.resolve("outer/000003.log");
+        byte[] content = Files.readAllBytes(log);
+        content[0] ^= 1;
+        Files.write(log, content);
+
+        assertEquals(List.of(), entries(reader("outer"), 0, 3));
+    }
+
+    @Test
+    void fileThatFollowsALostTableIsNotTheFirstLog() throws IOException {
         writeTwoBatches();
         try (LevelDbStore store = LevelDbStore.open(home.resolve("db"))) {
             store.write(put(new WriteBatch(), 2, 1), true);
@@ -101,7 +115,7 @@ class LevelDbLogReaderTest {
         assertTrue(LevelDbLogReader.of(home.resolve("db")).isEmpty());
 
         Files.delete(home.resolve("db/000005.sst"));
-        assertFalse(reader("db").isIntact());
+        assertFalse(reader("db").isFirstLog());
     }
 
     private Path writeTwoBatches() {
