@@ -16,17 +16,14 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Repeats every search in the tables of {@code docs/testers/exploration.md}. That takes minutes, so only releases do
- * it.
- */
+/** Repeats every search in the tables of {@code explorations.md}. That takes minutes, so only releases do it. */
 @EnabledIfSystemProperty(named = "seaworthy.explore.tables", matches = "true")
 class ExplorationTablesTest {
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| (\\d{3})?[^|]*\\| `(--[^`]+)` \\| ([\\d,]+) \\| (\\d+) \\|");
 
     static Stream<String> rows() throws IOException {
-        Path page = Path.of(System.getProperty("seaworthy.home"), "docs/testers/exploration.md");
+        Path page = Path.of(System.getProperty("seaworthy.home"), "cli/src/test/resources/explorations.md");
         return ROW.matcher(Files.readString(page)).results().map(row -> row.group());
     }
 

@@ -22,6 +22,17 @@
  *   <li>SnapshotRate: a host exceeds its rate limit ({@code SnapshotRateOracle})
  *   <li>Liveness: after the heal, a group does not serve, a move does not end, a replica lags, leaders are uneven, or
  *       data of a removed replica remains ({@code ConvergenceOracle})
+ *   <li>Outcome: a command takes effect although it was reported as not executed, or a call has two replies
+ *   <li>Availability, Health, Memory, Disk, Operator: a guarantee of availability is broken, or responses exceed their
+ *       budget
+ *   <li>Backup: the backup of a group on disk does not restore its database, or a damaged one is accepted
+ *       ({@code GroupBackupOracle})
+ *   <li>Events, Leadership: a subscriber gets other events than were published, or misses some without need; a
+ *       leadership is reported too early, or its loss too late
+ *   <li>RemovedHost: a removed host that starts again runs old replicas or causes an election, or a member halts as
+ *       removed ({@code RemovedHostOracle})
+ *   <li>Disaster: in a drill, a backup lacks an acknowledged write, a recovery lacks one that a survivor has applied, a
+ *       later write is lost, an old one returns, an index is used twice, or a survivor halts ({@code DrillOracle})
  * </ul>
  */
 package dev.seaworthy.sim.group;

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
  * the corrected table.
  */
 class ScoreTableBugTest {
+    private static final String RECORDED = "testing/junit/src/test/resources/score-table-failure.txt";
+
     @Test
     void theSharedSnapshotIsFoundShrunkAndExplained() throws IOException {
         Simulation simulation = Scores.simulation(ScoreTable::new).seeds(1, 50);
@@ -33,11 +35,12 @@ class ScoreTableBugTest {
                 Path.of(System.getProperty("seaworthy.home")).resolve("docs/testers/testing-your-state-machine.md"));
         assertTrue(
                 guide.contains(result.violations() + " of 50 seeds fail"), () -> "the guide counts others: " + result);
-        assertTrue(unbroken(guide).contains(unbroken(small.toString())), () -> "the guide shows another than " + small);
+        String recorded = Files.readString(Path.of(System.getProperty("seaworthy.home"), RECORDED));
+        assertTrue(unbroken(recorded).contains(unbroken(small.toString())), () -> RECORDED + " differs from " + small);
         assertEquals(Optional.empty(), Scores.simulation(MendedScoreTable::new).replay(small.scenario()));
     }
 
-    /** Joins lines, because the guide breaks long ones. */
+    /** Joins lines, because the recorded text breaks long ones. */
     private static String unbroken(String text) {
         return text.replaceAll("\\s+", " ");
     }
