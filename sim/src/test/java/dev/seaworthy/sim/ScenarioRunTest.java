@@ -71,7 +71,7 @@ class ScenarioRunTest {
         assertTrue(crashes > 50, "crashes: " + crashes);
     }
 
-    /** Each of these scenarios once revealed a bug; see the track record. */
+    /** Each of these scenarios once revealed a bug; see {@code found-bugs.md} and the track record. */
     @TestFactory
     Stream<DynamicTest> scenariosThatFoundBugsStayClean() throws IOException {
         try (Stream<Path> files = Files.list(SCENARIOS)) {
