@@ -6,6 +6,12 @@ import dev.seaworthy.storage.StoreException;
 /**
  * The limits of a replica's storage.
  *
+ * <p>A batch that would touch the store's reserve waits, and so does every vote behind it, because writes are
+ * acknowledged in order. {@code FULL} therefore begins {@code fullBytes} earlier. A node's own snapshots let the log be
+ * compacted, so they may use half of that margin, as may a checkpoint for a backup or for leaving a full disk. A
+ * transfer from the leader begins only if the disk does not become {@code FULL} by it, and its receiver deletes the
+ * parts if that happens later.
+ *
  * @param mergeBytesMax maximum size of a merged batch, which is one atomic write; a single batch may be larger
  * @param queueBatchesMax number of batches that may wait before the disk is {@code BUSY} and the replica accepts no
  *     more entries
@@ -23,7 +29,9 @@ import dev.seaworthy.storage.StoreException;
  * @param markNanos how long marks may stay unsynced under continuous load, if they are synced
  *     {@linkplain dev.seaworthy.storage.MarkSync#LATER later}; they are also synced when no request has arrived for
  *     {@code pollNanos}
- * @param closePatienceNanos how long closing waits for each thread if the disk does not respond
+ * @param closePatienceNanos how long closing waits for each thread if the disk does not respond. The directory then
+ *     stays locked until the process ends, as it does if the replica halts while a write is blocked in LevelDB. While a
+ *     snapshot is loaded or LevelDB compacts, closing waits for as long as the disk does
  */
 public record StorageLimits(
         long mergeBytesMax,
