@@ -278,23 +278,23 @@ class OpsTest {
         PutRequest put =
                 PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
         assertTrue(servers.kv(leader).put(put).hasHeader());
-        TreeSet<String> told = names("# TYPE (\\w+) ", get(leader, "/metrics").body());
+        TreeSet<String> told = names("^# TYPE (\\w+) ", get(leader, "/metrics").body());
         told.removeIf(name -> name.startsWith("jvm_") || name.startsWith("process_"));
         String page = Files.readString(Path.of(System.getProperty("seaworthy.home"), "docs/operators/metrics.md"));
-        TreeSet<String> named = names("\\| `([a-z]\\w+)(?:\\{[\\w, ]+})?` \\| ", page);
+        TreeSet<String> named = names("`([a-z]\\w+)(?:\\{[\\w, ]+})?`(?=.* \\|$)", page);
         // GroupServerTest checks those of a host of many groups.
         named.removeIf(name -> name.startsWith("seaworthy_host_"));
         TreeSet<String> silent = new TreeSet<>(told);
         silent.removeAll(named);
         assertEquals(Set.of(), silent, "told, and not on the page");
         named.removeAll(told);
-        named.removeAll(names("\\| `(\\w+)\\{(?:port, )?reason}` \\|", page));
+        named.removeAll(names("`(\\w+)\\{(?:port, )?reason}`(?=.* \\|$)", page));
         assertEquals(Set.of(), named, "on the page, and not told");
     }
 
     private static TreeSet<String> names(String pattern, String text) {
         TreeSet<String> names = new TreeSet<>();
-        Matcher matcher = Pattern.compile("(?m)^" + pattern).matcher(text);
+        Matcher matcher = Pattern.compile("(?m)" + pattern).matcher(text);
         while (matcher.find()) {
             names.add(matcher.group(1));
         }

@@ -23,10 +23,11 @@ class MonitoringTest {
     private static final Path TESTS = HOME.resolve("deploy/prometheus/alerts.test.yml");
     private static final Path DASHBOARD = HOME.resolve("deploy/grafana/seaworthy.json");
     private static final Path PAGE = HOME.resolve("docs/operators/metrics.md");
+    private static final Path REMEDIES = HOME.resolve("docs/operators/troubleshooting.md");
 
     @Test
     void everyQueriedMetricIsDocumented() throws Exception {
-        TreeSet<String> there = found("\\| `([a-z]\\w+)(?:\\{[\\w, ]+})?` \\| ", PAGE);
+        TreeSet<String> there = found("(?m)`([a-z]\\w+)(?:\\{[\\w, ]+})?`(?=.* \\|$)", PAGE);
         there.add("process_resident_memory_bytes");
         for (Path file : new Path[] {ALERTS, TESTS, DASHBOARD}) {
             TreeSet<String> asked = found("\\b((?:etcd|seaworthy|grpc_server|process)_\\w+)", file);
@@ -39,7 +40,7 @@ class MonitoringTest {
     void everyAlertIsDocumented() throws Exception {
         TreeSet<String> alerts = found("alert: (\\w+)", ALERTS);
         assertTrue(alerts.size() > 1);
-        assertEquals(alerts, found("\\| `(Seaworthy\\w+)` \\|", PAGE));
+        assertEquals(alerts, found("(?m)`(Seaworthy\\w+)`(?=.* \\|$)", REMEDIES));
     }
 
     @Test
