@@ -102,7 +102,7 @@ public final class ZooCommand implements Callable<Integer> {
                             + "a new one that violates the same property.")
     private boolean record;
 
-    @Option(names = "--table", description = "Print only the table, as Markdown, as on the track record page.")
+    @Option(names = "--table", description = "Print only the table, as Markdown.")
     private boolean table;
 
     @Option(names = "--json", description = "Print one JSON object and nothing else.")

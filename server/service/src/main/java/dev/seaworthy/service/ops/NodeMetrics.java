@@ -184,7 +184,7 @@ final class NodeMetrics {
         if (usableBytes != Long.MAX_VALUE) {
             to.gauge(
                     "seaworthy_storage_usable_bytes",
-                    "How many bytes can be written before the member refuses writes, as of the last check of the disk.",
+                    "Free bytes beyond the reserve, as of the last check of the disk. Writes stop below 256 MiB.",
                     usableBytes);
         }
     }
