@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LinksTest {
     private static final Path ROOT = Path.of(System.getProperty("seaworthy.home"));
+    private static final String INDEX = "docs/README.md";
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
     private static final Pattern PACKED = Pattern.compile("<(?:source|directory)>\\.\\./([^<]+)<");
 
@@ -59,6 +60,19 @@ class LinksTest {
         }
         assertEquals(List.of(), dead);
         assertTrue(packed.contains(ROOT.resolve("docs").normalize()), packed::toString);
+    }
+
+    /** The site has only the pages that the index lists. */
+    @Test
+    void theIndexListsEveryPage() throws IOException {
+        List<Path> listed = LINK.matcher(Block.textBetween(ROOT, INDEX))
+                .results()
+                .map(link -> ROOT.resolve(INDEX).resolveSibling(link.group(1)).normalize())
+                .toList();
+        List<String> missing = new ArrayList<>(Pages.all(ROOT));
+        missing.removeAll(List.of("README.md", INDEX));
+        missing.removeIf(page -> listed.contains(ROOT.resolve(page).normalize()));
+        assertEquals(List.of(), missing, "add these to " + INDEX);
     }
 
     /** As GitHub derives them from headings. */
