@@ -15,7 +15,7 @@
         <dependency>
             <groupId>dev.seaworthy</groupId>
             <artifactId>seaworthy-service</artifactId>
-            <version>0.3.0</version>
+            <version>0.4.0</version>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>
