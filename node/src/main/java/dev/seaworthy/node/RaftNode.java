@@ -319,7 +319,7 @@ public final class RaftNode implements AutoCloseable {
                         (it, listener) -> cancellation.start(
                                 waiter -> {
                                     it.readAt(query, minIndex, waiter);
-                                    return () -> it.cancelReadAt(waiter);
+                                    return () -> it.cancelReadAt(minIndex, waiter);
                                 },
                                 listener)),
                 readsAt::executeInOrder);

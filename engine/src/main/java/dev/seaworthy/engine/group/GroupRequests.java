@@ -63,7 +63,7 @@ public final class GroupRequests {
         group.input().readAt(query, minIndex, admitted);
         return () -> {
             if (group.isRunning()) {
-                group.input().cancelReadAt(admitted);
+                group.input().cancelReadAt(minIndex, admitted);
             }
         };
     }

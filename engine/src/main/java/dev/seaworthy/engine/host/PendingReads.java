@@ -5,9 +5,9 @@ import dev.seaworthy.engine.core.HardState;
 import dev.seaworthy.engine.core.Reason;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.TreeMap;
 
 /**
  * Reads that have not been answered yet: those that arrived since the last flush, those that wait for the core's
@@ -29,13 +29,11 @@ final class PendingReads {
      */
     private record Group(long number, List<Read> reads, long sinceNanos) {}
 
-    private record ReadAt(long minIndex, Read read) {}
-
     private List<Read> arrived = new ArrayList<>();
     private final ArrayDeque<Group> unconfirmed = new ArrayDeque<>();
     private final ArrayDeque<Group> unapplied = new ArrayDeque<>();
-    /** Reads that wait only for an index to be applied, lowest index first. */
-    private final PriorityQueue<ReadAt> atIndex = new PriorityQueue<>(Comparator.comparingLong(ReadAt::minIndex));
+    /** Reads that wait only for an index to be applied. They time out in their order, so cancelling is no search. */
+    private final TreeMap<Long, ArrayDeque<Read>> atIndex = new TreeMap<>();
 
     /** Reads whose index the state machine has applied. */
     private final ArrayDeque<Read> ready = new ArrayDeque<>();
@@ -46,13 +44,21 @@ final class PendingReads {
 
     /** Adds a read that any state which includes entry {@code minIndex} can answer. */
     void arrivedAt(Read read, long minIndex) {
-        atIndex.add(new ReadAt(minIndex, read));
+        atIndex.computeIfAbsent(minIndex, index -> new ArrayDeque<>(1)).add(read);
     }
 
     /** Fails the read with this listener, if it still waits for its index. */
-    void cancelAt(ReadOutcome.Listener listener) {
-        if (atIndex.removeIf(waiting -> waiting.read().listener().equals(listener))) {
-            listener.onOutcome(new ReadOutcome.Failed(Reason.READ_TIMED_OUT, HardState.NOBODY));
+    void cancelAt(long minIndex, ReadOutcome.Listener listener) {
+        ArrayDeque<Read> waiting = atIndex.getOrDefault(minIndex, new ArrayDeque<>(0));
+        for (Iterator<Read> reads = waiting.iterator(); reads.hasNext(); ) {
+            if (reads.next().listener().equals(listener)) {
+                reads.remove();
+                if (waiting.isEmpty()) {
+                    atIndex.remove(minIndex);
+                }
+                listener.onOutcome(new ReadOutcome.Failed(Reason.READ_TIMED_OUT, HardState.NOBODY));
+                return;
+            }
         }
     }
 
@@ -126,8 +132,8 @@ final class PendingReads {
         while (!unapplied.isEmpty() && unapplied.peek().number() <= appliedIndex) {
             ready.addAll(unapplied.remove().reads());
         }
-        while (!atIndex.isEmpty() && atIndex.peek().minIndex() <= appliedIndex) {
-            ready.add(atIndex.remove().read());
+        while (!atIndex.isEmpty() && atIndex.firstKey() <= appliedIndex) {
+            ready.addAll(atIndex.pollFirstEntry().getValue());
         }
         for (int done = 0; !ready.isEmpty() && budget.mayAnswer(done); done++) {
             Read read = ready.remove();
@@ -149,7 +155,7 @@ final class PendingReads {
             fail(unapplied.remove().reads(), reason, leaderId);
         }
         while (!atIndex.isEmpty()) {
-            fail(List.of(atIndex.remove().read()), reason, leaderId);
+            fail(List.copyOf(atIndex.pollFirstEntry().getValue()), reason, leaderId);
         }
         while (!ready.isEmpty()) {
             fail(List.of(ready.remove()), reason, leaderId);

@@ -140,9 +140,9 @@ public final class Replica {
         inbox.add(new Input.ReadAt(new PendingReads.Read(query, listener), minIndex));
     }
 
-    /** Fails the {@link #readAt} with this listener, if it still waits for its entry. */
-    public void cancelReadAt(ReadOutcome.Listener listener) {
-        execute(() -> waiting.reads().cancelAt(listener));
+    /** Fails the {@link #readAt} with this index and listener, if it still waits for its entry. */
+    public void cancelReadAt(long minIndex, ReadOutcome.Listener listener) {
+        execute(() -> waiting.reads().cancelAt(minIndex, listener));
     }
 
     /**

@@ -24,6 +24,8 @@ public final class ReplicaRead {
     /** Waits for the replica to reach the state that has answered; null if nothing does. */
     private ReadOutcome.Listener catchingUp;
 
+    private long catchingUpIndex;
+
     private ReplicaRead(
             ServerContext server, Scope scope, byte[] query, boolean serializable, Consumer<Outcome<byte[]>> listener) {
         this.server = server;
@@ -123,6 +125,7 @@ public final class ReplicaRead {
             complete(new Outcome.Done<>(answered.result(), server.view().revision(), answered.appliedIndex()));
         } else if (!ended) {
             catchingUp = outcome -> onOutcome(outcome instanceof ReadOutcome.Answered ? answered : outcome);
+            catchingUpIndex = answered.appliedIndex();
             server.replica().readAt(BARRIER, answered.appliedIndex(), catchingUp);
         }
     }
@@ -131,7 +134,7 @@ public final class ReplicaRead {
         if (!ended) {
             ended = true;
             if (catchingUp != null) {
-                server.replica().cancelReadAt(catchingUp);
+                server.replica().cancelReadAt(catchingUpIndex, catchingUp);
             }
             listener.accept(outcome);
         }
