@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -56,9 +57,11 @@ public final class LogMigration {
             LogFolder from = LogFolder.existing(data);
             LogFolder to = new LogFolder(data, from.kind());
             migrate(from, to, identity, owner);
-            if (hasFirstDatabase(data) && hasSpaceToSplit(to)) {
+            if (hasFirstDatabase(data) && hasSpaceToCopy(to, 0)) {
                 try (RotatingStore store = (RotatingStore) to.openIntact()) {
-                    store.splitFirstDatabase();
+                    if (hasSpaceToCopy(to, store.firstDatabaseBytes())) {
+                        store.splitFirstDatabase();
+                    }
                 }
             }
             return from.isOutdated();
@@ -75,10 +78,8 @@ public final class LogMigration {
     }
 
     /** A node must be able to start, which may write a table, even if the copy is interrupted at its very end. */
-    private static boolean hasSpaceToSplit(LogFolder log) {
-        LevelDbCondition files = LevelDbStore.examine(log.path());
-        return log.leftBytes().getAsLong()
-                >= files.tableBytes() + files.logBytes() + 2L * log.levelDb().writeBufferBytes();
+    private static boolean hasSpaceToCopy(LogFolder log, long bytes) {
+        return log.leftBytes().getAsLong() >= bytes + 2L * log.levelDb().writeBufferBytes();
     }
 
     /** Moves the log from a built-in store to a custom one; otherwise like {@link #migrate(Path, LogStoreKind)}. */
@@ -214,7 +215,12 @@ public final class LogMigration {
         made.addAll(folders(data));
         Stream.of(Slot.values()).forEach(slot -> made.add(data.resolve(slot.fileName())));
         for (Path path : made) {
-            if (Files.exists(path)) {
+            if (Files.isSymbolicLink(path)) {
+                // A log on another disk. The account may have made the link, so it must own the folder already.
+                if (Files.isDirectory(path) && Objects.equals(FileOwner.of(path).user(), owner.user())) {
+                    owner.giveContentOf(path);
+                }
+            } else if (Files.exists(path)) {
                 owner.give(path);
             }
         }

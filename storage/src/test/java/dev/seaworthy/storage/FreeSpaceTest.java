@@ -79,6 +79,28 @@ class FreeSpaceTest {
         }
     }
 
+    @Test
+    void upgradeByRootKeepsTheOwnerOfALogOnAnotherDisk() throws IOException {
+        try (SmallDisk disk = SmallDisk.mount(root.resolve("disk"), "size=400m")) {
+            Path data = root.resolve("data");
+            StoreIdentity identity = new StoreIdentity(1, LogModel.member(1));
+            DataDirectory.init(data, identity, LogModel.CONFIGURATION);
+            Path log = disk.directory().resolve("log");
+            Directories.copy(data.resolve("log"), log, file -> true);
+            Directories.delete(data.resolve("log"));
+            Files.createSymbolicLink(data.resolve("log"), log);
+            FileOwner node = new FileOwner(
+                    root.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"),
+                    FileOwner.of(data).group());
+            node.give(data);
+            node.give(log);
+
+            LogMigration.upgradeFormat(data);
+
+            assertEquals(node, FileOwner.of(log.resolve("db-000002")));
+        }
+    }
+
     private DiskCondition conditionOf(String size) throws IOException {
         try (SmallDisk disk = SmallDisk.mount(root.resolve(size), size)) {
             Path data = disk.directory().resolve("data");

@@ -170,6 +170,19 @@ class RotatingStoreTest {
     }
 
     @Test
+    void splitNeedsNoSpaceForEntriesThatAreCopiedAlready() {
+        try (RotatingStore store = open()) {
+            WriteBatch batch = new WriteBatch();
+            IntStream.range(0, 4).forEach(index -> batch.put(KeyLayout.entryKey(index), new byte[VALUE_BYTES]));
+            store.write(batch, true);
+            assertEquals(4, store.firstDatabaseBytes() / VALUE_BYTES);
+
+            append(store, 0, 3);
+            assertEquals(1, store.firstDatabaseBytes() / VALUE_BYTES);
+        }
+    }
+
+    @Test
     void databasesOfAVeryLongLogGrow() {
         try (OrderedStore store = open()) {
             append(store, 0, 24);

@@ -237,13 +237,24 @@ public final class RotatingStore implements OrderedStore {
         // Once it is sealed, writing from within its scan is safe: it is deleted only after its last entry is copied.
         change(this::rotate);
         BatchCopier copier = new BatchCopier(this);
-        for (EntryRanges.Range range : ranges.ranges()) {
-            if (range.database() == 0) {
-                scanEntries(range.first(), range.end(), copier);
-            }
-        }
+        scanFirstDatabase(copier);
         copier.flush();
         change(this::rotate);
+    }
+
+    /** About how many bytes {@link #splitFirstDatabase} has yet to copy. Reads them. */
+    public long firstDatabaseBytes() {
+        long[] bytes = {0};
+        scanFirstDatabase((key, value) -> bytes[0] += bytesOf(key, value));
+        return bytes[0];
+    }
+
+    private void scanFirstDatabase(Visitor visitor) {
+        for (EntryRanges.Range range : ranges.ranges()) {
+            if (range.database() == 0) {
+                scanEntries(range.first(), range.end(), visitor);
+            }
+        }
     }
 
     /** Entries that damage has removed from an older database are never deleted one by one. */
