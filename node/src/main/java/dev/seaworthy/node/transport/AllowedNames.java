@@ -1,6 +1,7 @@
 package dev.seaworthy.node.transport;
 
 import io.netty.util.NetUtil;
+import java.security.Principal;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
@@ -31,7 +32,9 @@ public record AllowedNames(List<String> commonNames, List<String> hosts) {
 
     void check(X509Certificate certificate) throws CertificateException {
         if (!commonNames.isEmpty()
-                && commonName(certificate).filter(commonNames::contains).isEmpty()) {
+                && commonName(certificate.getSubjectX500Principal())
+                        .filter(commonNames::contains)
+                        .isEmpty()) {
             throw new CertificateException(
                     "its certificate has none of the common names " + commonNames + " (peer-cert-allowed-cn)");
         }
@@ -42,15 +45,15 @@ public record AllowedNames(List<String> commonNames, List<String> hosts) {
     }
 
     /** Of several common names, the most specific one counts, as in etcd. */
-    private static Optional<Object> commonName(X509Certificate certificate) throws CertificateException {
+    public static Optional<String> commonName(Principal subject) {
         try {
-            List<Rdn> parts = new LdapName(certificate.getSubjectX500Principal().getName()).getRdns();
+            List<Rdn> parts = new LdapName(subject.getName()).getRdns();
             return parts.stream()
                     .filter(part -> part.getType().equals("CN"))
-                    .map(Rdn::getValue)
+                    .map(part -> part.getValue().toString())
                     .reduce((earlier, later) -> later);
-        } catch (InvalidNameException e) {
-            throw new CertificateException("the subject of its certificate cannot be read", e);
+        } catch (InvalidNameException unreadable) {
+            return Optional.empty();
         }
     }
 

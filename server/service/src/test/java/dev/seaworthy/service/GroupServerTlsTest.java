@@ -50,8 +50,8 @@ class GroupServerTlsTest {
                         .administrators("ops")
                         .start();
                 GroupClient host = clientOf(server, tls);
-                GroupClient administrator = clientOf(server, authority.certificate("ops", "", "-1H"));
-                GroupClient application = clientOf(server, authority.certificate("shop", "", "-1H"))) {
+                GroupClient administrator = clientOf(server, authority.certificate("ops,CN=Users", "", "-1H"));
+                GroupClient application = clientOf(server, authority.certificate("shop,CN=ops", "", "-1H"))) {
             administrator.createGroup(1, List.of(1L)).join();
             for (var change : List.of(
                     application.deleteGroup(1),

@@ -2,6 +2,7 @@ package dev.seaworthy.service.call;
 
 import dev.seaworthy.client.LoginInterceptor;
 import dev.seaworthy.kv.User;
+import dev.seaworthy.node.transport.AllowedNames;
 import dev.seaworthy.server.api.Credentials;
 import dev.seaworthy.service.http.IncrementalResponse;
 import dev.seaworthy.service.protocol.CallResults;
@@ -20,9 +21,6 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
@@ -91,14 +89,8 @@ public final class CallInterceptor extends ServerTransportFilter implements Serv
         try {
             return session == null
                     ? ""
-                    : new LdapName(session.getPeerPrincipal().getName())
-                            .getRdns().stream()
-                                    .filter(part -> part.getType().equalsIgnoreCase("CN"))
-                                    .map(Rdn::getValue)
-                                    .map(Object::toString)
-                                    .findFirst()
-                                    .orElse("");
-        } catch (SSLPeerUnverifiedException | InvalidNameException none) {
+                    : AllowedNames.commonName(session.getPeerPrincipal()).orElse("");
+        } catch (SSLPeerUnverifiedException none) {
             return "";
         }
     }
