@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -98,6 +99,9 @@ public final class DurableGroups implements GroupApplication.Factory {
     /** Opening waits for this, because a replica whose log was lost is created again under its old id. */
     private volatile CompletableFuture<Void> leftoversRemoved = CompletableFuture.completedFuture(null);
 
+    /** The folders that no replica may open, and why they could not be moved. */
+    private final Map<Path, IOException> notSetAside = new ConcurrentHashMap<>();
+
     /** @param factories gives the factory of the group with an id; called on the pool for files */
     public DurableGroups(Host host, SpaceBudget ofLog, LongFunction<? extends DurableStateMachine.Factory> factories) {
         this.host = host;
@@ -143,11 +147,20 @@ public final class DurableGroups implements GroupApplication.Factory {
                 if (wasRemoved.test(Long.parseLong(name.group(2)))) {
                     ManagedDatabase.deleteFiles(folder);
                 } else {
-                    LOG.warn("host {}: {}", host.nodeId(), SetAside.describe(SetAside.move(folder)));
+                    setAside(folder);
                 }
             }
         } catch (IOException | UncheckedIOException e) {
             LOG.warn("{} cannot be cleared of the files of removed replicas: {}", root, e.toString());
+        }
+    }
+
+    private void setAside(Path folder) {
+        try {
+            LOG.warn("host {}: {}", host.nodeId(), SetAside.describe(SetAside.move(folder)));
+        } catch (IOException e) {
+            LOG.warn("host {}: {} cannot be set aside: {}", host.nodeId(), folder, e.toString());
+            notSetAside.put(folder, e);
         }
     }
 
@@ -168,6 +181,12 @@ public final class DurableGroups implements GroupApplication.Factory {
     }
 
     private DurableApplication openNow(ReplicaId replica, ManagedDatabase database) {
+        Path folder = root.resolve(folder(replica));
+        if (notSetAside.containsKey(folder)) {
+            throw new UncheckedIOException(
+                    folder + " has a database whose log is lost, and cannot be set aside: move it away",
+                    notSetAside.get(folder));
+        }
         StateDirectory files = database.files();
         try {
             Directories.create(root);
