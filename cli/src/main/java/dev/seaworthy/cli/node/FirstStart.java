@@ -1,6 +1,7 @@
 package dev.seaworthy.cli.node;
 
 import dev.seaworthy.cli.common.BadInputException;
+import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.JoinReply;
@@ -11,7 +12,7 @@ import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * The start of a node on an empty directory: forms or joins the cluster, and creates the same data as {@code init}.
@@ -33,11 +34,11 @@ record FirstStart(FormationOptions options, HostPort address, boolean existing) 
     /**
      * Blocks until the node has its data.
      *
-     * @param onFounding see {@link MemberBootstrap#run(Consumer)}
+     * @param onFounding see {@link MemberBootstrap#run(BiConsumer)}
      * @param onSignal ends the process if it is asked to stop in the meantime
      * @throws BadInputException if this node cannot become a member
      */
-    void run(Consumer<Path> onFounding, Runnable onSignal) throws InterruptedException {
+    void run(BiConsumer<Path, AuthState> onFounding, Runnable onSignal) throws InterruptedException {
         Thread hook = new Thread(onSignal, "seaworthy-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {

@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ExitCode;
 import dev.seaworthy.cli.etcdflags.RootPassword;
+import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.node.NodeHalt;
 import dev.seaworthy.service.KvServer;
 import dev.seaworthy.service.RootUser;
@@ -18,7 +19,7 @@ import java.nio.file.Path;
 import java.security.Security;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine.Command;
@@ -75,7 +76,8 @@ public final class NodeCommand implements Callable<Integer> {
         log.setLevel(settings.logLevel());
         if (settings.firstStart().isPresent()) {
             watchInput();
-            Consumer<Path> onFounding = settings.rootPassword().isPresent() ? RootUser::markPending : data -> {};
+            BiConsumer<Path, AuthState> onFounding =
+                    settings.rootPassword().isPresent() ? RootUser::markPending : (data, users) -> {};
             settings.firstStart().get().run(onFounding, () -> halt(ExitCode.CLEAN));
             // A node that has joined knows its id only now.
             settings = options.settings(System.getenv());
@@ -136,6 +138,7 @@ public final class NodeCommand implements Callable<Integer> {
                 RootPassword password = settings.rootPassword().get();
                 return new RootUser(password.origin(), password::read).start(options, tuning, machine);
             }
+            RootUser.cancelPending(options.data());
             if (machine instanceof UserMachine.Durable durable) {
                 return KvServer.startDurable(options, tuning, durable.factory());
             }

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts nodes on empty directories, with etcd's flags. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -185,6 +187,39 @@ class FirstStartTest {
         environment = Map.of("ETCD_ROOT_PASSWORD", "secret");
         awaitLine(start(1), "authentication is DISABLED");
 
+        put(1).expect(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("e2e")
+    void founderThatWasKilledDoesNotLockOutClientsLater(boolean wasEnabled) throws Exception {
+        ports = LoopbackPorts.free(6);
+        Map<String, String> withPassword = Map.of("ETCD_ROOT_PASSWORD", "secret");
+        environment = withPassword;
+        String slow = "--election-timeout=50000";
+        for (Process node : List.of(start(1, slow), start(2, slow), start(3, slow))) {
+            awaitLine(node, "enabling authentication");
+        }
+        for (Process node : processes) {
+            node.destroyForcibly().waitFor();
+        }
+
+        environment = wasEnabled ? withPassword : Map.of();
+        for (Process node : List.of(start(2), start(3))) {
+            awaitLine(node, "serves clients");
+        }
+        if (wasEnabled) {
+            Shell.run("auth", "disable", "--user=root:secret", "--timeout=60s", "--endpoints", client(2))
+                    .expect(0);
+        } else {
+            Process withoutPassword = start(1);
+            awaitLine(withoutPassword, "serves clients");
+            withoutPassword.destroyForcibly().waitFor();
+        }
+
+        environment = withPassword;
+        awaitLine(start(1), "authentication is DISABLED");
         put(1).expect(0);
     }
 

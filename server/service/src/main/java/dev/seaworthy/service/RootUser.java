@@ -2,6 +2,7 @@ package dev.seaworthy.service;
 
 import dev.seaworthy.engine.core.Capabilities;
 import dev.seaworthy.kv.AuthCommand;
+import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.User;
 import dev.seaworthy.server.api.AuthRequest;
 import dev.seaworthy.server.api.Call;
@@ -16,6 +17,7 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.concurrent.DaemonThreads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -50,12 +52,26 @@ public final class RootUser {
         this.password = password;
     }
 
-    /** Marks the data of a founder, before it is complete. */
-    public static void markPending(Path data) {
+    /**
+     * Marks the data of a founder, before it is complete. The file has the revision of the users just before
+     * authentication is enabled. A later one shows that this is done, even if an operator has disabled it again.
+     *
+     * @param initial the users with which the cluster begins
+     */
+    public static void markPending(Path data, AuthState initial) {
+        User root = initial.user(User.ROOT);
+        long revision = initial.revision() + (root == null ? 2 : root.isRoot() ? 0 : 1);
         try {
-            Directories.replace(data.resolve(PENDING), new byte[0]);
+            Directories.replace(data.resolve(PENDING), Long.toString(revision).getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw new StoreException("no data directory could be made at " + data, e);
+        }
+    }
+
+    /** Removes the mark of a founder that has started without a password, and so has served without authentication. */
+    public static void cancelPending(Path data) throws IOException {
+        if (Files.deleteIfExists(data.resolve(PENDING))) {
+            Directories.sync(data);
         }
     }
 
@@ -79,7 +95,10 @@ public final class RootUser {
         LOG.info("enabling authentication for {} before serving clients; this needs a quorum", origin);
         AuthRequest.Password secret = new AuthRequest.Password(password.get(), false);
         Cause failure = null;
-        while (!isEnabled(calls)) {
+        long revision = pendingRevision(data);
+        for (AuthRequest.AuthStatus status = status(calls);
+                !status.enabled() && status.revision() <= revision;
+                status = status(calls)) {
             if (failure != null) {
                 LOG.warn("authentication is not enabled yet: {}", failure);
                 pause();
@@ -91,13 +110,21 @@ public final class RootUser {
             Cause enabled = call(calls, new AuthRequest.Enable()).cause();
             failure = enabled == null || added == null ? enabled : added;
         }
-        Files.delete(data.resolve(PENDING));
-        Directories.sync(data);
+        cancelPending(data);
+        warnIfDisabled(calls);
+    }
+
+    private static long pendingRevision(Path data) throws IOException {
+        try {
+            return Long.parseLong(Files.readString(data.resolve(PENDING), StandardCharsets.ISO_8859_1));
+        } catch (NumberFormatException e) {
+            throw new IOException(data.resolve(PENDING) + " is damaged: delete it, and run 'seaworthy auth enable'", e);
+        }
     }
 
     private void warnIfDisabled(CoreCalls calls) {
         try {
-            if (!isEnabled(calls)) {
+            if (!status(calls).enabled()) {
                 LOG.warn(
                         "authentication is DISABLED: {} enables it only in a new cluster. When all clients have"
                                 + " credentials, run 'seaworthy user add root', 'seaworthy user grant-role root root'"
@@ -110,11 +137,11 @@ public final class RootUser {
     }
 
     /** Waits for a quorum. */
-    private static boolean isEnabled(CoreCalls calls) throws IOException {
+    private static AuthRequest.AuthStatus status(CoreCalls calls) throws IOException {
         while (true) {
             Outcome<AuthRequest.AuthStatus> status = call(calls, new AuthRequest.GetAuthStatus());
             if (status instanceof Outcome.Done<AuthRequest.AuthStatus> done) {
-                return done.value().enabled();
+                return done.value();
             } else if (status.cause() == Cause.STOPPED) {
                 throw new IOException("the node has stopped before authentication was enabled; its log says why");
             }

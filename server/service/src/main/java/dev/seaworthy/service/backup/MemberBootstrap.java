@@ -1,5 +1,6 @@
 package dev.seaworthy.service.backup;
 
+import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.node.formation.ClusterExistsException;
 import dev.seaworthy.node.formation.ClusterFormation;
@@ -13,7 +14,7 @@ import dev.seaworthy.storage.LogStoreProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Creates the data of a member whose directory is empty, by forming a cluster or by joining a running one.
@@ -37,12 +38,12 @@ public record MemberBootstrap(
 
     /** Blocks until the member has its data or is refused. Throws what {@link ClusterJoin#run} does. */
     public Optional<Refusal> run() throws IOException, InterruptedException {
-        return run(data -> {});
+        return run((data, users) -> {});
     }
 
-    /** @param onFounding adds files to the data of a new cluster, restored or empty, before that is complete */
-    public Optional<Refusal> run(Consumer<Path> onFounding) throws IOException, InterruptedException {
-        Consumer<Path> afterFormat = onFounding.andThen(this::moveLog);
+    /** @param onFounding adds files to the data of a new cluster with these users, before that is complete */
+    public Optional<Refusal> run(BiConsumer<Path, AuthState> onFounding) throws IOException, InterruptedException {
+        BiConsumer<Path, AuthState> afterFormat = onFounding.andThen((data, users) -> moveLog(data));
         if (RestorePlan.isIn(options.data())) {
             RestorePlan.read(options.data()).form(options, logStore, afterFormat);
             return Optional.empty();
@@ -53,7 +54,7 @@ public record MemberBootstrap(
         try {
             ClusterFormation.run(options, (data, identity, initial) -> {
                 InitialState.format(data, identity, initial, logStore);
-                afterFormat.accept(data);
+                afterFormat.accept(data, AuthState.NONE);
             });
             return Optional.empty();
         } catch (ClusterExistsException e) {

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.core.Digest;
 import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.formation.FormationState;
 import dev.seaworthy.engine.formation.MemberList;
+import dev.seaworthy.kv.AuthState;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.formation.ClusterExistsException;
 import dev.seaworthy.node.formation.ClusterFormation;
@@ -30,7 +31,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * A backup that waits in an empty data directory, in {@link FormationDirectory#RESTORED}. The members form their
@@ -152,7 +153,7 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
     }
 
     /** Forms the cluster. Throws as {@link ClusterFormation#run} does. */
-    void form(FormationOptions configured, LogStoreKind logStore, Consumer<Path> afterFormat)
+    void form(FormationOptions configured, LogStoreKind logStore, BiConsumer<Path, AuthState> afterFormat)
             throws IOException, InterruptedException {
         Path file = backupIn(configured.data());
         CompositeStateMachine state = new CompositeStateMachine(records -> {});
@@ -169,7 +170,7 @@ public record RestorePlan(String digest, long revisionBump, Optional<Members> me
                                 target -> CheckpointArchive.extract(file, backup, target, BackupProgress.NONE),
                                 BackupProgress.NONE);
                 members.ifPresent(it -> new AddressFile(data).write(it.peers()));
-                afterFormat.accept(data);
+                afterFormat.accept(data, state.store().view().auth());
             });
         } catch (ClusterExistsException e) {
             throw new StoreException(
