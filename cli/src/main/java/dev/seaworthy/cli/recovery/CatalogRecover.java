@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.recovery;
 
+import dev.seaworthy.cli.common.AtomicFileCreator;
 import dev.seaworthy.cli.common.BadInputException;
 import dev.seaworthy.cli.common.ByteProgress;
 import dev.seaworthy.cli.common.ClientOptions;
@@ -60,7 +61,12 @@ public record CatalogRecover(
             Directories.giveToOwner(data);
         }
         GroupResults results = new GroupResults(options);
-        results.add(CATALOG, "recovered", nodeIds, ". Start this host, and then recover the groups with --all-groups");
+        results.add(
+                CATALOG,
+                "recovered",
+                nodeIds,
+                ". Its former state is in " + backupOf(own)
+                        + ". Start this host, and then recover the groups with --all-groups");
         results.finish();
         return ExitCode.CLEAN;
     }
@@ -84,9 +90,9 @@ public record CatalogRecover(
     private Survivors survivors(ReplicaPosition own, Optional<RunningHosts> running) {
         List<Member> others = others(own);
         List<ReplicaPosition> positions = new ArrayList<>(List.of(own));
-        running.ifPresent(hosts -> hosts.ofCatalog().replicas().stream()
-                .filter(it -> others.contains(it.member()))
-                .forEach(positions::add));
+        List<ReplicaPosition> answers =
+                running.map(hosts -> hosts.ofCatalog().replicas()).orElse(List.of());
+        answers.stream().filter(it -> others.contains(it.member())).forEach(positions::add);
         Survivors survivors = new Survivors(positions);
         ReplicaPosition newest = survivors.replicas().get(0);
         if (survivors.canElect()) {
@@ -97,8 +103,12 @@ public record CatalogRecover(
             throw refusal("the hosts that are left have a quorum: start this one, and remove the lost ones"
                     + " with 'seaworthy member remove --group 0'");
         }
-        if (ReplicaPosition.BY_RECENCY.compare(newest, own) > 0) {
-            throw refusal("host " + newest.member().nodeId()
+        // This includes hosts that were added while this one was down.
+        Optional<ReplicaPosition> newer = answers.stream()
+                .filter(it -> ReplicaPosition.BY_RECENCY.compare(it, own) > 0)
+                .findFirst();
+        if (newer.isPresent()) {
+            throw refusal("host " + newer.get().member().nodeId()
                     + " has a more recent catalog: start this host again, and recover that one");
         }
         if (own.recovering() && !consent.acceptsDamage()) {
@@ -145,9 +155,17 @@ public record CatalogRecover(
             throw refusal("this host has acted on changes that its catalog lacks, so their replicas may be deleted."
                     + " Save them with 'snapshot save --data', and give --accept-damage");
         }
-        source.save(CATALOG, data.resolve("catalog-before-recovery"), progress);
+        Path part = AtomicFileCreator.partOf(backupOf(checked));
+        source.save(CATALOG, part, progress);
+        Directories.rename(part, backupOf(checked));
         progress.erase();
         return catalog;
+    }
+
+    /** Only a backup of the same log can be replaced. */
+    private Path backupOf(ReplicaPosition catalog) {
+        return data.resolve("catalog-before-recovery-" + catalog.last().term() + "-"
+                + catalog.last().index());
     }
 
     private void fence(RunningHosts running, ReplicaPosition own, Configuration hosts) {

@@ -33,7 +33,8 @@ record StoppedHostSource(Path data, long clusterId, StoppedHost host, Consumer<S
         if (!host.groupIds().contains(groupId)) {
             return false;
         }
-        Inspection found = host.inspect(groupId, clusterId, /* contents= */ false);
+        // A damaged snapshot that is noticed only while it is copied would fail the backup of all groups.
+        Inspection found = host.inspect(groupId, clusterId, /* contents= */ true);
         Member replica = found.identity().member();
         StateDirectory files =
                 new StateDirectory(data.resolve(StateDirectory.NAME).resolve(StateFolders.nameOf(groupId, replica)));

@@ -9,6 +9,7 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.sim.campaign.RaftSimulator;
+import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,6 +134,62 @@ class GroupRecoveryTest {
         for (long groupId : List.of(7L, 9L, 10L, 11L)) {
             assertEquals(2, cluster.execute(groupId, "add"));
         }
+    }
+
+    @Test
+    void catalogIsNotRecoveredFromAHostThatHasNeverHeardOfAMoreRecentOne() throws Exception {
+        start("own", 3, false);
+        createWithOneCommand(7, 1L);
+        cluster.stop(1);
+        var joining = cluster.start(cluster.builder(4).join());
+        run("member add --group 0 --host 4 --peer " + cluster.peerAddress(4)).expect(0);
+        joining.join();
+        createWithOneCommand(8, 4L);
+        cluster.stop(2);
+        cluster.stop(3);
+
+        assertFails(2, "recover --group 0 --lost 2,3 --data ~/own/host-1", "host 4 has a more recent catalog");
+        cluster.restart(1);
+        cluster.stop(4);
+        String said = run("recover --group 0 --lost 2,3 --data ~/own/host-4")
+                .expect(0)
+                .out();
+        Shell.run("snapshot", "verify", said.replaceFirst("(?s).* is in (.*)\\. Start.*", "$1"))
+                .expect(0);
+        cluster.restart(4);
+        assertEquals(List.of(1L, 1L), List.of(cluster.read(7), cluster.read(8)));
+    }
+
+    @Test
+    void damagedSnapshotCostsABackupOfAllGroupsOnlyThatGroup() throws Exception {
+        start("own", 1, false);
+        createWithOneCommand(7, 1L);
+        createWithOneCommand(8, 1L);
+        run("snapshot take --group 7").expect(0);
+        cluster.stop(1);
+        Path snapshot = cluster.directory(1)
+                .resolve("snapshots")
+                .toFile()
+                .listFiles((in, name) -> name.startsWith("7"))[0]
+                .toPath();
+        byte[] bytes = Files.readAllBytes(snapshot);
+        bytes[0] ^= 1;
+        Files.write(snapshot, bytes);
+
+        Shell.Outcome saved = run("snapshot save ~/all --all-groups --allow-stale --json --data ~/own/host-1");
+
+        assertEquals("[7]", saved.expect(0).json().get("lost").toString());
+        Shell.run("snapshot", "verify", home + "/all/group-8").expect(0);
+    }
+
+    @Test
+    void hostDoesNotFormAClusterOverAFolderOfRestoredFiles() throws Exception {
+        start("own", 1, false);
+        Path restored = Files.createDirectories(home.resolve("new/restored"));
+        cluster.stop(1);
+
+        assertThrows(StoreException.class, cluster.builder(1).directory(home.resolve("new"))::start);
+        assertTrue(Files.exists(restored));
     }
 
     @Test

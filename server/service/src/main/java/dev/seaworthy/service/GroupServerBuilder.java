@@ -18,6 +18,7 @@ import dev.seaworthy.node.formation.ClusterJoin;
 import dev.seaworthy.node.formation.FormationOptions;
 import dev.seaworthy.node.transport.HostPort;
 import dev.seaworthy.node.transport.TlsFiles;
+import dev.seaworthy.service.backup.RestorePlan;
 import dev.seaworthy.service.group.AdministratorCheck;
 import dev.seaworthy.storage.FormationDirectory;
 import dev.seaworthy.storage.HostDirectory;
@@ -286,6 +287,10 @@ public final class GroupServerBuilder {
     }
 
     private void createData() throws IOException {
+        if (RestorePlan.isIn(directory)) {
+            throw new StoreException(directory + " is not empty: move its folder '" + FormationDirectory.RESTORED
+                    + "' away. Backups of groups are restored into running hosts");
+        }
         require(
                 !joinOnly || hosts.size() > 1,
                 directory + " holds no data, and there is no host to join: list one in hosts, or omit join()");
