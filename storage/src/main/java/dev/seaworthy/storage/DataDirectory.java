@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -237,7 +238,7 @@ public final class DataDirectory implements AutoCloseable {
             FormationDirectory.deleteState(path);
             // Read under the lock, because a migration may just have ended.
             LogLocation folder = location.get();
-            DurableLogStore log = openLog(folder, markSync, loadedBytesMax);
+            DurableLogStore log = openLog(folder.data(), folder::open, markSync, loadedBytesMax);
             DataDirectory opened =
                     new DataDirectory(folder.leftBytesOrUnlimited(), identity, lock, log, openSnapshots(path, log));
             opened.findFounders();
@@ -303,6 +304,12 @@ public final class DataDirectory implements AutoCloseable {
         try {
             return Files.readAllBytes(path.resolve(IDENTITY));
         } catch (NoSuchFileException e) {
+            if (Files.exists(path.resolve(FormationDirectory.RESTORED))) {
+                throw new StoreException(
+                        path + " holds a backup, from which only nodes with --initial-cluster form a cluster. For nodes"
+                                + " with --peers, restore it with `seaworthy snapshot restore --dir --peers --clients`",
+                        e);
+            }
             if (Files.exists(path.resolve(FormationDirectory.FOLDER))) {
                 throw new StoreException(
                         "the cluster of the data directory " + path
@@ -344,11 +351,12 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static DurableLogStore openLog(LogLocation folder, MarkSync markSync, long loadedBytesMax) {
-        SlotStore slots = FileSlotStore.open(folder.data());
+    static DurableLogStore openLog(
+            Path data, Function<SlotStore, LogFolder.OpenedStore> opener, MarkSync markSync, long loadedBytesMax) {
+        SlotStore slots = FileSlotStore.open(data);
         LogFolder.OpenedStore files = null;
         try {
-            files = folder.open(slots);
+            files = opener.apply(slots);
             return DurableLogStore.open(files.store(), slots, files.verdict(), markSync, loadedBytesMax);
         } catch (RuntimeException | Error e) {
             slots.close();

@@ -191,7 +191,9 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
         }
         options.print(
                 Json.object().put("directory", directory.toString()),
-                directory + " is ready. Restore the same file for every member, and start all of them.");
+                directory
+                        + " is ready. Restore the same file for every member, and start all of them with etcd's flags."
+                        + " Nodes that are configured with --peers need a restore with --dir instead.");
         return ExitCode.CLEAN;
     }
 

@@ -155,7 +155,6 @@ final class MemberRecover {
     private CompositeStateMachine replayed(Path data) throws IOException {
         CompositeStateMachine state = StoppedMember.emptyState(StateMachineClass.instantiate(stateMachine));
         EntryId unused = MemberData.replay(data, state, progress);
-        Directories.giveToOwner(data);
         return state;
     }
 
@@ -223,7 +222,7 @@ final class MemberRecover {
         return state;
     }
 
-    /** Opening a damaged log cuts it, and in a cluster of one no leader would bring the rest back. */
+    /** In a cluster of one, no leader would bring back what follows the damage. */
     private static void requireUndamaged(Path data) {
         Inspection found = Inspector.inspect(data);
         if (found.verdict() instanceof Verdict.Amnesia amnesia) {
@@ -241,8 +240,8 @@ final class MemberRecover {
     private static BadInputException lossIn(Path data, Inspection found, String why) {
         return new BadInputException("the log in " + data + " can be read up to entry "
                 + found.log().last().index() + ", and may have lost acknowledged entries after it: " + why
-                + ". Nothing was changed. Prefer another survivor or a backup that has more. Otherwise copy the "
-                + "directory, since its log will be cut there, and repeat the command with --accept-damage");
+                + ". Nothing was changed. Prefer another survivor or a backup that has more. Otherwise repeat the "
+                + "command with --accept-damage");
     }
 
     private static void requireNew(Path kept, boolean isThere) {

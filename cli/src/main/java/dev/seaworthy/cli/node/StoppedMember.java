@@ -51,14 +51,16 @@ public final class StoppedMember {
      * Writes that state as a backup.
      *
      * @param stateMachine the value of {@code --state-machine}, or null
-     * @throws BadInputException if the log is damaged, because opening it would cut it
+     * @throws BadInputException if the log is damaged, because the backup would lack acknowledged writes
      */
     public static void save(Path data, String stateMachine, Path file, ByteProgress progress) throws IOException {
         StoreIdentity identity = DataDirectory.identityOf(data);
         RuntimeMarker.require(data, RuntimeMarker.SERVER);
         Inspection found = Inspector.inspect(data);
-        if (found.verdict() instanceof Verdict.Damaged
-                || found.verdict().opens() && found.hardState().recovering()) {
+        if (found.verdict() instanceof Verdict.Amnesia amnesia) {
+            throw new BadInputException("cannot read " + data + ": " + amnesia.why() + ". Use another survivor");
+        }
+        if (found.verdict() instanceof Verdict.Damaged || found.hardState().recovering()) {
             throw new BadInputException(
                     "the log in " + data + " has lost entries, as 'seaworthy storage inspect' shows."
                             + " Use another survivor, or 'seaworthy recover --accept-damage'");
@@ -88,7 +90,6 @@ public final class StoppedMember {
             out.getChannel().force(true);
         } finally {
             Directories.delete(database);
-            Directories.giveToOwner(data);
         }
     }
 }

@@ -18,6 +18,7 @@ import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.node.RaftNode;
 import dev.seaworthy.service.backup.MemberData;
 import dev.seaworthy.storage.DataDirectory;
+import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogStoreKind;
@@ -120,6 +121,33 @@ class RecoverCommandTest {
         assertEquals(damaged, Inspector.inspect(data));
         Shell.Outcome recovered = recover("--accept-damage").expect(0);
         assertTrue(recovered.out().contains("with 1 key at revision 2"), recovered::out);
+        assertEquals(damaged, Inspector.inspect(data.resolveSibling("data-before-recovery")));
+    }
+
+    @Test
+    void backupOfAStoppedMemberWritesNothingToItsDirectory() throws IOException {
+        Path draft = Files.createFile(data.resolve("initialising"));
+
+        saveBackup().expect(0);
+
+        assertTrue(Files.exists(draft), "opening the directory deletes this");
+    }
+
+    @Test
+    void nodeWithPeersNamesTheRemedyForABackupInItsDirectory() throws IOException {
+        saveBackup().expect(0);
+        Directories.delete(data);
+        Shell.run("snapshot", "restore", home + "/backup", "--data-dir=" + data).expect(0);
+
+        String error = Shell.run("node", "--config", config, "--plaintext-anywhere")
+                .expect(2)
+                .err();
+
+        assertTrue(error.contains("snapshot restore --dir"), error);
+    }
+
+    private Shell.Outcome saveBackup() {
+        return Shell.run("snapshot", "save", home + "/backup", "--allow-stale", "--data=" + data);
     }
 
     @Test

@@ -8,8 +8,8 @@ import dev.seaworthy.engine.entry.LogEntry;
 import dev.seaworthy.engine.machine.DurableStateMachine;
 import dev.seaworthy.kv.members.CompositeStateMachine;
 import dev.seaworthy.server.recovery.LogReplay;
-import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
+import dev.seaworthy.storage.StoppedReplica;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.state.StateDirectory;
 import java.io.IOException;
@@ -48,29 +48,31 @@ public final class DurableReplay {
             DurableStateMachine.Factory factory,
             Path copy,
             BackupProgress progress) {
-        try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data), 0)) {
-            LogReplay log = MemberData.openLog(directory, state, progress);
-            if (state.hasApplicationState() && state.databaseIndex() == 0) {
-                throw new StoreException("the state machine in " + data
-                        + " is not a durable one: name the class that the cluster has run");
-            }
-            Files.createDirectory(copy);
-            Directories.keepPrivate(copy);
-            if (hasDatabase(data)) {
-                Directories.copy(databaseIn(data).toRealPath(), copy, file -> true);
-            }
-            Database database = Database.open(
-                    factory.open(copy.toAbsolutePath()), ApplicationLimits.DEFAULT, DurableLimits.DEFAULT);
+        return StoppedReplica.read(data, directory -> {
             try {
-                return replay(log, state, database);
-            } finally {
-                database.machine().close();
+                LogReplay log = MemberData.openLog(directory, state, progress);
+                if (state.hasApplicationState() && state.databaseIndex() == 0) {
+                    throw new StoreException("the state machine in " + data
+                            + " is not a durable one: name the class that the cluster has run");
+                }
+                Files.createDirectory(copy);
+                Directories.keepPrivate(copy);
+                if (hasDatabase(data)) {
+                    Directories.copy(databaseIn(data).toRealPath(), copy, file -> true);
+                }
+                Database database = Database.open(
+                        factory.open(copy.toAbsolutePath()), ApplicationLimits.DEFAULT, DurableLimits.DEFAULT);
+                try {
+                    return replay(log, state, database);
+                } finally {
+                    database.machine().close();
+                }
+            } catch (StoreException e) {
+                throw e;
+            } catch (Exception | LinkageError e) {
+                throw new StoreException("the durable state machine in " + data + " cannot be recovered: " + e, e);
             }
-        } catch (StoreException e) {
-            throw e;
-        } catch (Exception | LinkageError e) {
-            throw new StoreException("the durable state machine in " + data + " cannot be recovered: " + e, e);
-        }
+        });
     }
 
     private static EntryId replay(LogReplay log, CompositeStateMachine state, Database database) throws Exception {

@@ -9,6 +9,7 @@ import dev.seaworthy.server.recovery.LogReplay;
 import dev.seaworthy.storage.DataDirectory;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.LogStoreKind;
+import dev.seaworthy.storage.StoppedReplica;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.state.StateDirectory;
@@ -79,7 +80,7 @@ public record MemberData(
 
     /**
      * Brings a state machine to the end of a data directory's log, including entries that may never have been
-     * committed.
+     * committed. The directory stays as it is.
      *
      * @param state a new state machine
      * @return the last entry of the log
@@ -91,14 +92,16 @@ public record MemberData(
 
     /** The same with a report of its progress. */
     public static EntryId replay(Path data, CompositeStateMachine state, BackupProgress progress) {
-        try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data), 0)) {
-            return openLog(directory, state, progress).applyTo(state);
-        } catch (IOException | IllegalArgumentException e) {
-            throw new StoreException("the state in " + data + " cannot be read: " + e.getMessage(), e);
-        }
+        return StoppedReplica.read(data, files -> {
+            try {
+                return openLog(files, state, progress).applyTo(state);
+            } catch (IOException | IllegalArgumentException e) {
+                throw new StoreException("the state in " + data + " cannot be read: " + e.getMessage(), e);
+            }
+        });
     }
 
-    static LogReplay openLog(DataDirectory directory, CompositeStateMachine state, BackupProgress progress)
+    static LogReplay openLog(StoppedReplica directory, CompositeStateMachine state, BackupProgress progress)
             throws IOException {
         return new LogReplay(
                 directory.log().restored(),
