@@ -67,7 +67,7 @@ public final class Values {
             return value;
         }
         throw new IllegalArgumentException(
-                "histories hold numbers, strings, booleans, enums, records and lists of these, not a "
+                "histories hold longs, doubles, strings, booleans, enums, records and lists of these, not a "
                         + value.getClass());
     }
 
