@@ -375,6 +375,9 @@ final class Group implements Transport {
         halted = true;
         detail = evidence;
         end(code, evidence);
+        if (stores != null) {
+            stores.discardIncoming();
+        }
         host.ports.observer().onHalted(id, code, evidence);
     }
 

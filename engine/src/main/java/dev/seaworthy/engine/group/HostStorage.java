@@ -37,6 +37,9 @@ public interface HostStorage {
 
         /** Whether reading the snapshot that was opened last has failed for lack of a file descriptor. */
         boolean lackedDescriptor();
+
+        /** Frees the space of a snapshot that is arriving, because the replica has halted. */
+        void discardIncoming();
     }
 
     /** A number that is larger after every start of the host, whatever its disk has lost; at least 1. */

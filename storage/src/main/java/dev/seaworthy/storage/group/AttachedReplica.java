@@ -70,6 +70,11 @@ final class AttachedReplica implements HostStorage.ReplicaStores, LogStore, Repl
     }
 
     @Override
+    public void discardIncoming() {
+        snapshots.discardIncoming();
+    }
+
+    @Override
     public boolean lackedDescriptor() {
         return snapshots.lackedDescriptor();
     }

@@ -236,6 +236,8 @@ public final class StateDirectory implements StateFiles {
 
     @Override
     public void install() throws IOException {
+        // After the rename, the reservation would count all its bytes as unwritten.
+        release(incoming());
         for (Manifest.Item item : list(incoming())) {
             syncer.sync(incoming().resolve(item.name()));
         }

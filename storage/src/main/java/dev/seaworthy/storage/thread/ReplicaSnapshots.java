@@ -69,6 +69,8 @@ public final class ReplicaSnapshots implements SnapshotStore {
     /** The same for the snapshot that is being received, and has not been verified. */
     private Kept arriving;
 
+    private boolean isReceiving;
+
     /**
      * Takes over an archive, which the caller still has to close.
      *
@@ -203,6 +205,7 @@ public final class ReplicaSnapshots implements SnapshotStore {
     public void receive(SnapshotMeta snapshot, long offset, byte[] content) {
         boolean isSmall = content.length == snapshot.bytes() && content.length <= KEPT_BYTES_MAX;
         arriving = isSmall ? new Kept(snapshot, content) : null;
+        isReceiving = true;
         // The replica acknowledges a chunk at once. Only a busy disk keeps the leader from sending all of them.
         listener.onPendingBytes(content.length);
 
@@ -223,6 +226,7 @@ public final class ReplicaSnapshots implements SnapshotStore {
     @Override
     public void finish(SnapshotMeta snapshot) {
         Kept small = arriving;
+        isReceiving = false;
         transfer(() -> {
             boolean sound = receiver.finish(snapshot);
             kept = sound && small != null ? small : kept;
@@ -258,6 +262,17 @@ public final class ReplicaSnapshots implements SnapshotStore {
             kept = kept != null && kept.snapshot().equals(snapshot) ? null : kept;
             return () -> {};
         });
+    }
+
+    /** Frees the space of a snapshot whose other chunks will never come. */
+    public void discardIncoming() {
+        if (isReceiving) {
+            isReceiving = false;
+            transfer(() -> {
+                receiver.discard();
+                return () -> {};
+            });
+        }
     }
 
     /** The replica's log is gone: deletes its snapshots, once no job can add another. */

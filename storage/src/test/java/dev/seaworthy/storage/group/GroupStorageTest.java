@@ -113,6 +113,23 @@ class GroupStorageTest {
         assertEquals(0, drafts());
     }
 
+    @Test
+    void haltedReplicaReturnsTheSpaceOfItsIncomingSnapshot() {
+        SnapshotMeta snapshot = snapshotOf(new byte[9_000]);
+        usableBytes = LIMITS.fullBytes() + 10_000;
+        ReplicaStores halted = attach(1);
+        halted.snapshots().receive(snapshot, 0, new byte[100]);
+        halted.discardIncoming();
+        while (!queueOf(Lane.TRANSFER).isEmpty()) {
+            run(Lane.TRANSFER);
+        }
+        assertEquals(0, drafts());
+
+        attach(2).snapshots().receive(snapshot, 0, new byte[100]);
+        run(Lane.TRANSFER);
+        assertEquals(1, drafts());
+    }
+
     private int drafts() {
         return home.resolve("snapshots").toFile().list((folder, name) -> name.endsWith(".draft")).length;
     }

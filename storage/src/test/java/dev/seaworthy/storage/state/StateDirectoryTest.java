@@ -72,6 +72,18 @@ class StateDirectoryTest {
     }
 
     @Test
+    void installedCheckpointIsNotCountedTwice() throws IOException {
+        StateDirectory files = withIncoming(home);
+        SpaceBudget budget = new SpaceBudget(() -> 1L << 29, StorageLimits.DEFAULT);
+        files.useBudget(budget);
+        files.reserveIncoming(2);
+
+        files.install();
+
+        assertEquals(1L << 29, budget.usableBytes());
+    }
+
+    @Test
     void copyMakesAHealthyDiskFullOnlyIfItMay() throws IOException {
         StateDirectory files = withIncoming(home);
         files.useBudget(new SpaceBudget(() -> StorageLimits.DEFAULT.fullBytes() + 1, StorageLimits.DEFAULT));
