@@ -98,6 +98,14 @@ public final class Inspector {
         }
     }
 
+    static boolean hasSpaceForCopy(LogFolder log) {
+        try {
+            return TempDirectories.haveSpace(FreeSpaceGuard.forCopy(copiedBytes(log.path()), OPTIONS), log.data());
+        } catch (IOException e) {
+            throw new StoreException("the size of " + log.path() + " could not be determined", e);
+        }
+    }
+
     static LogFolder.OpenedStore openCopy(LogFolder copy, SlotStore slots, Path original) {
         if (!Files.exists(copy.path())) {
             throw new AmnesiaException("the directory '" + copy.path().getFileName() + "' is missing");

@@ -10,12 +10,19 @@ import java.util.function.Function;
  */
 public record StoppedReplica(DurableLogStore log, SnapshotArchive snapshots) {
     /**
-     * Reads a data directory without changing it. Throws as {@link DataDirectory#open} does.
+     * Reads a data directory without changing it. Only if no temporary directory has space for the copy, it opens the
+     * log itself; a caller that must not cut it has it inspected first, which then fails. Throws as
+     * {@link DataDirectory#open} does.
      *
      * @param reader must not keep its argument
      */
     public static <T> T read(Path data, Function<StoppedReplica, T> reader) {
-        DataDirectory.identityOf(data);
+        StoreIdentity identity = DataDirectory.identityOf(data);
+        if (!Inspector.hasSpaceForCopy(LogFolder.existing(data))) {
+            try (DataDirectory directory = DataDirectory.open(data, identity, 0)) {
+                return reader.apply(new StoppedReplica(directory.log(), directory.snapshots()));
+            }
+        }
         DirectoryLock lock = DirectoryLock.acquireIfExists(data);
         try (lock;
                 SnapshotArchive snapshots =

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -78,7 +79,7 @@ final class MemberRecover {
         return config != null || stateMachine != null || bump.amount() > 0;
     }
 
-    /** Returns the exit code. A node with etcd's flags has no configuration file, and needs no change of them. */
+    /** Returns the exit code. A node with etcd's flags needs no change of them. */
     int run(Consent consent, boolean json, ByteProgress shown) throws IOException {
         progress = shown;
         bump.validate();
@@ -95,8 +96,11 @@ final class MemberRecover {
                                 ? "--config is required, as an option or in the environment;"
                                         + " or --data, for a node without that file"
                                 : config + " does not set 'data'; name the directory with --data"));
+        if (!describesCluster(file)) {
+            config = null;
+        }
         Path beside = data.toAbsolutePath().normalize().resolveSibling(NodeConfigFile.NAME);
-        if (config == null && Files.exists(beside)) {
+        if (config == null && Files.exists(beside) && describesCluster(NodeConfigFile.read(beside))) {
             throw new BadInputException("--config is required, because " + beside + " has to change, too");
         }
         DataReplacement replacement = DataReplacement.of(data);
@@ -131,6 +135,12 @@ final class MemberRecover {
         return ExitCode.CLEAN;
     }
 
+    /** A node with etcd's flags may have a file for its other options, which a recovery leaves as it is. */
+    private static boolean describesCluster(NodeConfigFile file) {
+        return Stream.of("peers", "clients", "listen-peer", "listen-client")
+                .anyMatch(key -> file.text(key).isPresent());
+    }
+
     private static HostPort own(NodeConfigFile file, String listen, String all, Member self) {
         return file.addresses(all)
                 .map(it -> it.byNode().get(self.nodeId()))
@@ -155,6 +165,7 @@ final class MemberRecover {
     private CompositeStateMachine replayed(Path data) throws IOException {
         CompositeStateMachine state = StoppedMember.emptyState(StateMachineClass.instantiate(stateMachine));
         EntryId unused = MemberData.replay(data, state, progress);
+        Directories.giveToOwner(data);
         return state;
     }
 
@@ -194,7 +205,13 @@ final class MemberRecover {
             Path data, StoreIdentity before, DataReplacement replacement, Path databaseCopy) throws IOException {
         UserMachine machine = StateMachineClass.instantiate(stateMachine);
         CompositeStateMachine state = StoppedMember.emptyState(machine);
-        EntryId last = StoppedMember.replay(data, machine, state, databaseCopy, progress);
+        EntryId last;
+        try {
+            last = StoppedMember.replay(data, machine, state, databaseCopy, progress);
+        } finally {
+            // Without space for a copy, the log itself was opened.
+            Directories.giveToOwner(data);
+        }
         if (last.index() == 0 || InitialState.isUnused(state, last)) {
             throw new BadInputException("cannot create a cluster from " + data + ": it has no entries");
         }

@@ -24,7 +24,7 @@ public final class Consent {
     @Option(
             names = "--accept-damage",
             description = "Go on even if the survivor's log has lost entries, with the part before the damage. For a "
-                    + "member, skips the inspection, which needs space for a copy of the log.")
+                    + "member without temporary space for a copy of the log, this cuts the log itself.")
     private boolean acceptDamage;
 
     /** Whether the recovery may be carried out. */

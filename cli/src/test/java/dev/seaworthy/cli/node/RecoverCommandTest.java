@@ -25,6 +25,7 @@ import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +146,34 @@ class RecoverCommandTest {
                 .err();
 
         assertTrue(error.contains("snapshot restore --dir"), error);
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a sparse file")
+    void acceptingDamageNeedsNoSpaceForACopyOfTheLog() throws IOException {
+        try (RandomAccessFile sparse =
+                new RandomAccessFile(data.resolve("segments/large").toFile(), "rw")) {
+            sparse.setLength(8L << 40);
+        }
+        assertTrue(recover().expect(2).err().contains("takes a copy of its log"));
+        assertTrue(recover("--accept-damage").expect(0).out().contains("with 3 keys"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void configurationFileBesideEtcdsFlagsIsLeftAsItIs(boolean isNamed) throws IOException {
+        Files.writeString(Path.of(config), "data=data\nsnapshot-entries=100\n");
+
+        Shell.run(
+                        "recover",
+                        "--force-new-cluster",
+                        isNamed ? "--config=" + config : "--data=" + data,
+                        "--confirm",
+                        RecoverCommand.CONFIRMATION)
+                .expect(0);
+
+        assertNotEquals(before, DataDirectory.identityOf(data));
+        assertEquals("data=data\nsnapshot-entries=100\n", Files.readString(Path.of(config)));
     }
 
     private Shell.Outcome saveBackup() {

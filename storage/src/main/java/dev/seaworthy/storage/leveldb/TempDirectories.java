@@ -25,12 +25,7 @@ public final class TempDirectories {
      * @throws StoreException if no place has the space
      */
     public static Path create(long bytes, Path data) {
-        Set<Path> places = new LinkedHashSet<>();
-        places.add(Path.of(System.getProperty("java.io.tmpdir")));
-        places.add(Path.of("/var/tmp"));
-        places.add(Path.of("/dev/shm"));
-        places.add(data.toAbsolutePath().normalize().getParent());
-        places.remove(null);
+        Set<Path> places = placesFor(data);
         for (Path place : places) {
             if (place.toFile().getUsableSpace() >= bytes) {
                 try {
@@ -43,5 +38,21 @@ public final class TempDirectories {
         throw new StoreException("looking at " + data + " takes a copy of its log, and none of " + places + " has "
                 + (bytes >> 20) + " MiB free for it: make room there, or name a directory that has it with"
                 + " SEAWORTHY_JAVA_OPTS=-Djava.io.tmpdir=DIR");
+    }
+
+    /** Whether {@link #create} would find a place. */
+    public static boolean haveSpace(long bytes, Path data) {
+        return placesFor(data).stream()
+                .anyMatch(place -> Files.isWritable(place) && place.toFile().getUsableSpace() >= bytes);
+    }
+
+    private static Set<Path> placesFor(Path data) {
+        Set<Path> places = new LinkedHashSet<>();
+        places.add(Path.of(System.getProperty("java.io.tmpdir")));
+        places.add(Path.of("/var/tmp"));
+        places.add(Path.of("/dev/shm"));
+        places.add(data.toAbsolutePath().normalize().getParent());
+        places.remove(null);
+        return places;
     }
 }

@@ -80,7 +80,7 @@ public record MemberData(
 
     /**
      * Brings a state machine to the end of a data directory's log, including entries that may never have been
-     * committed. The directory stays as it is.
+     * committed. See {@link StoppedReplica#read} for what that changes.
      *
      * @param state a new state machine
      * @return the last entry of the log
