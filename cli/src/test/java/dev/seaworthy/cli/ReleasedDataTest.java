@@ -44,6 +44,7 @@ class ReleasedDataTest {
             Path.of(System.getProperty("seaworthy.home"), "cli/src/test/resources/released/0.1.0");
     private static final Path SECOND = FILES.resolveSibling("0.2.0");
     static final Path THIRD = FILES.resolveSibling("0.3.0");
+    static final Path FOURTH = FILES.resolveSibling("0.4.0");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int NODES = 3;
 
@@ -156,6 +157,27 @@ class ReleasedDataTest {
             }
             assertHistoryUsersAndLease(cluster, expected, 59);
         }
+    }
+
+    @Test
+    void logInSeveralDatabasesKeepsHistoryLeasesAndUsers() throws Exception {
+        try (LocalCluster cluster = unpacked(FOURTH)) {
+            Path data = home.resolve("node-3/data");
+            assertTrue(Files.readString(data.resolve("identity")).contains("format 7"));
+            String found =
+                    Shell.run("storage", "verify", data.toString()).expect(0).out();
+            assertTrue(found.startsWith("CLEAN\n") && found.contains("log of 78 entries, 2 to 79"), found);
+
+            TreeMap<String, String> expected = writtenByThird("second");
+            expected.put("after", "the snapshot");
+            cluster.startAll();
+            assertHistoryUsersAndLease(cluster, expected, 59);
+        }
+    }
+
+    @Test
+    void scenarioOfHostsIsReplayed() {
+        Shell.run("replay", FOURTH.resolve("scenario-groups.json").toString()).expect(0);
     }
 
     @ParameterizedTest

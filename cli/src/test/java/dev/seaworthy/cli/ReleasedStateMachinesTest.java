@@ -14,6 +14,7 @@ import dev.seaworthy.service.GroupServer;
 import dev.seaworthy.service.GroupServerBuilder;
 import dev.seaworthy.service.RaftServer;
 import dev.seaworthy.service.RaftServerBuilder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** As {@link ReleasedDataTest}, for members, backups and hosts of many groups that have run {@link ReleasedTally}. */
@@ -57,22 +59,11 @@ class ReleasedStateMachinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {IN_MEMORY, ON_DISK})
-    void hostKeepsItsCatalogAndGroups(String kind) throws Exception {
-        ReleasedDataTest.unzip(ReleasedDataTest.THIRD.resolve("hosts.zip"), home);
-        assertTrue(Files.readString(home.resolve(kind + "/identity")).contains("format 4"));
-        List<String> free = Nodes.freeAddresses(2);
-        GroupServerBuilder builder = GroupServer.builder()
-                .directory(home.resolve(kind))
-                .nodeId(1)
-                .hosts("1=" + free.get(0))
-                .clientAddress(free.get(1));
-        if (kind.equals(IN_MEMORY)) {
-            builder.stateMachines(groupId -> new ReleasedTally.InMemory());
-        } else {
-            builder.durableStateMachines(groupId -> ReleasedTally.OnDisk::new);
-        }
-        try (GroupServer host = builder.start();
+    @CsvSource({"0.3.0, 4, in-memory", "0.3.0, 4, on-disk", "0.4.0, 6, in-memory", "0.4.0, 6, on-disk"})
+    void hostKeepsItsCatalogAndGroups(String release, int format, String kind) throws Exception {
+        ReleasedDataTest.unzip(ReleasedDataTest.THIRD.resolveSibling(release).resolve("hosts.zip"), home);
+        assertTrue(Files.readString(home.resolve(kind + "/identity")).contains("format " + format));
+        try (GroupServer host = startHost(kind, home.resolve(kind));
                 GroupClient client = new GroupClient(
                         ConnectOptions.of(host.clientAddress().toString()).withTimeout(PATIENCE))) {
             assertEquals(
@@ -90,6 +81,40 @@ class ReleasedStateMachinesTest {
             }
             assertEquals(1002, number(client.group(8).query(QUERY)));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {IN_MEMORY, ON_DISK})
+    void backupOfAllGroupsIsRestoredIntoANewCluster(String kind) throws Exception {
+        ReleasedDataTest.unzip(ReleasedDataTest.FOURTH.resolve("hosts.zip"), home);
+        try (GroupServer host = startHost(kind, home.resolve("new"));
+                GroupClient client = new GroupClient(
+                        ConnectOptions.of(host.clientAddress().toString()).withTimeout(PATIENCE))) {
+            Shell.run(
+                            "snapshot",
+                            "restore",
+                            home + "/backup-" + kind,
+                            "--timeout=60s",
+                            "--endpoints=" + host.clientAddress())
+                    .expect(0);
+            assertEquals(26, number(client.group(7).execute(ADD)));
+            assertEquals(3, number(client.group(8).execute(ADD)));
+        }
+    }
+
+    private static GroupServer startHost(String kind, Path data) throws IOException {
+        List<String> free = Nodes.freeAddresses(2);
+        GroupServerBuilder builder = GroupServer.builder()
+                .directory(data)
+                .nodeId(1)
+                .hosts("1=" + free.get(0))
+                .clientAddress(free.get(1));
+        if (kind.equals(IN_MEMORY)) {
+            builder.stateMachines(groupId -> new ReleasedTally.InMemory());
+        } else {
+            builder.durableStateMachines(groupId -> ReleasedTally.OnDisk::new);
+        }
+        return builder.start();
     }
 
     /** @param values the recorded events, and then that of the pending timer */

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The state machine in the files of release 0.3.0, so its commands and formats must not change. {@code add} adds 1, and
- * {@code later} adds 1,000 after five seconds. Every new value is published under {@code values}.
+ * The state machine in the files of 0.3.0 and later, so its commands and formats must not change. {@code add} adds 1,
+ * and {@code later} adds 1,000 after five seconds. Every new value is published under {@code values}.
  */
 abstract class ReleasedTally implements CommandHandler {
     long value;
