@@ -65,7 +65,7 @@ final class CallGate {
         AdmissionControl queue = queue(route.kind());
         if (shuttingDown && isOpenEnded) {
             active.reject(Cause.STOPPED);
-        } else if (call.requiresLeader() && !server.hasLeader() && !resumesWatchAtStartup(call.request())) {
+        } else if (call.requiresLeader() && !server.hasLeader() && !mayResumeWatch(call.request())) {
             active.reject(Cause.NO_LEADER);
         } else if (queue != null && !active.tryAdmit(queue)) {
             active.reject(
@@ -98,11 +98,12 @@ final class CallGate {
     }
 
     /**
-     * etcd accepts clients only once it has found a leader; this member does so earlier. Go's client would end its
-     * watches permanently at every restart, so the calls that resume them wait for the first leader.
+     * Go's client ends its watches permanently if a call that resumes them is rejected for lack of a leader. It resumes
+     * them just when there is none: at a member that has started, or while the leader that it has left hands over.
      */
-    private boolean resumesWatchAtStartup(Request<?> request) {
-        return !startup.isPassed() && (isWatch(request) || request instanceof AuthRequest.Authenticate);
+    private boolean mayResumeWatch(Request<?> request) {
+        return (!startup.isPassed() || !openEnded.isGracePeriodOver())
+                && (isWatch(request) || request instanceof AuthRequest.Authenticate);
     }
 
     private static boolean isWatch(Request<?> request) {

@@ -20,6 +20,8 @@ final class OpenEndedCalls {
     /** Null while there is a leader. */
     private Timers.Timer gracePeriod;
 
+    private boolean isGracePeriodOver;
+
     OpenEndedCalls(ServerContext server) {
         this.server = server;
     }
@@ -29,14 +31,21 @@ final class OpenEndedCalls {
         call.onEnd(() -> calls.remove(call));
     }
 
+    /** Whether the member has had no leader for so long that it has ended the calls that require one. */
+    boolean isGracePeriodOver() {
+        return isGracePeriodOver;
+    }
+
     /** Called after the replica has run. */
     void afterRun() {
+        isGracePeriodOver &= !server.hasLeader();
         if (server.hasLeader() && gracePeriod != null) {
             gracePeriod.cancel();
             gracePeriod = null;
         } else if (!server.hasLeader() && gracePeriod == null) {
             gracePeriod = server.timers().scheduleAfter(server.limits().calls().leaderGraceNanos(), () -> {
                 gracePeriod = null;
+                isGracePeriodOver = true;
                 abort(call -> call.call().requiresLeader(), Cause.NO_LEADER);
             });
         }

@@ -65,11 +65,18 @@ class LeaderRequirementTest {
 
         servers.stop(follower);
         servers.awaitNoLeader(leader);
+        // These resume watches, and are accepted for as long as open ones last.
+        List<String> resuming = List.of("Watch/Watch", "Auth/Authenticate");
         for (String method : AnyMethod.ALL.keySet()) {
-            assertEquals(NO_LEADER, outcome(member, method, ""), method);
+            if (!resuming.contains(method)) {
+                assertEquals(NO_LEADER, outcome(member, method, ""), method);
+            }
         }
         for (AnyMethod.Call stream : streams) {
             assertEquals(NO_LEADER, stream.next());
+        }
+        for (String method : resuming) {
+            assertEquals(NO_LEADER, outcome(member, method, ""), method);
         }
         notRequiring.send(WATCH);
         assertEquals(OK, notRequiring.next());

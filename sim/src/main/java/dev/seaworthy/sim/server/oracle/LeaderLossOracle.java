@@ -58,6 +58,16 @@ final class LeaderLossOracle {
             call.report(cluster, LEADER_LOSS, "NOT_REJECTED", "requires a leader, but was admitted without one");
         } else if (resumesWatch && !everHadLeader && call.rejection() == Cause.NO_LEADER) {
             call.report(cluster, LEADER_LOSS, "REJECTED_AT_STARTUP", "did not wait for the member's first leader");
+        } else if (CauseOracle.isWatch(call)) {
+            long leaderlessNanos = call.startedNanos - lostNanos;
+            if (leaderlessNanos < limits.leaderGraceNanos() && call.rejection() == Cause.NO_LEADER) {
+                call.report(cluster, LEADER_LOSS, "REJECTED_IN_ELECTION", "was rejected within the grace period");
+            } else if (leaderlessNanos > limits.leaderGraceNanos()
+                    && call.opened
+                    && call.outcome == null
+                    && cluster.leaderKnownTo(node) == 0) {
+                call.report(cluster, LEADER_LOSS, "OPENED_LATE", "requires a leader, but began after the grace period");
+            }
         }
     }
 
@@ -151,7 +161,9 @@ final class LeaderLossOracle {
         for (CallRecord<?> call : open) {
             if (!call.call.requiresLeader()) {
                 patientWaiters += call.request() instanceof LockRequest ? 1 : 0;
-            } else if (call.request() instanceof OpenStream && call.opened && call.openedNanos <= lostNanos) {
+            } else if (call.request() instanceof OpenStream
+                    && call.opened
+                    && call.openedNanos < lostNanos + limits.leaderGraceNanos()) {
                 call.report(cluster, LEADER_LOSS, "STREAM_STAYS", "requires a leader, but outlasts the grace period");
             }
         }
