@@ -45,7 +45,10 @@ public final class Inspector {
         return inspectDirectory(directory, false);
     }
 
-    /** Like {@link #inspect}, but also reads and verifies every snapshot, and all of the log that a node may read. */
+    /**
+     * Like {@link #inspect}, but also reads and verifies every byte of every snapshot and of the log's store. It also
+     * reports damage that a node would skip; the verdict's reason then says so.
+     */
     public static Inspection verify(Path directory) {
         return inspectDirectory(directory, true);
     }
@@ -55,6 +58,7 @@ public final class Inspector {
         inspectCopyOf(
                 directory,
                 List.of(),
+                /* contents= */ false,
                 store -> store.scan(
                         KeyLayout.BEFORE_ENTRIES,
                         KeyLayout.AFTER_ALL,
@@ -66,20 +70,22 @@ public final class Inspector {
         DataDirectory.identityOf(directory);
         DirectoryLock lock = DirectoryLock.acquireIfExists(directory);
         try (lock) {
-            return inspectCopyOf(
-                    directory, snapshots(directory, contents), contents ? Inspector::readAll : store -> {});
+            return inspectCopyOf(directory, snapshots(directory, contents), contents, store -> {});
         }
     }
 
     /** A running node reads compacted entries, too: when it deletes them, and when LevelDB merges tables. */
-    private static void readAll(OrderedStore store) {
+    private static Verdict withCompactedEntries(Verdict verdict, LogFolder log, OrderedStore store) {
         store.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, (key, value) -> {});
+        return verdict instanceof Verdict.Damaged
+                ? verdict
+                : log.skippedDamage().orElse(verdict);
     }
 
     /** @param reader gets the store after the log has been verified */
     private static Inspection inspectCopyOf(
-            Path directory, List<Inspection.Snapshot> snapshots, Consumer<OrderedStore> reader) {
-        Found found = new Found(directory, DataDirectory.identityOf(directory), snapshots);
+            Path directory, List<Inspection.Snapshot> snapshots, boolean contents, Consumer<OrderedStore> reader) {
+        Found found = new Found(directory, DataDirectory.identityOf(directory), snapshots, contents);
         return withCopy(LogFolder.existing(directory), copy -> found.inspectCopy(copy, reader));
     }
 
@@ -220,15 +226,17 @@ public final class Inspector {
         private final Path original;
         private final StoreIdentity identity;
         private final List<Inspection.Snapshot> snapshots;
+        private final boolean contents;
         private HardState hardState;
         private Inspection.Log log;
         private List<Inspection.Batch> batches = List.of();
         private long acknowledged;
 
-        private Found(Path original, StoreIdentity identity, List<Inspection.Snapshot> snapshots) {
+        private Found(Path original, StoreIdentity identity, List<Inspection.Snapshot> snapshots, boolean contents) {
             this.original = original;
             this.identity = identity;
             this.snapshots = snapshots;
+            this.contents = contents;
         }
 
         private Inspection inspectCopy(LogFolder copy, Consumer<OrderedStore> reader) {
@@ -259,7 +267,8 @@ public final class Inspector {
                                 header.last().entry()))
                         .toList();
                 reader.accept(store);
-                return withSnapshot(DurableLogStore.worse(scan.damage(), files.verdict()));
+                Verdict verdict = DurableLogStore.worse(scan.damage(), files.verdict());
+                return withSnapshot(contents ? withCompactedEntries(verdict, copy, store) : verdict);
             }
         }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -107,6 +108,23 @@ record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions levelD
                 yield new OpenedStore(store, store.verdict());
             }
         };
+    }
+
+    /** For a log that opens without damage: finds the damage that opening skips. */
+    Optional<Verdict> skippedDamage() {
+        try {
+            if (kind == LogStoreKind.LEVELDB) {
+                new LevelDbSequence(path(), levelDb, LevelDbStore::open).verifyClosed();
+            }
+            return Optional.empty();
+        } catch (DamagedStoreException e) {
+            return Optional.of(
+                    new Verdict.Damaged(
+                            1,
+                            0,
+                            data.relativize(e.file()) + " is damaged at byte " + e.offset() + ": " + e.reason()
+                                    + ". The log no longer needs that part, so the node starts without a loss; check the disk"));
+        }
     }
 
     /** An interrupted migration or transfer may have taken the space that LevelDB needs to open. */

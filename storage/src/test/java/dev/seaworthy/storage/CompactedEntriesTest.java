@@ -117,17 +117,30 @@ class CompactedEntriesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 4, 20, 32_768 + 6, 100_000})
-    void theirDamageInAClosedDatabaseCostsNoOtherEntry(int offset) throws IOException {
+    void theirDamageInAClosedDatabaseIsReportedButCostsNoOtherEntry(int offset) throws IOException {
         try (DataDirectory directory = openWithClosedDatabases()) {
             flipBitInClosedDatabase(offset);
             compact(directory, 1_000);
             assertEquals(1_000, directory.log().read(1, ENTRIES).size());
         }
-        assertFalse(Inspector.verify(data).isDamaged());
+        Verdict.Damaged damage =
+                assertInstanceOf(Verdict.Damaged.class, Inspector.verify(data).verdict());
+        assertTrue(damage.why().startsWith(Path.of("log/db-000001/000003.log") + " is damaged at"), damage.why());
+        assertFalse(Inspector.inspect(data).isDamaged());
         try (DataDirectory directory = open()) {
             assertEquals(new Verdict.Clean(), directory.verdict());
             assertEquals(1_000, directory.log().read(1, ENTRIES).size());
         }
+    }
+
+    @Test
+    void verificationReadsAClosedDatabaseThatHasOnlyThem() throws IOException {
+        try (DataDirectory directory = openWithClosedDatabases()) {
+            compact(directory, ENTRIES - 1);
+        }
+        assertEquals(new Verdict.Clean(), Inspector.verify(data).verdict());
+        flipBitInClosedDatabase(100_000);
+        assertTrue(Inspector.verify(data).isDamaged());
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.seaworthy.storage.leveldb;
 
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.KeyLayout;
+import dev.seaworthy.storage.LevelDbCondition.Ending;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -56,6 +58,14 @@ final class LevelDbLogIndex {
         return new LevelDbLogIndex(replay.values, isWritten && !replay.continuesAnotherFile);
     }
 
+    /** @throws DamagedStoreException if an index of the file would lack a batch */
+    static void verify(Path log) throws IOException {
+        LevelDbLogScan.Result result = LevelDbLogScan.of(log, new Replay());
+        if (result.ending() != Ending.CLEAN) {
+            throw new DamagedStoreException(log, result.offset(), result.reason(), null);
+        }
+    }
+
     /** False if the file is empty, or visibly begins after the first change of its database. */
     boolean isFirstLog() {
         return isFirstLog;
@@ -80,6 +90,7 @@ final class LevelDbLogIndex {
     private static final class Replay implements LevelDbLogScan.Visitor {
         private final TreeMap<Long, Value> values = new TreeMap<>();
         private boolean continuesAnotherFile;
+        private long nextChange;
 
         @Override
         public String record(long offset, byte[] data) {
@@ -87,8 +98,13 @@ final class LevelDbLogIndex {
             try {
                 long firstChange = batch.getLong();
                 continuesAnotherFile |= offset == 0 && firstChange != 1;
-                for (int left = batch.getInt(); left > 0; left--) {
+                boolean followsGap = offset > 0 && firstChange != nextChange;
+                nextChange = firstChange;
+                for (int left = batch.getInt(); left > 0; left--, nextChange++) {
                     apply(batch, Math.toIntExact(offset));
+                }
+                if (followsGap) {
+                    return "batches are missing before this one";
                 }
                 return batch.hasRemaining() ? "a batch has more changes than it says" : null;
             } catch (BufferUnderflowException | IllegalArgumentException e) {

@@ -53,6 +53,19 @@ public final class LevelDbLogReader implements OrderedStore {
         return index().isFirstLog();
     }
 
+    /**
+     * Verifies the whole file, including the batches that reads leave out.
+     *
+     * @throws DamagedStoreException at the first damage; also at a torn end, because the database was closed
+     */
+    public void verify() {
+        try {
+            LevelDbLogIndex.verify(log);
+        } catch (IOException e) {
+            throw readFailure(e);
+        }
+    }
+
     private LevelDbLogIndex index() {
         try {
             index = index == null ? LevelDbLogIndex.of(log) : index;

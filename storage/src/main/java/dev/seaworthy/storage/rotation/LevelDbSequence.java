@@ -109,6 +109,13 @@ public final class LevelDbSequence implements DatabaseSequence {
         return reader.isPresent() ? reader.get() : open(number);
     }
 
+    /** {@linkplain LevelDbLogReader#verify Verifies} the databases that were closed without a table. */
+    public void verifyClosed() {
+        NavigableSet<Long> older = numbers();
+        older.pollLast();
+        older.forEach(number -> readerOf(number).ifPresent(LevelDbLogReader::verify));
+    }
+
     private Optional<LevelDbLogReader> readerOf(long number) {
         try {
             return LevelDbLogReader.of(directoryOf(number));

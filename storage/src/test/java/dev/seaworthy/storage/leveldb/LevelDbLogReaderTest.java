@@ -93,6 +93,27 @@ class LevelDbLogReaderTest {
     }
 
     @Test
+    void verificationFindsAMissingBatchBetweenSoundOnes() throws IOException {
+        try (LevelDbStore store = LevelDbStore.create(home.resolve("db"))) {
+            for (int index = 0; index < 3; index++) {
+                store.write(put(new WriteBatch(), index, 200), true);
+            }
+        }
+        reader("db").verify();
+
+        Path log = home.resolve("db/000003.log");
+        byte[] content = Files.readAllBytes(log);
+        int batchBytes =
+                (int) LevelDbLogScan.of(content, (offset, data) -> null).soundBytes() / 3;
+        System.arraycopy(content, 2 * batchBytes, content, batchBytes, batchBytes);
+        Files.write(log, content);
+
+        assertEquals(
+                batchBytes,
+                assertThrows(DamagedStoreException.class, reader("db")::verify).offset());
+    }
+
+    @Test
     void recordWithinAValueIsNotReadAfterDamage() throws IOException {
         byte[] records = Arrays.copyOf(Files.readAllBytes(writeTwoBatches()), 1_000);
         try (LevelDbStore store = LevelDbStore.create(home.resolve("outer"))) {
