@@ -1,5 +1,6 @@
 package dev.seaworthy.storage;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Function;
 
@@ -7,22 +8,18 @@ import java.util.function.Function;
  * The log and the snapshots of a member that does not run. Opening a log writes to it, which fails on a full disk and
  * cuts a damaged log. This one is therefore a temporary copy, as for the {@link Inspector}. Internal: not part of the
  * supported API.
+ *
+ * @param data the member's data directory
  */
-public record StoppedReplica(DurableLogStore log, SnapshotArchive snapshots) {
+public record StoppedReplica(Path data, DurableLogStore log, SnapshotArchive snapshots) {
     /**
-     * Reads a data directory without changing it. Only if no temporary directory has space for the copy, it opens the
-     * log itself; a caller that must not cut it has it inspected first, which then fails. Throws as
-     * {@link DataDirectory#open} does.
+     * Reads a data directory without changing it. Throws as {@link DataDirectory#open} does, and if no temporary
+     * directory has space for the copy.
      *
      * @param reader must not keep its argument
      */
     public static <T> T read(Path data, Function<StoppedReplica, T> reader) {
-        StoreIdentity identity = DataDirectory.identityOf(data);
-        if (!Inspector.hasSpaceForCopy(LogFolder.existing(data))) {
-            try (DataDirectory directory = DataDirectory.open(data, identity, 0)) {
-                return reader.apply(new StoppedReplica(directory.log(), directory.snapshots()));
-            }
-        }
+        DataDirectory.identityOf(data);
         DirectoryLock lock = DirectoryLock.acquireIfExists(data);
         try (lock;
                 SnapshotArchive snapshots =
@@ -30,9 +27,21 @@ public record StoppedReplica(DurableLogStore log, SnapshotArchive snapshots) {
             return Inspector.withCopy(LogFolder.existing(data), copy -> {
                 try (DurableLogStore log = DataDirectory.openLog(
                         copy.data(), slots -> Inspector.openCopy(copy, slots, data), MarkSync.LATER, 0)) {
-                    return reader.apply(new StoppedReplica(log, snapshots));
+                    return reader.apply(new StoppedReplica(data, log, snapshots));
                 }
             });
+        }
+    }
+
+    /** Like {@link #read}, but opens the log itself if there is no space for a copy. That cuts it at any damage. */
+    public static <T> T readCopyOrOriginal(Path data, Function<StoppedReplica, T> reader) throws IOException {
+        if (Inspector.hasSpaceForCopy(LogFolder.existing(data))) {
+            return read(data, reader);
+        }
+        try (DataDirectory directory = DataDirectory.open(data, DataDirectory.identityOf(data), 0)) {
+            return reader.apply(new StoppedReplica(data, directory.log(), directory.snapshots()));
+        } finally {
+            Directories.giveToOwner(data);
         }
     }
 }

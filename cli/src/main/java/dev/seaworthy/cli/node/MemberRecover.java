@@ -24,6 +24,7 @@ import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.SetAside;
+import dev.seaworthy.storage.StoppedReplica;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -164,8 +166,7 @@ final class MemberRecover {
 
     private CompositeStateMachine replayed(Path data) throws IOException {
         CompositeStateMachine state = StoppedMember.emptyState(StateMachineClass.instantiate(stateMachine));
-        EntryId unused = MemberData.replay(data, state, progress);
-        Directories.giveToOwner(data);
+        EntryId unused = StoppedReplica.readCopyOrOriginal(data, files -> MemberData.replay(files, state, progress));
         return state;
     }
 
@@ -176,7 +177,6 @@ final class MemberRecover {
      */
     private CompositeStateMachine prepare(
             Path data, StoreIdentity before, DataReplacement replacement, boolean acceptDamage) throws IOException {
-
         RuntimeMarker.require(data, RuntimeMarker.SERVER);
 
         // A recovery that was interrupted before its first move has left the directory empty.
@@ -191,7 +191,7 @@ final class MemberRecover {
         Path databaseCopy = replacement.made().resolveSibling(replacement.made().getFileName() + ".state");
         Directories.delete(databaseCopy);
         try {
-            CompositeStateMachine state = createData(data, before, replacement, databaseCopy);
+            CompositeStateMachine state = createData(data, before, replacement, databaseCopy, acceptDamage);
             if (config != null) {
                 Directories.replace(keptConfig(), Files.readAllBytes(config));
             }
@@ -202,16 +202,14 @@ final class MemberRecover {
     }
 
     private CompositeStateMachine createData(
-            Path data, StoreIdentity before, DataReplacement replacement, Path databaseCopy) throws IOException {
+            Path data, StoreIdentity before, DataReplacement replacement, Path databaseCopy, boolean acceptDamage)
+            throws IOException {
         UserMachine machine = StateMachineClass.instantiate(stateMachine);
         CompositeStateMachine state = StoppedMember.emptyState(machine);
-        EntryId last;
-        try {
-            last = StoppedMember.replay(data, machine, state, databaseCopy, progress);
-        } finally {
-            // Without space for a copy, the log itself was opened.
-            Directories.giveToOwner(data);
-        }
+        Function<StoppedReplica, EntryId> replay =
+                files -> StoppedMember.replay(files, machine, state, databaseCopy, progress);
+        EntryId last =
+                acceptDamage ? StoppedReplica.readCopyOrOriginal(data, replay) : StoppedReplica.read(data, replay);
         if (last.index() == 0 || InitialState.isUnused(state, last)) {
             throw new BadInputException("cannot create a cluster from " + data + ": it has no entries");
         }

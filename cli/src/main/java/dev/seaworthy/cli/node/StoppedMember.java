@@ -16,6 +16,7 @@ import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.RuntimeMarker;
+import dev.seaworthy.storage.StoppedReplica;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.state.StateDirectory;
@@ -35,14 +36,18 @@ public final class StoppedMember {
     }
 
     static EntryId replay(
-            Path data, UserMachine machine, CompositeStateMachine state, Path databaseCopy, ByteProgress progress)
-            throws IOException {
+            StoppedReplica files,
+            UserMachine machine,
+            CompositeStateMachine state,
+            Path databaseCopy,
+            ByteProgress progress) {
         if (machine instanceof UserMachine.Durable durable) {
-            return DurableReplay.replay(data, state, durable.factory(), databaseCopy, progress);
+            return DurableReplay.replay(files, state, durable.factory(), databaseCopy, progress);
         }
-        EntryId last = MemberData.replay(data, state, progress);
-        if (state.databaseIndex() > 0 || (!state.hasApplicationState() && DurableReplay.hasDatabase(data))) {
-            throw new BadInputException(data + " has a durable state machine: name its factory with --state-machine");
+        EntryId last = MemberData.replay(files, state, progress);
+        if (state.databaseIndex() > 0 || (!state.hasApplicationState() && DurableReplay.hasDatabase(files.data()))) {
+            throw new BadInputException(
+                    files.data() + " has a durable state machine: name its factory with --state-machine");
         }
         return last;
     }
@@ -71,7 +76,7 @@ public final class StoppedMember {
         Directories.delete(database);
         try (FileOutputStream out = new FileOutputStream(file.toFile())) {
             Directories.keepPrivate(file);
-            EntryId last = replay(data, machine, state, database, progress);
+            EntryId last = StoppedReplica.read(data, log -> replay(log, machine, state, database, progress));
             if (last.index() == 0) {
                 throw new BadInputException(data + " has no entries: use another survivor");
             }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
@@ -23,6 +24,8 @@ import dev.seaworthy.storage.Inspection;
 import dev.seaworthy.storage.Inspector;
 import dev.seaworthy.storage.LogStoreKind;
 import dev.seaworthy.storage.RuntimeMarker;
+import dev.seaworthy.storage.StoppedReplica;
+import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -156,6 +159,7 @@ class RecoverCommandTest {
             sparse.setLength(8L << 40);
         }
         assertTrue(recover().expect(2).err().contains("takes a copy of its log"));
+        assertThrows(StoreException.class, () -> StoppedReplica.read(data, StoppedReplica::log));
         assertTrue(recover("--accept-damage").expect(0).out().contains("with 3 keys"));
     }
 

@@ -26,8 +26,12 @@ public final class DurableReplay {
     private DurableReplay() {}
 
     /** Whether a data directory has files of a durable state machine. */
-    public static boolean hasDatabase(Path data) throws IOException {
-        return Files.exists(databaseIn(data)) && !Directories.isEmpty(databaseIn(data));
+    public static boolean hasDatabase(Path data) {
+        try {
+            return Files.exists(databaseIn(data)) && !Directories.isEmpty(databaseIn(data));
+        } catch (IOException e) {
+            throw new StoreException(databaseIn(data) + " could not be listed", e);
+        }
     }
 
     private static Path databaseIn(Path data) {
@@ -40,39 +44,38 @@ public final class DurableReplay {
      * @param state a new state machine without an application
      * @param copy the directory to create for the database; the caller deletes it after a failure
      * @return the last entry of the log, or the index of the database if that is ahead
-     * @throws StoreException if the data is in use, unreadable or incomplete, or the state machine throws
+     * @throws StoreException if the data is unreadable or incomplete, or the state machine throws
      */
     public static EntryId replay(
-            Path data,
+            StoppedReplica files,
             CompositeStateMachine state,
             DurableStateMachine.Factory factory,
             Path copy,
             BackupProgress progress) {
-        return StoppedReplica.read(data, directory -> {
-            try {
-                LogReplay log = MemberData.openLog(directory, state, progress);
-                if (state.hasApplicationState() && state.databaseIndex() == 0) {
-                    throw new StoreException("the state machine in " + data
-                            + " is not a durable one: name the class that the cluster has run");
-                }
-                Files.createDirectory(copy);
-                Directories.keepPrivate(copy);
-                if (hasDatabase(data)) {
-                    Directories.copy(databaseIn(data).toRealPath(), copy, file -> true);
-                }
-                Database database = Database.open(
-                        factory.open(copy.toAbsolutePath()), ApplicationLimits.DEFAULT, DurableLimits.DEFAULT);
-                try {
-                    return replay(log, state, database);
-                } finally {
-                    database.machine().close();
-                }
-            } catch (StoreException e) {
-                throw e;
-            } catch (Exception | LinkageError e) {
-                throw new StoreException("the durable state machine in " + data + " cannot be recovered: " + e, e);
+        Path data = files.data();
+        try {
+            LogReplay log = MemberData.openLog(files, state, progress);
+            if (state.hasApplicationState() && state.databaseIndex() == 0) {
+                throw new StoreException("the state machine in " + data
+                        + " is not a durable one: name the class that the cluster has run");
             }
-        });
+            Files.createDirectory(copy);
+            Directories.keepPrivate(copy);
+            if (hasDatabase(data)) {
+                Directories.copy(databaseIn(data).toRealPath(), copy, file -> true);
+            }
+            Database database = Database.open(
+                    factory.open(copy.toAbsolutePath()), ApplicationLimits.DEFAULT, DurableLimits.DEFAULT);
+            try {
+                return replay(log, state, database);
+            } finally {
+                database.machine().close();
+            }
+        } catch (StoreException e) {
+            throw e;
+        } catch (Exception | LinkageError e) {
+            throw new StoreException("the durable state machine in " + data + " cannot be recovered: " + e, e);
+        }
     }
 
     private static EntryId replay(LogReplay log, CompositeStateMachine state, Database database) throws Exception {

@@ -80,25 +80,23 @@ public record MemberData(
 
     /**
      * Brings a state machine to the end of a data directory's log, including entries that may never have been
-     * committed. See {@link StoppedReplica#read} for what that changes.
+     * committed. Does not change the directory.
      *
      * @param state a new state machine
      * @return the last entry of the log
      * @throws StoreException if the directory is in use or unreadable, or contains another kind of state
      */
     public static EntryId replay(Path data, CompositeStateMachine state) {
-        return replay(data, state, BackupProgress.NONE);
+        return StoppedReplica.read(data, files -> replay(files, state, BackupProgress.NONE));
     }
 
-    /** The same with a report of its progress. */
-    public static EntryId replay(Path data, CompositeStateMachine state, BackupProgress progress) {
-        return StoppedReplica.read(data, files -> {
-            try {
-                return openLog(files, state, progress).applyTo(state);
-            } catch (IOException | IllegalArgumentException e) {
-                throw new StoreException("the state in " + data + " cannot be read: " + e.getMessage(), e);
-            }
-        });
+    /** The same for opened files, with a report of its progress. */
+    public static EntryId replay(StoppedReplica files, CompositeStateMachine state, BackupProgress progress) {
+        try {
+            return openLog(files, state, progress).applyTo(state);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StoreException("the state in " + files.data() + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     static LogReplay openLog(StoppedReplica directory, CompositeStateMachine state, BackupProgress progress)
