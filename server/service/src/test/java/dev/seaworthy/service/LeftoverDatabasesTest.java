@@ -1,12 +1,14 @@
 package dev.seaworthy.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.service.application.DurableGroups;
 import dev.seaworthy.service.ops.Meters;
+import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.thread.SpaceBudget;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +25,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Databases on a host whose damaged log has lost their replicas. */
 @Timeout(60)
 class LeftoverDatabasesTest {
+    @Test
+    void hostThatCannotListItsDatabasesDoesNotStart(@TempDir Path data) throws IOException {
+        Files.createFile(data.resolve("state"));
+        DurableGroups.Host host = new DurableGroups.Host(1, data, Runnable::run, null, new Meters());
+
+        StoreException refusal = assertThrows(
+                StoreException.class, () -> new DurableGroups(host, SpaceBudget.unlimited(), groupId -> null));
+
+        assertTrue(refusal.getMessage().contains("could not be listed"), refusal.getMessage());
+    }
+
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a symbolic link")
     void databaseThatCannotBeSetAsideIsNotOpenedAndHoldsUpNoOther(@TempDir Path data) throws Exception {

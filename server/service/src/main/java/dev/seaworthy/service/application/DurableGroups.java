@@ -99,16 +99,22 @@ public final class DurableGroups implements GroupApplication.Factory {
     /** Opening waits for this, because a replica whose log was lost is created again under its old id. */
     private volatile CompletableFuture<Void> leftoversRemoved = CompletableFuture.completedFuture(null);
 
+    private final List<Path> foldersAtStart;
+
     /** The folders that no replica may open, and why they could not be moved. */
     private final Map<Path, IOException> notSetAside = new ConcurrentHashMap<>();
 
-    /** @param factories gives the factory of the group with an id; called on the pool for files */
+    /**
+     * @param factories gives the factory of the group with an id; called on the pool for files
+     * @throws StoreException if the databases cannot be listed, because one may have to be set aside
+     */
     public DurableGroups(Host host, SpaceBudget ofLog, LongFunction<? extends DurableStateMachine.Factory> factories) {
         this.host = host;
         this.factories = factories;
         space = StateDirectory.budgetOf(host.data(), ofLog);
         root = host.data().resolve(StateDirectory.NAME);
         deleteLoadedBackup();
+        foldersAtStart = list(root);
         meters = new DurableMeters(host.meters());
         lanes = new LaneThreads<>(
                 StateWorkers.Lane.class,
@@ -133,25 +139,25 @@ public final class DurableGroups implements GroupApplication.Factory {
         leftoversRemoved = CompletableFuture.runAsync(() -> removeAllBut(kept, wasRemoved), filePool);
     }
 
-    private void removeAllBut(Set<String> kept, LongPredicate wasRemoved) {
-        if (Files.notExists(root)) {
-            return;
-        }
-        try (Stream<Path> folders = Files.list(root)) {
-            for (Path folder : folders.toList()) {
-                Matcher name =
-                        StateFolders.OF_REPLICA.matcher(folder.getFileName().toString());
-                if (!name.matches() || kept.contains(name.group())) {
-                    continue;
-                }
-                if (wasRemoved.test(Long.parseLong(name.group(2)))) {
-                    ManagedDatabase.deleteFiles(folder);
-                } else {
-                    setAside(folder);
-                }
-            }
+    private static List<Path> list(Path root) {
+        try (Stream<Path> folders = Files.notExists(root) ? Stream.empty() : Files.list(root)) {
+            return folders.toList();
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("{} cannot be cleared of the files of removed replicas: {}", root, e.toString());
+            throw new StoreException("the databases in " + root + " could not be listed", e);
+        }
+    }
+
+    private void removeAllBut(Set<String> kept, LongPredicate wasRemoved) {
+        for (Path folder : foldersAtStart) {
+            Matcher name = StateFolders.OF_REPLICA.matcher(folder.getFileName().toString());
+            if (!name.matches() || kept.contains(name.group())) {
+                continue;
+            }
+            if (wasRemoved.test(Long.parseLong(name.group(2)))) {
+                ManagedDatabase.deleteFiles(folder);
+            } else {
+                setAside(folder);
+            }
         }
     }
 
