@@ -138,7 +138,7 @@ public final class NodeCommand implements Callable<Integer> {
                 RootPassword password = settings.rootPassword().get();
                 return new RootUser(password.origin(), password::read).start(options, tuning, machine);
             }
-            RootUser.cancelPending(options.data());
+            RootUser.clearPending(options.data());
             if (machine instanceof UserMachine.Durable durable) {
                 return KvServer.startDurable(options, tuning, durable.factory());
             }

@@ -104,9 +104,7 @@ public record CatalogRecover(
                     + " with 'seaworthy member remove --group 0'");
         }
         // This includes hosts that were added while this one was down.
-        Optional<ReplicaPosition> newer = answers.stream()
-                .filter(it -> ReplicaPosition.BY_RECENCY.compare(it, own) > 0)
-                .findFirst();
+        Optional<ReplicaPosition> newer = new Survivors(answers).moreRecentThan(own);
         if (newer.isPresent()) {
             throw refusal("host " + newer.get().member().nodeId()
                     + " has a more recent catalog: start this host again, and recover that one");

@@ -68,8 +68,8 @@ public final class RootUser {
         }
     }
 
-    /** Removes the mark of a founder that has started without a password, and so has served without authentication. */
-    public static void cancelPending(Path data) throws IOException {
+    /** Removes a founder's mark: authentication has been enabled, or the founder starts without a password. */
+    public static void clearPending(Path data) throws IOException {
         if (Files.deleteIfExists(data.resolve(PENDING))) {
             Directories.sync(data);
         }
@@ -110,7 +110,7 @@ public final class RootUser {
             Cause enabled = call(calls, new AuthRequest.Enable()).cause();
             failure = enabled == null || added == null ? enabled : added;
         }
-        cancelPending(data);
+        clearPending(data);
         warnIfDisabled(calls);
     }
 

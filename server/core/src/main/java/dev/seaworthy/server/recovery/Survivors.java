@@ -37,6 +37,11 @@ public record Survivors(List<ReplicaPosition> replicas) {
                 .findFirst();
     }
 
+    /** The most recent one, if a recovery from this other replica would lose entries that it has. */
+    public Optional<ReplicaPosition> moreRecentThan(ReplicaPosition source) {
+        return replicas.stream().findFirst().filter(it -> ReplicaPosition.BY_RECENCY.compare(it, source) > 0);
+    }
+
     /** Whether they can elect a leader by themselves, so that the group needs no recovery. */
     public boolean canElect() {
         return replicas.stream()
