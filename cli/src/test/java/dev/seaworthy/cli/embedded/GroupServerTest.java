@@ -314,7 +314,7 @@ class GroupServerTest {
 
             String metrics = get(cluster.server(1).metricsAddress().orElseThrow(), "/metrics");
             String page = Files.readString(Path.of(System.getProperty("seaworthy.home"), "docs/operators/metrics.md"));
-            List<String> documented = found("(?m)`(seaworthy_host_\\w+)(?=.* \\|$)", page);
+            List<String> documented = found("(?m)`(seaworthy_host_\\w+)(?=[^|\\n]* \\|$)", page);
             assertEquals(documented, found("# TYPE (seaworthy_host_\\w+)", metrics));
             assertTrue(metrics.contains("seaworthy_host_groups_led 1.0\n"), metrics);
             assertTrue(metrics.contains("grpc_server_handled_total{"), metrics);

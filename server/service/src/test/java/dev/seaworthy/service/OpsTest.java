@@ -281,14 +281,14 @@ class OpsTest {
         TreeSet<String> told = names("^# TYPE (\\w+) ", get(leader, "/metrics").body());
         told.removeIf(name -> name.startsWith("jvm_") || name.startsWith("process_"));
         String page = Files.readString(Path.of(System.getProperty("seaworthy.home"), "docs/operators/metrics.md"));
-        TreeSet<String> named = names("`([a-z]\\w+)(?:\\{[\\w, ]+})?`(?=.* \\|$)", page);
+        TreeSet<String> named = names("`([a-z]\\w+)(?:\\{[\\w, ]+})?`(?=[^|\\n]* \\|$)", page);
         // GroupServerTest checks those of a host of many groups.
         named.removeIf(name -> name.startsWith("seaworthy_host_"));
         TreeSet<String> silent = new TreeSet<>(told);
         silent.removeAll(named);
         assertEquals(Set.of(), silent, "told, and not on the page");
         named.removeAll(told);
-        named.removeAll(names("`(\\w+)\\{(?:port, )?reason}`(?=.* \\|$)", page));
+        named.removeAll(names("`(\\w+)\\{(?:port, )?reason}`(?=[^|\\n]* \\|$)", page));
         assertEquals(Set.of(), named, "on the page, and not told");
     }
 

@@ -27,7 +27,7 @@ class MonitoringTest {
 
     @Test
     void everyQueriedMetricIsDocumented() throws Exception {
-        TreeSet<String> there = found("(?m)`([a-z]\\w+)(?:\\{[\\w, ]+})?`(?=.* \\|$)", PAGE);
+        TreeSet<String> there = found("(?m)`([a-z]\\w+)(?:\\{[\\w, ]+})?`(?=[^|\\n]* \\|$)", PAGE);
         there.add("process_resident_memory_bytes");
         for (Path file : new Path[] {ALERTS, TESTS, DASHBOARD}) {
             TreeSet<String> asked = found("\\b((?:etcd|seaworthy|grpc_server|process)_\\w+)", file);
@@ -40,7 +40,7 @@ class MonitoringTest {
     void everyAlertIsDocumented() throws Exception {
         TreeSet<String> alerts = found("alert: (\\w+)", ALERTS);
         assertTrue(alerts.size() > 1);
-        assertEquals(alerts, found("(?m)`(Seaworthy\\w+)`(?=.* \\|$)", REMEDIES));
+        assertEquals(alerts, found("(?m)`(Seaworthy\\w+)`(?=(?:[^|\\n]* \\|){3}$)", REMEDIES));
     }
 
     @Test
