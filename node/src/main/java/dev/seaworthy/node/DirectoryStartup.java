@@ -1,5 +1,6 @@
 package dev.seaworthy.node;
 
+import dev.seaworthy.storage.DiskFullException;
 import dev.seaworthy.storage.RuntimeMarker;
 import dev.seaworthy.storage.SetAside;
 import dev.seaworthy.storage.platform.OperatingSystem;
@@ -18,7 +19,14 @@ final class DirectoryStartup {
     /** Opens a directory unless it belongs to another runtime, and reserves it for this one. */
     static <D> D open(Path path, String runtime, Supplier<D> opening, Consumer<D> closing) {
         RuntimeMarker.require(path, runtime);
-        D directory = opening.get();
+        D directory;
+        try {
+            directory = opening.get();
+        } catch (DiskFullException full) {
+            SetAside.list(path)
+                    .forEach(data -> LOG.warn("{} was set aside: move it to another disk to free space", data));
+            throw full;
+        }
         try {
             RuntimeMarker.claim(path, runtime);
             return directory;

@@ -59,10 +59,15 @@ public final class HostLogRebuild {
         }
     }
 
-    /** Puts the copy in place if the old store has been set aside. */
+    /** Puts the copy in place if the old store has been set aside, and otherwise frees its space. */
     static void complete(Path data) throws IOException {
         Path log = logOf(data);
-        if (isRequested(data) && Files.notExists(log) && Files.exists(copyOf(log))) {
+        if (!isRequested(data) || !Files.exists(copyOf(log))) {
+            return;
+        }
+        if (Files.exists(log)) {
+            Directories.delete(copyOf(log));
+        } else {
             Directories.rename(copyOf(log), log);
             Files.delete(data.resolve(REQUEST));
         }

@@ -44,7 +44,9 @@ record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, 
                 return new HostStorageReport(identity, contents ? readAll(files, progress) : files.verdict(), replicas);
             });
         } catch (DamagedStoreException e) {
-            return new HostStorageReport(identity, damaged(e), new TreeMap<>());
+            Verdict verdict =
+                    new Verdict.Amnesia("the log's folder " + e.reason() + "; the host cannot start without that part");
+            return new HostStorageReport(identity, verdict, new TreeMap<>());
         }
     }
 
@@ -64,13 +66,9 @@ record HostStorageReport(StoreIdentity identity, Verdict store, SortedMap<Long, 
                             (key, value) -> progress.add("reading the log", value.length));
             return files.verdict();
         } catch (DamagedStoreException e) {
-            return damaged(e);
+            return new Verdict.Damaged(
+                    1, 0, "the log's folder " + e.reason() + "; the host rebuilds it once it has met that part");
         }
-    }
-
-    private static Verdict damaged(DamagedStoreException e) {
-        return new Verdict.Damaged(
-                1, 0, "the log's folder " + e.reason() + "; the host rebuilds it once it has met that part");
     }
 
     /** A host starts with any replica lost but the catalog's. */

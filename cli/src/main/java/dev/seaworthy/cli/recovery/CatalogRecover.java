@@ -13,6 +13,7 @@ import dev.seaworthy.engine.group.ReplicaPosition;
 import dev.seaworthy.server.recovery.Survivors;
 import dev.seaworthy.service.KvClient;
 import dev.seaworthy.service.KvClientException;
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.Directories;
 import dev.seaworthy.storage.HostDirectory;
 import dev.seaworthy.storage.StoreIdentity;
@@ -36,6 +37,17 @@ public record CatalogRecover(
 
     /** Returns the exit code. */
     public int run(KvClient client) throws IOException {
+        try {
+            return recover(client);
+        } catch (DamagedStoreException e) {
+            throw new BadInputException(
+                    "the log in " + data + " is damaged (" + e.reason()
+                            + "). Start this host, which tries to rebuild it; then stop it, and repeat the command",
+                    e);
+        }
+    }
+
+    private int recover(KvClient client) throws IOException {
         StoreIdentity identity = HostDirectory.identityOf(data);
         ReplicaPosition own = HostDirectory.read(
                 data, files -> StoppedHost.of(files, identity.member()).position(CATALOG));

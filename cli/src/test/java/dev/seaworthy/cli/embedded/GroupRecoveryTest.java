@@ -2,6 +2,7 @@ package dev.seaworthy.cli.embedded;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import dev.seaworthy.cli.Shell;
 import dev.seaworthy.engine.core.HaltCode;
 import dev.seaworthy.engine.group.GroupStatus;
 import dev.seaworthy.sim.campaign.RaftSimulator;
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -439,6 +441,21 @@ class GroupRecoveryTest {
                 .expect(0);
         assertTrue(verified.err().contains("reading group 7") && verified.err().contains("reading the log"));
         assertTrue(verified.out().contains("which was not examined"), verified.out());
+    }
+
+    @Test
+    void damageThatNoRebuildRepairsIsReportedAsAmnesia() throws Exception {
+        start("own", 1, false);
+        createWithOneCommand(7, 1L);
+        cluster.execute(7, "tomorrow");
+        cluster.restart(1);
+        cluster.stop(1);
+        // This small table has one block, and so the list of replicas is in it, too.
+        flipMarkedEntry(".sst");
+
+        assertEquals("amnesia", inspect().expect(1).json().get("verdict").asText());
+        CompletionException refusal = assertThrows(CompletionException.class, () -> cluster.restart(1));
+        assertInstanceOf(DamagedStoreException.class, refusal.getCause());
     }
 
     private void flipMarkedEntry(String suffix) throws IOException {

@@ -15,6 +15,7 @@ import dev.seaworthy.sim.world.Node;
 import dev.seaworthy.sim.world.World;
 import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DamagedStoreException;
+import dev.seaworthy.storage.DiskFullException;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.group.RebuildPolicy;
 import dev.seaworthy.storage.group.SharedLog;
@@ -157,6 +158,13 @@ final class SimHost implements Node {
             }
             replaceDisk();
             start();
+            return;
+        } catch (StoreException failure) {
+            if (!(failure.getCause() instanceof DiskFullException) || disk.volume.usableBytes() > 0) {
+                throw failure;
+            }
+            // The rebuild needs space.
+            startAfter(world.timeoutNanos());
             return;
         }
         trace("starts");

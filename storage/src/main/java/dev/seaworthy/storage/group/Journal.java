@@ -10,6 +10,7 @@ import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
+import dev.seaworthy.storage.log.PointReadFallback;
 import java.util.List;
 
 /**
@@ -34,10 +35,14 @@ final class Journal {
     private WriteBatch staged = new WriteBatch();
     private HardState state;
     private long ioSeq;
+    private boolean hasDamagedBlock;
 
     Journal(OrderedStore store, SlotStore slots, Verdict below, MarkSync markSync) {
         this.store = store;
-        log = DurableLogStore.open(new PrefixedStore(store, PREFIX, this::writeWithStaged), slots, below, markSync);
+        // A table keeps every overwritten header, so most blocks with these keys have none that is needed.
+        OrderedStore keys = new PointReadFallback(
+                new PrefixedStore(store, PREFIX, this::writeWithStaged), () -> hasDamagedBlock = true);
+        log = DurableLogStore.open(keys, slots, below, markSync);
         state = log.restored().hardState();
     }
 
@@ -52,6 +57,14 @@ final class Journal {
         all.changes().addAll(header.changes());
         store.write(all, true);
         staged = new WriteBatch();
+    }
+
+    static boolean isOwnKey(byte[] key) {
+        return key.length > 0 && key[0] == PREFIX[0];
+    }
+
+    boolean hasDamagedBlock() {
+        return hasDamagedBlock;
     }
 
     Verdict verdict() {

@@ -11,13 +11,15 @@ import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
  * Copies what is readable of a {@link SharedLog} into an empty store, so that a damaged block no longer fails its
  * compactions. It copies exactly what opening the log reads, which leaves out compacted entries and removed replicas.
  *
- * <p>A replica with any unreadable key gets no log at all, and so has amnesia: a part of it could pass for a whole log.
+ * <p>A group's replica with any unreadable key gets no log at all, and so has amnesia: a part of it could pass for a
+ * whole log.
  */
 public final class LogSalvage {
     private static final int BATCH_BYTES = 1 << 20;
@@ -54,6 +56,8 @@ public final class LogSalvage {
             throw salvage.failure;
         }
         GroupStorage.requireUsableCatalog(catalog);
+        // It has opened, so it lacks only slots, whose loss the next start judges in the same way.
+        salvage.damagedPrefixes.removeIf(prefix -> Arrays.equals(prefix, SharedLog.logPrefixOf(catalog.id())));
         salvage.finish();
     }
 
@@ -111,7 +115,8 @@ public final class LogSalvage {
             } catch (StoreException e) {
                 // The log then reads its keys one by one, which shows whether the block has any of them.
                 boolean fallsBack = e instanceof DamagedStoreException
-                        && SharedLog.logPrefixOf(from).isPresent();
+                        && (Journal.isOwnKey(from)
+                                || SharedLog.logPrefixOf(from).isPresent());
                 throw fallsBack ? e : noteFailure(from, e);
             }
             source.scan(from, to, visitor);

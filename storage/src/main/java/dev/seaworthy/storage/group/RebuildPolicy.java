@@ -1,5 +1,6 @@
 package dev.seaworthy.storage.group;
 
+import dev.seaworthy.storage.AmnesiaException;
 import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.StoreException;
 
@@ -60,13 +61,25 @@ public final class RebuildPolicy {
             try {
                 opened = disk.open();
             } catch (StoreException e) {
-                e.addSuppressed(failure);
-                throw e;
+                throw refusal(failure, e);
             }
             disk.onRebuildFailed(failure);
             return opened;
         }
         return disk.open();
+    }
+
+    /** The message of damage advises to wipe the directory, which is wrong while a rebuild can still save it. */
+    private static StoreException refusal(StoreException ofRebuild, StoreException ofOpening) {
+        boolean isPermanent = ofRebuild instanceof DamagedStoreException || ofRebuild instanceof AmnesiaException;
+        if (isPermanent || !(ofOpening instanceof DamagedStoreException)) {
+            ofOpening.addSuppressed(ofRebuild);
+            return ofOpening;
+        }
+        return new StoreException(
+                "the log has a damaged block, and its rebuild has failed: " + ofRebuild.getMessage()
+                        + ". Keep the directory: the next start tries again, and needs space for a copy of the log",
+                ofRebuild);
     }
 
     /** To be called when a process closes its log. */

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /**
  * The logs of all replicas of a host in one ordered store. Changes are staged, and become durable together with
@@ -265,17 +266,26 @@ public final class SharedLog implements LogScheduler.Store {
     /** Stages the removal of a replica. Nothing else of it may be staged. */
     void remove(ReplicaId id, long catalogVersion) {
         logs.remove(id);
-        for (PrefixedStore range : List.of(range(LOG, id), range(SLOTS, id))) {
-            WriteBatch deletes = new WriteBatch();
-            try {
-                range.scan(NOTHING, AFTER_ALL, (key, value) -> deletes.delete(key));
-            } catch (StoreException unreadable) {
-                // Removing a damaged replica must succeed. Its remaining keys stay until the store is rebuilt.
-            }
-            range.write(deletes, true);
-        }
+        deleteAll(range(LOG, id), PointReadFallback.headKeys());
+        deleteAll(
+                range(SLOTS, id),
+                Stream.of(Slot.values()).map(KeyedSlots::keyOf).toList());
         journal.stage(new WriteBatch().delete(prefix(REGISTRY, id)));
         setCounters(counters.afterChange(catalogVersion, -1));
+    }
+
+    /**
+     * Succeeds despite damage. Entries that cannot be found then stay until the store is rebuilt. The other records
+     * must not, because a recovered catalog gets the same prefix.
+     */
+    private static void deleteAll(PrefixedStore range, List<byte[]> recordKeys) {
+        WriteBatch deletes = new WriteBatch();
+        try {
+            range.scan(NOTHING, AFTER_ALL, (key, value) -> deletes.delete(key));
+        } catch (StoreException unreadable) {
+            recordKeys.forEach(deletes::delete);
+        }
+        range.write(deletes, true);
     }
 
     /** Stages a new {@link #catalogVersion}, unless that is as high already. */
@@ -381,7 +391,7 @@ public final class SharedLog implements LogScheduler.Store {
      * {@link LogSalvage}.
      */
     public boolean hasDamagedBlock() {
-        return hasDamagedBlock || store.failure() instanceof DamagedStoreException;
+        return hasDamagedBlock || journal.hasDamagedBlock() || store.failure() instanceof DamagedStoreException;
     }
 
     /** The prefix of the log of the replica that a key belongs to; empty for a key of the host. */
@@ -392,6 +402,10 @@ public final class SharedLog implements LogScheduler.Store {
         byte[] prefix = Arrays.copyOf(key, PREFIX_BYTES);
         prefix[0] = LOG;
         return Optional.of(prefix);
+    }
+
+    static byte[] logPrefixOf(ReplicaId id) {
+        return prefix(LOG, id);
     }
 
     private void setCounters(HostRecord next) {

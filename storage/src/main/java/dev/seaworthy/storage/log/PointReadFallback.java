@@ -61,7 +61,8 @@ public final class PointReadFallback implements OrderedStore {
         }
     }
 
-    private static List<byte[]> headKeys() {
+    /** The keys of all records of a log that are not entries. */
+    public static List<byte[]> headKeys() {
         List<byte[]> keys = new ArrayList<>(List.of(KeyLayout.logStartKey(), KeyLayout.configurationKey()));
         for (int number = 0; number < BatchHeader.KEPT; number++) {
             keys.add(KeyLayout.headerKey(number));

@@ -58,9 +58,13 @@ class GroupStorageTest {
     private long usableBytes = 1L << 40;
 
     @BeforeEach
-    void open() {
+    void init() {
         Configuration none = Configuration.NONE;
         HostDirectory.init(home, IDENTITY, none, (store, slots) -> SharedLog.init(store, slots, SELF, none));
+        start();
+    }
+
+    private void start() {
         files = HostDirectory.open(home, IDENTITY);
         SharedLog log = SharedLog.open(new FailingStore(), files.slots(), SELF, files.verdict(), MarkSync.LATER);
         StorageWorkers workers = (lane, work, done) -> queueOf(lane).add(() -> {
@@ -128,6 +132,19 @@ class GroupStorageTest {
         attach(2).snapshots().receive(snapshot, 0, new byte[100]);
         run(Lane.TRANSFER);
         assertEquals(1, drafts());
+    }
+
+    @Test
+    void snapshotOfAReplicaThatTheLogDoesNotAccountForIsSetAside() {
+        new SnapshotArchive(new PrefixedBlobs(files.blobs(), new ReplicaId(7, new Member(1, 70))))
+                .save(new EntryId(1, 5), 0, 0, Configuration.NONE, out -> out.write(1));
+        File snapshots = home.resolve("snapshots").toFile();
+        String name = snapshots.list()[0];
+
+        files.close();
+        start();
+
+        assertEquals(List.of(name + ".set-aside"), List.of(snapshots.list()));
     }
 
     private int drafts() {

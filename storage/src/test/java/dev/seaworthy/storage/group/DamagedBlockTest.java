@@ -1,0 +1,205 @@
+package dev.seaworthy.storage.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Configuration;
+import dev.seaworthy.engine.core.EntryKind;
+import dev.seaworthy.engine.core.HardState;
+import dev.seaworthy.engine.core.Member;
+import dev.seaworthy.engine.entry.LogEntry;
+import dev.seaworthy.engine.group.HostStorage.Stored;
+import dev.seaworthy.engine.group.ReplicaId;
+import dev.seaworthy.engine.host.StorageBatch;
+import dev.seaworthy.storage.DamagedStoreException;
+import dev.seaworthy.storage.DiskFullException;
+import dev.seaworthy.storage.HostDirectory;
+import dev.seaworthy.storage.HostLogRebuild;
+import dev.seaworthy.storage.MarkSync;
+import dev.seaworthy.storage.OrderedStore;
+import dev.seaworthy.storage.StoreException;
+import dev.seaworthy.storage.StoreIdentity;
+import dev.seaworthy.storage.WriteBatch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A host whose LevelDB fails some reads, as it does if they pass through a damaged block. */
+class DamagedBlockTest {
+    private static final Member SELF = new Member(1, 10);
+    private static final StoreIdentity IDENTITY = new StoreIdentity(42, SELF);
+    private static final HardState VOTE = new HardState(2, SELF, 0, false);
+    private static final int ENTRIES = 20;
+
+    @TempDir
+    Path data;
+
+    private HostDirectory files;
+    private Predicate<byte[]> failsScanFrom = key -> false;
+    private Predicate<byte[]> failsGet = key -> false;
+
+    @BeforeEach
+    void fillTheCatalog() {
+        Configuration hosts = Configuration.ofVoters(List.of(SELF, new Member(2, 20)));
+        HostDirectory.init(data, IDENTITY, hosts, (store, slots) -> SharedLog.init(store, slots, SELF, hosts));
+        files = HostDirectory.open(data, IDENTITY);
+        SharedLog log = open(files.store());
+        log.openReplicas(0);
+        for (int index = 1; index <= ENTRIES; index++) {
+            LogEntry entry = new LogEntry(index, 2, EntryKind.NOOP, new byte[0]);
+            log.write(new ReplicaId(0, SELF), new StorageBatch(index, VOTE, 0, null, List.of(entry)));
+            log.commit();
+        }
+    }
+
+    @AfterEach
+    void close() {
+        files.close();
+    }
+
+    @Test
+    void catalogIsReplacedAlthoughItsKeysCannotBeScanned() {
+        failsScanFrom = key -> key[0] == 'G' || key[0] == 'S';
+
+        new StoppedHost(open(new DamagedStore()), files.blobs())
+                .replaceCatalog(new GroupCatalog(changed -> {}), Configuration.ofVoters(List.of(SELF)));
+
+        assertClean(ENTRIES + 1, open(files.store()).openReplicas(0).get(0));
+        assertClean(ENTRIES + 1, rebuiltCatalog());
+    }
+
+    @Test
+    void damageAmongObsoleteHeadersOfTheJournalCostsNothing() {
+        failsScanFrom = key -> key[0] == 'J';
+
+        assertTrue(open(new DamagedStore()).hasDamagedBlock());
+        assertClean(ENTRIES, rebuiltCatalog());
+    }
+
+    @Test
+    void rebuildKeepsACatalogThatHasOneCopyOfItsVote() {
+        failsGet = key -> key[0] == 'S' && key[key.length - 1] == 'h';
+
+        Stored catalog = rebuiltCatalog();
+
+        assertClean(ENTRIES, catalog);
+        assertEquals(VOTE, catalog.restored().hardState());
+    }
+
+    @Test
+    void copyOfAKilledRebuildIsDeletedBeforeTheLogNeedsItsSpace() throws IOException {
+        files.close();
+        HostLogRebuild.request(data);
+        Files.createFile(Files.createDirectory(data.resolve("log.rebuilt")).resolve("000003.log"));
+
+        files = HostDirectory.open(data, IDENTITY);
+
+        assertFalse(Files.exists(data.resolve("log.rebuilt")));
+        assertTrue(HostLogRebuild.isRequested(data));
+    }
+
+    @Test
+    void rebuildThatLacksSpaceIsReportedInsteadOfTheAdviceToWipe() {
+        FullDisk disk = new FullDisk();
+
+        StoreException refusal = assertThrows(StoreException.class, () -> RebuildPolicy.open(disk, disk));
+
+        assertSame(disk.full, refusal.getCause());
+        assertTrue(refusal.getMessage().contains("Keep the directory"), refusal.getMessage());
+    }
+
+    private static void assertClean(long lastIndex, Stored replica) {
+        assertEquals("clean", replica.verdict(), replica.evidence());
+        assertEquals(lastIndex, replica.restored().lastIndex());
+    }
+
+    private SharedLog open(OrderedStore store) {
+        return SharedLog.open(store, files.slots(), SELF, files.verdict(), MarkSync.LATER)
+                .withPacks(files.packBytesMax());
+    }
+
+    private Stored rebuiltCatalog() {
+        HostLogRebuild.request(data);
+        HostLogRebuild.run(
+                data,
+                files.store(),
+                target -> LogSalvage.copy(new DamagedStore(), files.slots(), SELF, files.packBytesMax(), target));
+        files.close();
+        files = HostDirectory.open(data, IDENTITY);
+        return open(files.store()).openReplicas(0).get(0);
+    }
+
+    private DamagedStoreException damage() {
+        return new DamagedStoreException(data, DamagedStoreException.WHOLE_FILE, "block checksum mismatch", null);
+    }
+
+    private final class DamagedStore implements OrderedStore {
+        @Override
+        public void write(WriteBatch batch, boolean sync) {
+            files.store().write(batch, sync);
+        }
+
+        @Override
+        public byte[] get(byte[] key) {
+            if (failsGet.test(key)) {
+                throw damage();
+            }
+            return files.store().get(key);
+        }
+
+        @Override
+        public void scan(byte[] from, byte[] to, Visitor visitor) {
+            if (failsScanFrom.test(from)) {
+                throw damage();
+            }
+            files.store().scan(from, to, visitor);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    /** A compaction has met the block, so the store takes no writes. */
+    private final class FullDisk implements RebuildPolicy.Disk<SharedLog>, RebuildPolicy.Request {
+        private final DiskFullException full = new DiskFullException(data, 1, 2);
+
+        @Override
+        public SharedLog open() {
+            throw damage();
+        }
+
+        @Override
+        public SharedLog logOf(SharedLog opened) {
+            return opened;
+        }
+
+        @Override
+        public void close(SharedLog opened) {}
+
+        @Override
+        public void rebuild() {
+            throw full;
+        }
+
+        @Override
+        public void onRebuildFailed(StoreException failure) {}
+
+        @Override
+        public boolean isSet() {
+            return true;
+        }
+
+        @Override
+        public void set() {}
+    }
+}
