@@ -12,6 +12,7 @@ import dev.seaworthy.storage.leveldb.NativeLibrary;
 import dev.seaworthy.storage.leveldb.TempDirectories;
 import dev.seaworthy.storage.log.DurabilityMarks;
 import dev.seaworthy.storage.log.LogScan;
+import dev.seaworthy.storage.rotation.RotatingStore;
 import dev.seaworthy.storage.snapshot.SnapshotFormat;
 import dev.seaworthy.storage.snapshot.SnapshotReader;
 import java.io.IOException;
@@ -47,7 +48,7 @@ public final class Inspector {
 
     /**
      * Like {@link #inspect}, but also reads and verifies every byte of every snapshot and of the log's store. It also
-     * reports damage that a node would skip; the verdict's reason then says so.
+     * reports damage that a start would skip.
      */
     public static Inspection verify(Path directory) {
         return inspectDirectory(directory, true);
@@ -75,11 +76,12 @@ public final class Inspector {
     }
 
     /** A running node reads compacted entries, too: when it deletes them, and when LevelDB merges tables. */
-    private static Verdict withCompactedEntries(Verdict verdict, LogFolder log, OrderedStore store) {
-        store.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, (key, value) -> {});
-        return verdict instanceof Verdict.Damaged
-                ? verdict
-                : log.skippedDamage().orElse(verdict);
+    private static void readAll(OrderedStore store) {
+        if (store instanceof RotatingStore rotating) {
+            rotating.readDatabases();
+        } else {
+            store.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, (key, value) -> {});
+        }
     }
 
     /** @param reader gets the store after the log has been verified */
@@ -270,6 +272,17 @@ public final class Inspector {
                 Verdict verdict = DurableLogStore.worse(scan.damage(), files.verdict());
                 return withSnapshot(contents ? withCompactedEntries(verdict, copy, store) : verdict);
             }
+        }
+
+        private Verdict withCompactedEntries(Verdict verdict, LogFolder copy, OrderedStore store) {
+            readAll(store);
+            Optional<String> skipped = verdict instanceof Verdict.Damaged ? Optional.empty() : copy.skippedDamage();
+            String effect = hardState.recovering()
+                    ? "An earlier start found damage, so the log may have lost entries"
+                    : "The log no longer needs that part, so the node starts without a loss";
+            return skipped.isEmpty()
+                    ? verdict
+                    : new Verdict.Damaged(1, 0, skipped.get() + ". " + effect + "; check the disk");
         }
 
         /** Returns amnesia instead if the snapshot that the log starts from is missing or damaged. */

@@ -110,20 +110,15 @@ record LogFolder(Path data, LogStoreKind kind, int format, LevelDbOptions levelD
         };
     }
 
-    /** For a log that opens without damage: finds the damage that opening skips. */
-    Optional<Verdict> skippedDamage() {
+    /** For a log that opens without damage: describes the damage that opening skips. */
+    Optional<String> skippedDamage() {
         try {
             if (kind == LogStoreKind.LEVELDB) {
                 new LevelDbSequence(path(), levelDb, LevelDbStore::open).verifyClosed();
             }
             return Optional.empty();
         } catch (DamagedStoreException e) {
-            return Optional.of(
-                    new Verdict.Damaged(
-                            1,
-                            0,
-                            data.relativize(e.file()) + " is damaged at byte " + e.offset() + ": " + e.reason()
-                                    + ". The log no longer needs that part, so the node starts without a loss; check the disk"));
+            return Optional.of(data.relativize(e.file()) + " is damaged at byte " + e.offset() + ": " + e.reason());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.seaworthy.storage;
 
+import dev.seaworthy.storage.log.OverlayStore;
+import dev.seaworthy.storage.log.PointReadFallback;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -26,11 +28,17 @@ public record StoppedReplica(Path data, DurableLogStore log, SnapshotArchive sna
                         new SnapshotArchive(FileBlobStore.view(data.resolve(DataDirectory.SNAPSHOTS)))) {
             return Inspector.withCopy(LogFolder.existing(data), copy -> {
                 try (DurableLogStore log = DataDirectory.openLog(
-                        copy.data(), slots -> Inspector.openCopy(copy, slots, data), MarkSync.LATER, 0)) {
+                        copy.data(), slots -> forReading(Inspector.openCopy(copy, slots, data)), MarkSync.LATER, 0)) {
                     return reader.apply(new StoppedReplica(data, log, snapshots));
                 }
             });
         }
+    }
+
+    /** A damaged block that the log does not need must not fail the reader. */
+    private static LogFolder.OpenedStore forReading(LogFolder.OpenedStore files) {
+        return new LogFolder.OpenedStore(
+                new OverlayStore(new PointReadFallback(files.store(), () -> {})), files.verdict());
     }
 
     /** Like {@link #read}, but opens the log itself if there is no space for a copy. That cuts it at any damage. */

@@ -50,7 +50,11 @@ class CompactedEntriesTest {
     }
 
     private static void fill(DataDirectory directory) {
-        for (int first = 1; first < ENTRIES; first += 100) {
+        fill(directory, 1);
+    }
+
+    private static void fill(DataDirectory directory, int firstIndex) {
+        for (int first = firstIndex; first < firstIndex + ENTRIES; first += 100) {
             List<LogEntry> entries = LongStream.range(first, first + 100)
                     .mapToObj(index -> new LogEntry(index, 1, EntryKind.COMMAND, new byte[ENTRY_BYTES]))
                     .toList();
@@ -61,7 +65,7 @@ class CompactedEntriesTest {
     private static void compact(DataDirectory directory, long lastIndex) {
         EntryId last = new EntryId(1, lastIndex);
         SnapshotMeta snapshot = directory.snapshots().save(last, 0, 0, LogModel.CONFIGURATION, out -> out.write(1));
-        directory.log().write(new StorageBatch(ENTRIES + 1, null, 0, new LogStart(snapshot, last), List.of()));
+        directory.log().write(new StorageBatch(2 * ENTRIES + 1, null, 0, new LogStart(snapshot, last), List.of()));
     }
 
     private void fillAndCompact(LogStoreKind kind) {
@@ -155,6 +159,51 @@ class CompactedEntriesTest {
             assertInstanceOf(Verdict.Damaged.class, directory.verdict());
             assertEquals(100, directory.log().read(1, ENTRIES).size());
         }
+        String afterTheCut = Inspector.verify(data).verdict().toString();
+        assertTrue(afterTheCut.contains("may have lost entries"), afterTheCut);
+    }
+
+    /**
+     * The block has deleted entries, through which a scan of the other records runs on. Later entries are in LevelDB's
+     * log file, so opening a copy of it begins a compaction.
+     */
+    private void damageThemInATable(boolean rotates) throws IOException {
+        DataDirectory.init(
+                data, IDENTITY, LogModel.CONFIGURATION, rotates ? LogStoreKind.LEVELDB : LogStoreKind.SEGMENTS);
+        if (!rotates) {
+            LogMigration.migrate(data, LogStoreKind.LEVELDB);
+        }
+        try (DataDirectory directory = open()) {
+            fill(directory);
+        }
+        try (DataDirectory directory = open()) {
+            fill(directory, ENTRIES + 1);
+            compact(directory, ENTRIES + 500);
+        }
+        flipBit(".sst", size -> size / 40);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theirDamageInATableDoesNotPreventARecovery(boolean rotates) throws IOException {
+        damageThemInATable(rotates);
+
+        assertTrue(Inspector.verify(data).isDamaged());
+        assertEquals(
+                ENTRIES - 500,
+                StoppedReplica.read(data, files -> files.log().read(1, 2 * ENTRIES))
+                        .size());
+    }
+
+    @Test
+    void rotatingLogGoesOnAfterTheirDamageInATable() throws IOException {
+        damageThemInATable(/* rotates= */ true);
+
+        try (DataDirectory directory = open()) {
+            fill(directory, 2 * ENTRIES + 1);
+            assertEquals(2 * ENTRIES - 500, directory.log().read(1, 3 * ENTRIES).size());
+        }
+        assertEquals(new Verdict.Clean(), Inspector.inspect(data).verdict());
     }
 
     @Test

@@ -242,7 +242,7 @@ final class MemberRecover {
         Inspection found = Inspector.inspect(data);
         if (found.verdict() instanceof Verdict.Amnesia amnesia) {
             throw new BadInputException("cannot create a cluster from " + data + ": " + amnesia.why()
-                    + ". Use another survivor, or a backup");
+                    + ". Use another survivor, or a backup. Without either, try --accept-damage");
         }
         if (found.verdict() instanceof Verdict.Damaged damaged) {
             throw lossIn(data, found, damaged.why());

@@ -50,7 +50,7 @@ public record CatalogRecover(
     private int recover(KvClient client) throws IOException {
         StoreIdentity identity = HostDirectory.identityOf(data);
         ReplicaPosition own = HostDirectory.read(
-                data, files -> StoppedHost.of(files, identity.member()).position(CATALOG));
+                data, files -> StoppedHost.view(files, identity.member()).position(CATALOG));
         Optional<RunningHosts> running = connect(others(own), identity.clusterId(), client);
         Configuration hosts = survivors(own, running).hostsAfterRecoveryFrom(own);
         List<Long> nodeIds =

@@ -23,6 +23,7 @@ import dev.seaworthy.storage.SnapshotArchive;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.StoreIdentity;
 import dev.seaworthy.storage.Verdict;
+import dev.seaworthy.storage.log.OverlayStore;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;

@@ -139,7 +139,7 @@ public final class HeadRecords implements OrderedStore.Visitor {
     }
 
     /** The entry right before the first one of the log. */
-    EntryId base() {
+    public EntryId base() {
         return start == null ? EntryId.ZERO : start.base();
     }
 

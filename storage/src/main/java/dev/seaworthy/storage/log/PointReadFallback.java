@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The keys of one log in a store that it shares. A scan that meets a damaged block continues with single reads.
+ * The keys of one log. A scan that meets a damaged block continues with single reads.
  *
  * <p>LevelDB reads beyond the end of a scan: through deleted keys to the next live one, and in every table up to its
- * next key. The block may thus belong to another log. A single read fails only if the block may have that key. The keys
- * of a log are known in advance, because its newest header gives the range of its entries. Compacted entries that have
- * not been deleted yet are left out.
+ * next key. The block may thus belong to another log, or to compacted entries. A single read fails only if the block
+ * may have that key. The keys of a log are known in advance, because its newest header gives the range of its entries.
+ * Compacted entries that have not been deleted yet are left out.
  *
  * <p>Used by one thread at a time.
  */

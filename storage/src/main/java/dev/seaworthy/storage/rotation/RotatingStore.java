@@ -1,6 +1,7 @@
 package dev.seaworthy.storage.rotation;
 
 import dev.seaworthy.storage.AmnesiaException;
+import dev.seaworthy.storage.DamagedStoreException;
 import dev.seaworthy.storage.DiskFullException;
 import dev.seaworthy.storage.KeyLayout;
 import dev.seaworthy.storage.OrderedStore;
@@ -9,7 +10,9 @@ import dev.seaworthy.storage.ShortageException;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.WriteBatch;
 import dev.seaworthy.storage.log.BatchCopier;
+import dev.seaworthy.storage.log.HeadRecords;
 import dev.seaworthy.storage.log.MergedScan;
+import dev.seaworthy.storage.log.PointReadFallback;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
@@ -65,7 +68,7 @@ public final class RotatingStore implements OrderedStore {
     private long newest;
     private long newestBytes;
 
-    /** The newest database has no entry below this index. */
+    /** The newest database has no valid entry below this index. */
     private long newestFrom = Long.MAX_VALUE;
 
     /** Why all operations are refused; null while the store is usable. */
@@ -106,8 +109,27 @@ public final class RotatingStore implements OrderedStore {
             }
             add(number, sequence.openSealed(number));
         }
-        database.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, this::onLoaded);
+        try {
+            database.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, this::onLoaded);
+        } catch (DamagedStoreException e) {
+            loadWithoutCompacted(database);
+        }
         stored.ranges().forEach(range -> ranges = ranges.with(range));
+    }
+
+    /** Fails again unless the damaged block has only entries that the log no longer needs. */
+    private void loadWithoutCompacted(OrderedStore database) {
+        ranges = EntryRanges.NONE;
+        newestFrom = Long.MAX_VALUE;
+        new PointReadFallback(database, () -> {}).scan(KeyLayout.BEFORE_ALL, KeyLayout.BEFORE_ENTRIES, this::onLoaded);
+        HeadRecords head = new HeadRecords();
+        records.forEach(head::pair);
+        database.scan(KeyLayout.entryKey(head.base().index() + 1), KeyLayout.AFTER_ALL, this::onLoaded);
+    }
+
+    /** Reads all of each open database, as LevelDB may when it merges tables. Throws as {@link #scan} does. */
+    public void readDatabases() {
+        open.values().forEach(it -> it.scan(KeyLayout.BEFORE_ALL, KeyLayout.AFTER_ALL, (key, value) -> {}));
     }
 
     private void onLoaded(byte[] key, byte[] value) {

@@ -1,4 +1,4 @@
-package dev.seaworthy.storage.group;
+package dev.seaworthy.storage.log;
 
 import dev.seaworthy.storage.OrderedStore;
 import dev.seaworthy.storage.WriteBatch;
@@ -8,16 +8,16 @@ import java.util.TreeMap;
 
 /**
  * Reads a store, and keeps all changes in memory. Opening a log writes to it, which LevelDB refuses once a compaction
- * has met a damaged block. Not thread safe.
+ * has met a damaged block. Not thread safe, and not part of the supported API.
  */
-final class OverlayStore implements OrderedStore {
+public final class OverlayStore implements OrderedStore {
     private final OrderedStore below;
 
     /** Null for a deleted key. */
     private final TreeMap<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
 
-    /** The caller still has to close that store. */
-    OverlayStore(OrderedStore below) {
+    /** Closing this store closes that one. */
+    public OverlayStore(OrderedStore below) {
         this.below = below;
     }
 
@@ -54,5 +54,7 @@ final class OverlayStore implements OrderedStore {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        below.close();
+    }
 }

@@ -1,4 +1,4 @@
-package dev.seaworthy.storage.group;
+package dev.seaworthy.storage.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
