@@ -172,8 +172,10 @@ final class QuorumAssessment {
     }
 
     private String recovery(ReplicaReport survivor) {
-        String damage = survivor.details().getRecovering() ? " --accept-damage" : "";
-        if (group.orElse(GroupOption.CATALOG) != GroupOption.CATALOG) {
+        boolean replacesAll = group.orElse(GroupOption.CATALOG) != GroupOption.CATALOG;
+        List<ReplicaReport> replaced = replacesAll ? reports : List.of(survivor);
+        String damage = replaced.stream().anyMatch(it -> it.details().getRecovering()) ? " --accept-damage" : "";
+        if (replacesAll) {
             return "run 'seaworthy recover --force-new-cluster --group " + group.getAsLong() + damage
                     + "' with all running hosts in --endpoints";
         }

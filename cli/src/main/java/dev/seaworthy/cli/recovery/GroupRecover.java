@@ -44,8 +44,15 @@ public record GroupRecover(
         List<Long> lostIds,
         ClientOptions options,
         ByteProgress progress) {
-    /** @param source empty if an interrupted command has saved the survivor already */
-    private record Step(GroupPlacement placement, BackupCalls.Target target, Optional<ReplicaPosition> source) {}
+    /**
+     * @param source empty if an interrupted command has saved the survivor already
+     * @param damaged the other survivors that may have later writes
+     */
+    private record Step(
+            GroupPlacement placement,
+            BackupCalls.Target target,
+            Optional<ReplicaPosition> source,
+            List<ReplicaPosition> damaged) {}
 
     /** Returns the exit code. */
     public int run(GroupSelection groups, KvClient client) throws IOException {
@@ -134,10 +141,16 @@ public record GroupRecover(
             requireAccepted("the most recent replica of group " + groupId
                     + " may have lost entries through damage to its host's log");
         }
+        List<ReplicaPosition> damaged = survivors.damaged().stream()
+                .filter(it -> source.isPresent() && !it.equals(source.get()))
+                .toList();
+        damaged.forEach(it -> requireAccepted("the replica of group " + groupId + " on host "
+                + it.member().nodeId()
+                + " has a damaged log, but may have later writes in a database. It would only be saved to a file"));
         List<Long> nodeIds =
                 hostIds.isEmpty() ? left.stream().map(it -> it.host().nodeId()).toList() : hostIds;
         return Optional.of(
-                new Step(placement, GroupRestore.target(groupId, nodeIds, placement, hosts, lostIds), source));
+                new Step(placement, GroupRestore.target(groupId, nodeIds, placement, hosts, lostIds), source, damaged));
     }
 
     /** A replica that does not run may be the most recent one, and the recovery would delete it. */
@@ -174,20 +187,16 @@ public record GroupRecover(
         long groupId = step.target().groupId();
         Path file = provisionalFile(groupId, hosts);
         if (step.source().isPresent()) {
-            Path part = AtomicFileCreator.partOf(file);
-            try {
-                hosts.source(id -> new Survivors(List.of(step.source().get())), /* allowStale= */ true)
-                        .save(groupId, part, progress);
-                renameKeepingOld(part, file);
-            } finally {
-                Files.deleteIfExists(part);
-            }
+            save(groupId, step.source().get(), file, hosts);
         }
         GroupBackup head = BackupFiles.verifyFile(file, progress).head();
         if (!head.stale()) {
             Files.delete(file);
             results.add(groupId, "kept", head.hosts(), ", because it has a quorum again");
             return;
+        }
+        for (ReplicaPosition damaged : step.damaged()) {
+            saveDamaged(groupId, damaged, hosts);
         }
         fence(step.placement(), head, hosts);
         restore(
@@ -201,6 +210,27 @@ public record GroupRecover(
                 "recovered",
                 step.target().nodeIds(),
                 ", from entry " + head.last().index() + " of host " + head.nodeId() + ", which is kept in " + kept);
+    }
+
+    private void saveDamaged(long groupId, ReplicaPosition replica, RunningHosts hosts) throws IOException {
+        Path file =
+                folder.resolve("group-" + groupId + "-host-" + replica.member().nodeId() + "-before-recovery");
+        save(groupId, replica, file, hosts);
+        progress.erase();
+        options.err()
+                .println("warning: a damaged replica of group " + groupId + " is saved in " + file
+                        + ". If it has a database, that may have later writes: restore it as another group to compare");
+    }
+
+    private void save(long groupId, ReplicaPosition replica, Path file, RunningHosts hosts) throws IOException {
+        Path part = AtomicFileCreator.partOf(file);
+        try {
+            hosts.source(id -> new Survivors(List.of(replica)), /* allowStale= */ true)
+                    .save(groupId, part, progress);
+            renameKeepingOld(part, file);
+        } finally {
+            Files.deleteIfExists(part);
+        }
     }
 
     /** A lost host may return at any time, and the survivors must not acknowledge writes that the file lacks. */

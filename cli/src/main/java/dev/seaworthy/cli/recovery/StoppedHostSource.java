@@ -82,7 +82,7 @@ record StoppedHostSource(Path data, long clusterId, StoppedHost host, Consumer<S
     }
 
     private void warn(long groupId, String damage) {
-        warnings.accept(
-                "warning: this replica of " + BackupFiles.nameOf(groupId) + " " + damage + ": prefer another one");
+        warnings.accept("warning: this replica of " + BackupFiles.nameOf(groupId) + " " + damage
+                + ": save the other replicas, too");
     }
 }

@@ -1,5 +1,6 @@
 package dev.seaworthy.cli.embedded;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +19,7 @@ import dev.seaworthy.service.GroupServerBuilder;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** {@link GroupServer}s in this process, on real disks and sockets, and a client for them. */
 final class GroupCluster implements AutoCloseable {
@@ -39,7 +42,7 @@ final class GroupCluster implements AutoCloseable {
     /** Leaders stay where a test has put them. */
     static final HostOptions OPTIONS = HostOptions.DEFAULT.withBalancesLeaders(false);
 
-    private static final int HOSTS_MAX = 4;
+    private static final int HOSTS_MAX = 5;
 
     final GroupClient client;
 
@@ -136,6 +139,15 @@ final class GroupCluster implements AutoCloseable {
     long execute(long groupId, String command) {
         return CounterLogic.number(
                 client.group(groupId).execute(CounterLogic.bytes(command)).join());
+    }
+
+    /** Damages the command "tomorrow" in the files of a stopped host's log that have this suffix. */
+    void flipMarkedEntry(long nodeId, String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(directory(nodeId).resolve("log"))) {
+            for (Path file : files.filter(it -> it.toString().endsWith(suffix)).toList()) {
+                Files.writeString(file, Files.readString(file, ISO_8859_1).replace("tomorrow", "Tomorrow"), ISO_8859_1);
+            }
+        }
     }
 
     long read(long groupId) {

@@ -1,6 +1,5 @@
 package dev.seaworthy.cli.embedded;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -202,7 +201,7 @@ class GroupRecoveryTest {
         cluster.execute(8, "tomorrow");
         cluster.execute(8, "add");
         cluster.stop(1);
-        flipMarkedEntry(".log");
+        cluster.flipMarkedEntry(1, ".log");
         assertEquals(
                 "damaged", inspect().expect(1).json().at("/groups/1/verdict").asText());
         assertFails(2, "recover --group 0 --data ~/own/host-1", "give --accept-damage");
@@ -327,7 +326,7 @@ class GroupRecoveryTest {
         }
         cluster.stop(1);
         inspect().expect(0);
-        flipMarkedEntry(".sst");
+        cluster.flipMarkedEntry(1, ".sst");
         assertTrue(inspect().expect(1).json().get("why").asText().contains("checksum mismatch"));
         cluster.restart(1);
         assertEquals(2, cluster.execute(8, "add"));
@@ -361,7 +360,7 @@ class GroupRecoveryTest {
         cluster.execute(8, "add" + " ".repeat(70_000));
         cluster.restart(1);
         cluster.stop(1);
-        flipMarkedEntry(".sst");
+        cluster.flipMarkedEntry(1, ".sst");
         cluster.restart(1);
         assertFails(2, "recover --group 7", "'snapshot save --data'");
         cluster.stop(1);
@@ -378,7 +377,7 @@ class GroupRecoveryTest {
     @Test
     void hostStartsIfOnlyDeletedKeysLieBetweenItsCatalogAndADamagedBlock() throws Exception {
         stopWithDeletedGroupAfterTheCatalog();
-        flipMarkedEntry(".sst");
+        cluster.flipMarkedEntry(1, ".sst");
         assertEquals(
                 List.of("clean", "clean"),
                 inspect().expect(1).json().get("groups").findValuesAsText("verdict"));
@@ -451,19 +450,11 @@ class GroupRecoveryTest {
         cluster.restart(1);
         cluster.stop(1);
         // This small table has one block, and so the list of replicas is in it, too.
-        flipMarkedEntry(".sst");
+        cluster.flipMarkedEntry(1, ".sst");
 
         assertEquals("amnesia", inspect().expect(1).json().get("verdict").asText());
         CompletionException refusal = assertThrows(CompletionException.class, () -> cluster.restart(1));
         assertInstanceOf(DamagedStoreException.class, refusal.getCause());
-    }
-
-    private void flipMarkedEntry(String suffix) throws IOException {
-        try (Stream<Path> files = Files.list(cluster.directory(1).resolve("log"))) {
-            for (Path file : files.filter(it -> it.toString().endsWith(suffix)).toList()) {
-                Files.writeString(file, Files.readString(file, ISO_8859_1).replace("tomorrow", "Tomorrow"), ISO_8859_1);
-            }
-        }
     }
 
     private Shell.Outcome inspect() {
