@@ -245,7 +245,7 @@ public final class GroupScenarioGenerator {
                 steps.stream().filter(it -> it.kind() == Kind.CALLS).toList();
         for (int left = 1 + own.below(3); left > 0; left--) {
             Planned call = own.oneOf(calls);
-            long atNanos = call.atNanos() - own.between(0, timeoutNanos);
+            long atNanos = Math.max(0, call.atNanos() - own.between(0, timeoutNanos));
             steps.add(new Planned(
                     atNanos,
                     Kind.SUBSCRIBE,

@@ -40,6 +40,14 @@ class ScenarioGeneratorTest {
         }
     }
 
+    @Test
+    void everySeedHasAScenarioOfGroups() {
+        for (long seed = 0; seed < SEEDS; seed++) {
+            assertEquals(
+                    seed, ScenarioGenerator.generate(seed, Portfolio.GROUPS).seed());
+        }
+    }
+
     private static void assertSound(Scenario scenario) {
         long seed = scenario.seed();
         Limits limits = scenario.limits();
