@@ -1,7 +1,9 @@
 package dev.seaworthy.sim.group;
 
 import dev.seaworthy.engine.catalog.GroupCatalog;
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.RoleName;
+import dev.seaworthy.engine.group.ReplicaId;
 import dev.seaworthy.engine.host.Replica;
 import dev.seaworthy.server.group.GroupReply;
 import dev.seaworthy.sim.durable.NodeHost;
@@ -71,8 +73,17 @@ final class GroupServiceOracle implements ReplicaSet {
         }
         checkMove();
         checkLogs();
-        if (leader != 0 && replica(leader) != null) {
-            LogCacheOracle.check(this, leader, cluster.spec.options().memoryPartBytes());
+        checkCaches(leader);
+    }
+
+    /** On a host, only leaders keep applied entries in memory. */
+    private void checkCaches(int leader) {
+        for (SimHost host : cluster.hosts) {
+            if (replica(host.id) != null && (host.id == leader || isSettled(host.id, world.now()))) {
+                boolean leads = replica(host.id).core().role() == RoleName.LEADER;
+                LogCacheOracle.check(
+                        this, host.id, leads ? cluster.spec.options().memoryPartBytes() : 0);
+            }
         }
     }
 
@@ -131,9 +142,16 @@ final class GroupServiceOracle implements ReplicaSet {
             return "the group or the catalog does not serve";
         }
         return group.placement().target().stream()
-                        .allMatch(it -> model.runs(it) && catalog.excuse((int) it.nodeId(), world.now()) == null)
+                        .allMatch(it -> catalog.excuse((int) it.nodeId(), world.now()) == null
+                                && (model.runs(it) || awaitsCreation(it)))
                 ? null
                 : "a new host has a fault";
+    }
+
+    private boolean awaitsCreation(Member replica) {
+        SharedDisk disk = cluster.host(replica.nodeId()).disk;
+        return group.placement().replicaOn(disk.member) != null
+                && !disk.owners(StoredReplica.REGISTRY).contains(new ReplicaId(group.id, replica));
     }
 
     private boolean isFull(int node) {

@@ -407,6 +407,11 @@ final class ServedCluster implements Environment {
     }
 
     @Override
+    public boolean lacksSpace(int node) {
+        return world.faults().suffers(node, FaultKind.LOW_SPACE::equals);
+    }
+
+    @Override
     public void onSpaceFreed() {
         world.faults().endAll(FaultKind.LOW_SPACE::equals);
     }

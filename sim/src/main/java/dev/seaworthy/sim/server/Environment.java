@@ -79,6 +79,9 @@ public interface Environment extends ClusterFacts {
     /** Whether no fault other than {@link FaultKind#LOW_SPACE} has struck in this run. */
     boolean lacksOnlySpace();
 
+    /** Whether a node has that fault now. */
+    boolean lacksSpace(int node);
+
     /** Whether a running node lacks entries that the leader has compacted. */
     boolean needsSnapshot(int node);
 

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * The manual's procedure for a quorum of full disks: delete keys, compact, and take a snapshot on each member. It
- * checks that the lack of space blocks none of these.
+ * checks that the lack of space raises the alarm, and blocks none of these.
  */
 final class SpaceRecovery {
     /** For how many progress units a step may fail while the members learn of each other's disks. */
@@ -30,6 +30,7 @@ final class SpaceRecovery {
     SpaceRecovery(OperatorSession session) {
         this.session = session;
         world = session.world();
+        stepNanos = world.now();
     }
 
     void awaitAlarm() {
@@ -37,7 +38,10 @@ final class SpaceRecovery {
             if (outcome instanceof Outcome.Done<Boolean> done && done.value()) {
                 stepNanos = world.now();
                 delete();
+            } else if (world.lacksSpace(1) && excuse() == null && isOverdue()) {
+                world.report("Operator", "NO_ALARM", "the disk of n1 is full, but it raises no alarm");
             } else {
+                stepNanos = world.lacksSpace(1) ? stepNanos : world.now();
                 session.later(this::awaitAlarm);
             }
         });
@@ -82,8 +86,7 @@ final class SpaceRecovery {
                     if (succeeded.test(outcome)) {
                         stepNanos = world.now();
                         next.accept(outcome);
-                    } else if (judged
-                            && world.now() - stepNanos > session.operation().units(STEP_UNITS_MAX)) {
+                    } else if (judged && isOverdue()) {
                         world.report(
                                 "Operator",
                                 "REMEDY_BLOCKED",
@@ -95,6 +98,10 @@ final class SpaceRecovery {
                         session.later(() -> repeat(node, request, succeeded, next));
                     }
                 });
+    }
+
+    private boolean isOverdue() {
+        return world.now() - stepNanos > session.operation().units(STEP_UNITS_MAX);
     }
 
     private String excuse() {
