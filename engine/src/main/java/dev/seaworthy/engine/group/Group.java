@@ -202,14 +202,20 @@ final class Group implements Transport {
         if (claimant != null && frame.leaderTerm() != 0) {
             liveness.onClaim(claimant, frame.leaderTerm());
         }
-        // A late reply must not wake a leader, or a slow link or a full disk would keep it awake for good.
-        if (!FrameCodec.isAppendReply(frame.parts()[0]) && !ExtensionMessage.DISK_NOTICE.isTypeOf(frame.parts()[0])) {
+        if (wakesLeader(frame.parts()[0])) {
             liveness.wake();
         }
         if (startup != null) {
             startup.onFrame(frame.parts()[0]);
         }
         input().receive(frame.parts()[0]);
+    }
+
+    /** Otherwise a slow link or a full disk would keep a leader awake. A quiet one answers probes, too. */
+    private static boolean wakesLeader(ByteBuffer frame) {
+        return !FrameCodec.isAppendReply(frame)
+                && !ExtensionMessage.DISK_NOTICE.isTypeOf(frame)
+                && !ExtensionMessage.LATENCY_PROBE.isTypeOf(frame);
     }
 
     void onResigned(PeerProcess process, long term) {
