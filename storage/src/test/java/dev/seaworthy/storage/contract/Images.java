@@ -10,12 +10,15 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Whole directories as maps from path to content (null for a directory): read, written, compared. */
 final class Images {
+    private static final byte[] ZEROS = new byte[4 << 10];
+
     private Images() {}
 
     static Map<String, byte[]> read(Path directory) throws IOException {
@@ -74,12 +77,21 @@ final class Images {
                         .put((byte) 0)
                         .putInt(content == null ? -1 : content.length)
                         .array());
-                digest.update(content == null ? new byte[0] : content);
+                digest.update(withoutZerosAtTheEnd(content == null ? new byte[0] : content));
             }
             return ByteBuffer.wrap(digest.digest());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Most of a preallocated file is zeros, which its length accounts for. */
+    private static ByteBuffer withoutZerosAtTheEnd(byte[] content) {
+        int end = content.length;
+        while (end >= ZEROS.length && Arrays.equals(content, end - ZEROS.length, end, ZEROS, 0, ZEROS.length)) {
+            end -= ZEROS.length;
+        }
+        return ByteBuffer.wrap(content, 0, end);
     }
 
     /** A new directory, in memory if possible: there are many images, and they need no disk. */
