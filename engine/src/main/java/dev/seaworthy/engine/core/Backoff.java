@@ -6,6 +6,10 @@ package dev.seaworthy.engine.core;
  * <p>Only evidence of latency counts, never silence. Election timeouts grow with the terms that begin and commit
  * nothing. Because of PreVote, no term begins without a reachable quorum, so a replica that was cut off for a day
  * returns with its usual timeouts. Read timeouts grow with confirmations that arrive late.
+ *
+ * <p>Lost messages end terms, too. While its timeout is doubled, a campaigning replica therefore retransmits its
+ * request as often as it would otherwise campaign, so that loss neither doubles it much further nor delays the
+ * election.
  */
 final class Backoff {
     /** One election and its repetition after a split vote are normal. */
@@ -26,6 +30,8 @@ final class Backoff {
     private long termSinceNanos;
     /** Since when the current term has had a leader; {@link Long#MAX_VALUE} if it has none. */
     private long leaderSinceNanos = Long.MAX_VALUE;
+
+    private long retransmitNanos = Long.MAX_VALUE;
 
     private int readDoublings;
     private long readChangedNanos;
@@ -62,6 +68,19 @@ final class Backoff {
         return 1L << Math.max(0, termsWithoutCommit - FREE_TERMS);
     }
 
+    void onVotesRequested(long nowNanos) {
+        retransmitNanos = electionFactor() == 1 ? Long.MAX_VALUE : nowNanos + limits.electionTimeoutMinNanos();
+    }
+
+    void onRoleChanged() {
+        retransmitNanos = Long.MAX_VALUE;
+    }
+
+    /** When the request for votes or pre-votes is sent again; {@link Long#MAX_VALUE} for never. */
+    long retransmitNanos() {
+        return retransmitNanos;
+    }
+
     /** A read has timed out at this deadline, although the leader and its quorum were reachable. */
     void onLateRead(long deadlineNanos, long nowNanos) {
         // Reads that were accepted before the last doubling say nothing about the current timeout.
@@ -93,6 +112,7 @@ final class Backoff {
         out.writeLong(termsWithoutCommit)
                 .writeLong(termSinceNanos)
                 .writeLong(leaderSinceNanos)
+                .writeLong(retransmitNanos)
                 .writeLong(readDoublings)
                 .writeLong(readChangedNanos);
     }
@@ -102,6 +122,7 @@ final class Backoff {
         backoff.termsWithoutCommit = (int) in.readLong();
         backoff.termSinceNanos = in.readLong();
         backoff.leaderSinceNanos = in.readLong();
+        backoff.retransmitNanos = in.readLong();
         backoff.readDoublings = (int) in.readLong();
         backoff.readChangedNanos = in.readLong();
         return backoff;

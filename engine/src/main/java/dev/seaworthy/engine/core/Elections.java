@@ -60,6 +60,9 @@ final class Elections {
         } else if (state.nowNanos >= state.electionDeadlineNanos) {
             campaign();
         }
+        if (state.nowNanos >= state.backoff.retransmitNanos()) {
+            retransmit();
+        }
     }
 
     void onPreVote(Message.PreVote message) {
@@ -204,6 +207,7 @@ final class Elections {
             return;
         }
         transitions.becomePreCandidate(Reason.ELECTION_TIMEOUT);
+        state.backoff.onVotesRequested(state.nowNanos);
         EntryId last = state.log.last();
         forEachOtherVoter(voter -> state.send(new Message.PreVote(state.self(), voter, state.term(), last)));
         decidePreVote((PreCandidate) state.role);
@@ -215,6 +219,28 @@ final class Elections {
         boolean transfer = reason == Reason.TRANSFER;
         forEachOtherVoter(
                 voter -> state.send(new Message.RequestVote(state.self(), voter, state.term(), last, transfer)));
+        // A leader's order overrides stickiness, so it must not be prolonged.
+        if (!transfer) {
+            state.backoff.onVotesRequested(state.nowNanos);
+        }
+    }
+
+    /** §5.1: asks the voters again that have not answered, unless the first request may still wait for the disk. */
+    private void retransmit() {
+        state.backoff.onVotesRequested(state.nowNanos);
+        if (!mayCampaign() || awaitsSlowVoteSync()) {
+            return;
+        }
+        EntryId last = state.log.last();
+        forEachOtherVoter(voter -> {
+            if (state.role instanceof PreCandidate candidacy
+                    && !candidacy.tally().hasAnswered(voter)) {
+                state.send(new Message.PreVote(state.self(), voter, state.term(), last));
+            } else if (state.role instanceof Candidate candidacy
+                    && !candidacy.tally().hasAnswered(voter)) {
+                state.send(new Message.RequestVote(state.self(), voter, state.term(), last, false));
+            }
+        });
     }
 
     private void decidePreVote(PreCandidate candidacy) {

@@ -303,7 +303,8 @@ public final class RaftCore {
                     ? next
                     : Math.min(next, leader.transfer().deadlineNanos());
         }
-        return Math.min(state.electionDeadlineNanos, state.askedReads.deadlineNanos());
+        long campaignNanos = Math.min(state.electionDeadlineNanos, state.backoff.retransmitNanos());
+        return Math.min(campaignNanos, state.askedReads.deadlineNanos());
     }
 
     /** The effects of the events so far, for the host to drain. */

@@ -155,6 +155,7 @@ final class Transitions {
         state.askedReads.failAll(reason, state.effects);
         state.role = role;
         state.blocksElection &= role.leader() == null;
+        state.backoff.onRoleChanged();
         state.effects.add(new Effect.ChangeRole(role.roleName(), state.term(), role.leaderId(), reason));
     }
 }

@@ -23,6 +23,10 @@ final class VoteTally {
         return !answers.getOrDefault(member, true);
     }
 
+    boolean hasAnswered(Member member) {
+        return answers.containsKey(member);
+    }
+
     void encode(StateWriter out) {
         out.writeLong(answers.size());
         for (Map.Entry<Member, Boolean> answer : answers.entrySet()) {

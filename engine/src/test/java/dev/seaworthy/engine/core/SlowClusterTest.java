@@ -81,6 +81,32 @@ class SlowClusterTest {
     }
 
     @Test
+    void requestsAreRetransmittedToSilentVotersWhileTheTimeoutIsDoubled() {
+        CoreHarness node = CoreHarness.started(1, 3);
+        for (int term = 1; term <= 4; term++) {
+            becomeCandidate(node);
+            node.persistAll();
+            assertEquals(term > 2, node.core.nextDeadlineNanos() < node.core.state.electionDeadlineNanos);
+        }
+        node.receive(new Message.RequestVoteReply(member(2), member(1), 4, false));
+        for (int round = 0; round < 2; round++) {
+            node.forget();
+            assertEquals(node.now + MIN, node.fork().core.nextDeadlineNanos());
+            node.timeOut();
+            assertEquals(List.of(new Message.RequestVote(member(1), member(3), 4, EntryId.ZERO, false)), node.left);
+        }
+
+        awaitElectionTimeout(node);
+        node.receive(new Message.PreVoteReply(member(2), member(1), 4, false));
+        node.forget();
+        node.timeOut();
+        assertEquals(List.of(new Message.PreVote(member(1), member(3), 4, EntryId.ZERO)), node.left);
+
+        node.receive(append(4, 0));
+        assertEquals(node.core.state.electionDeadlineNanos, node.core.nextDeadlineNanos());
+    }
+
+    @Test
     void followerNoticesTheLossOfItsLeaderWithoutBackoff() {
         CoreHarness node = CoreHarness.started(1, 3);
         for (int term = 1; term <= 5; term++) {
@@ -270,8 +296,15 @@ class SlowClusterTest {
         leader.receive(new Message.AppendEntriesReply(member(3), member(1), 1, true, index, EntryId.ZERO, 0, 0));
     }
 
+    private static void awaitElectionTimeout(CoreHarness node) {
+        long deadlineNanos = node.core.state.electionDeadlineNanos;
+        do {
+            node.timeOut();
+        } while (node.now < deadlineNanos);
+    }
+
     private static void becomeCandidate(CoreHarness node) {
-        node.timeOut();
+        awaitElectionTimeout(node);
         node.receive(new Message.PreVoteReply(member(2), member(1), node.core.term(), true));
     }
 
@@ -286,7 +319,7 @@ class SlowClusterTest {
     }
 
     private static void assertTimeout(CoreHarness node, long least, long below) {
-        long timeout = node.core.nextDeadlineNanos() - node.now;
+        long timeout = node.core.state.electionDeadlineNanos - node.now;
         assertTrue(timeout >= least && timeout < below, timeout + " ns is not from " + least + " to " + below);
     }
 }
