@@ -191,7 +191,9 @@ final class SlowLeaderPolicy implements ReplicaExtension {
 
     private boolean isQuorumWithSelf(TreeSet<Member> others) {
         RaftCore core = host.core();
-        return host.hasApplied(round.index)
+        // A follower that is a quorum by itself has no link to compare the leader's with.
+        return !others.isEmpty()
+                && host.hasApplied(round.index)
                 && core.configuration().isQuorum(it -> it.equals(core.self()) || others.contains(it))
                 && LatencyProbes.couldLead(core.status());
     }
