@@ -9,7 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The chunks of snapshots and blocks of checkpoints that are queued, or that the peer has not read yet.
+ * The chunks of snapshots and of forwarded results, and the blocks of checkpoints, that are queued, or that the peer
+ * has not read yet.
  *
  * <p>Their senders take silence for loss, and repeat them with every heartbeat. On a link that needs more than a
  * heartbeat for a chunk, the next chunk would wait behind these copies, and so be copied even more often, until nearly

@@ -4,6 +4,7 @@ import dev.seaworthy.engine.group.Bundle;
 import dev.seaworthy.engine.group.BundleTransport;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.wire.FrameRank;
+import dev.seaworthy.engine.wire.ServiceFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -73,7 +74,17 @@ public final class SendQueue {
     /** Adds a frame, which {@link #poll} returns as it is. */
     public void add(OutboundFrame frame) {
         ByteBuffer[] parts = frame.parts();
-        add(new Entry(++added, rankOf(parts), frame.bytes(), ChunksInFlight.Key.of(0, parts), new Whole(frame)));
+        ChunksInFlight.Key chunk = isLargeForwarding(frame)
+                ? new ChunksInFlight.Key(0, parts[0].duplicate())
+                : ChunksInFlight.Key.of(0, parts);
+        add(new Entry(++added, rankOf(parts), frame.bytes(), chunk, new Whole(frame)));
+    }
+
+    /** Only its size shows that such a frame has a chunk of a result, which the leader repeats for every poll. */
+    private boolean isLargeForwarding(OutboundFrame frame) {
+        return frame.bytes() > bounds.burstBytes()
+                && ServiceFrame.is(frame.parts()[0])
+                && !ServiceFrame.isForExtension(frame.parts()[0]);
     }
 
     /** See {@link BundleTransport#send}. */

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.group.Bundle;
 import dev.seaworthy.engine.group.BundleTransport;
 import dev.seaworthy.engine.wire.FrameRank;
 import dev.seaworthy.engine.wire.RankedFrames;
+import dev.seaworthy.engine.wire.ServiceFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,6 +144,23 @@ class SendQueueTest {
         queue.clear();
         queue.add(chunk);
         assertEquals(List.of(chunk), drained(queue));
+    }
+
+    @Test
+    void copyOfAForwardingFrameIsDroppedOnlyIfItIsLarge() {
+        SendQueue queue = queue(10, 10_000, 100);
+        OutboundFrame large = forwarding(200);
+        OutboundFrame small = forwarding(1);
+
+        List.of(large, large, small, small).forEach(queue::add);
+
+        assertEquals(List.of(large, small, small), drained(queue));
+    }
+
+    private static OutboundFrame forwarding(int bodyBytes) {
+        ByteBuffer[] parts =
+                new ServiceFrame(new Member(1, 1), new Member(2, 2), 1, ByteBuffer.allocate(bodyBytes)).encode(0);
+        return () -> parts;
     }
 
     @Test
