@@ -23,6 +23,7 @@ public final class RemovalDetector {
 
     private final ServerContext server;
     private Configuration seen = Configuration.NONE;
+    private long seenIndex;
     private boolean isMember;
     /** The lowest index at which this node is known to have been a member. */
     private long memberSince = Long.MAX_VALUE;
@@ -36,7 +37,10 @@ public final class RemovalDetector {
 
     /** Called after the replica has run. */
     public void afterRun() {
-        if (!seen.equals(server.raft().configuration())) {
+        // One run may append both the addition and the removal of this node.
+        if (!seen.equals(server.raft().configuration())
+                || seenIndex != server.raft().configurationIndex()) {
+            seenIndex = server.raft().configurationIndex();
             seen = server.raft().configuration();
             isMember = has(seen, server.nodeId());
             searchLog();
