@@ -80,24 +80,30 @@ final class SpaceRecovery {
 
     /** @param node 0 for any voter */
     private <R> void repeat(int node, Request<R> request, Predicate<Outcome<R>> succeeded, Consumer<Outcome<R>> next) {
-        session.call(
-                node == 0 ? 1 + session.operation().draws.below(world.scenario().voters()) : node, request, outcome -> {
-                    boolean judged = world.judges(Check.SPACE_CAN_BE_FREED, excuse());
-                    if (succeeded.test(outcome)) {
-                        stepNanos = world.now();
-                        next.accept(outcome);
-                    } else if (judged && isOverdue()) {
-                        world.report(
-                                "Operator",
-                                "REMEDY_BLOCKED",
-                                "the disks are full, and '",
-                                CallFormatter.of(request),
-                                "' keeps failing: ",
-                                CallFormatter.of(outcome));
-                    } else {
-                        session.later(() -> repeat(node, request, succeeded, next));
-                    }
-                });
+        int target =
+                node == 0 ? 1 + session.operation().draws.below(world.scenario().voters()) : node;
+        long sentNanos = world.now();
+        session.call(target, request, outcome -> {
+            if (node == 0 && world.needsSnapshot(target)) {
+                // It cannot apply the write, and so cannot confirm it. The manual says to ask another member.
+                stepNanos += world.now() - sentNanos;
+            }
+            boolean judged = world.judges(Check.SPACE_CAN_BE_FREED, excuse());
+            if (succeeded.test(outcome)) {
+                stepNanos = world.now();
+                next.accept(outcome);
+            } else if (judged && isOverdue()) {
+                world.report(
+                        "Operator",
+                        "REMEDY_BLOCKED",
+                        "the disks are full, and '",
+                        CallFormatter.of(request),
+                        "' keeps failing: ",
+                        CallFormatter.of(outcome));
+            } else {
+                session.later(() -> repeat(node, request, succeeded, next));
+            }
+        });
     }
 
     private boolean isOverdue() {

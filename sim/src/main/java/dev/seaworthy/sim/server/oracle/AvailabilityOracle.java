@@ -166,6 +166,10 @@ final class AvailabilityOracle {
         }
         NetworkSpec network = cluster.scenario().network();
         long roundTripNanos = 2 * (network.delayMinNanos() + network.delayMeanNanos());
+        if (cluster.callNanos() > ServiceBounds.of(cluster.scenario()).callNanos()) {
+            // A slow leader stays if it answers within a heartbeat.
+            roundTripNanos += cluster.scenario().limits().heartbeatNanos();
+        }
         return resultBytes / cluster.spec().limits().forwarding().chunkBytes() * roundTripNanos;
     }
 
