@@ -136,7 +136,11 @@ public final class LevelDbFiles {
     }
 
     private DamagedStoreException damagedLogs() throws IOException {
-        Map<Long, Path> counting = countingLogs();
+        TreeMap<Long, Path> counting = logFiles();
+        if (isSwitchInterrupted(counting)) {
+            return null;
+        }
+        counting.keySet().removeIf(number -> number < manifest.logNumber() && number != manifest.previousLogNumber());
         Path oldest = numbered(manifest.logNumber(), "log");
         if (!counting.containsKey(manifest.logNumber())) {
             return damaged(oldest, MISSING + ", though " + manifestFile.file().getFileName() + " names it");
@@ -167,20 +171,30 @@ public final class LevelDbFiles {
         return null;
     }
 
-    private Map<Long, Path> countingLogs() throws IOException {
-        Map<Long, Path> counting = new TreeMap<>();
+    /**
+     * LevelDB records a new log file in the MANIFEST after it has synced a table, and with that the file's name. An
+     * empty write buffer gives no table, so a power failure can keep the record without the name. The empty predecessor
+     * then still exists, and nothing was ever synced in the new file.
+     */
+    private boolean isSwitchInterrupted(TreeMap<Long, Path> logFiles) throws IOException {
+        return !logFiles.isEmpty()
+                && logFiles.lastKey() < manifest.logNumber()
+                && LevelDbLogScan.of(logFiles.lastEntry().getValue(), (offset, data) -> null)
+                                .writtenBytes()
+                        == 0;
+    }
+
+    private TreeMap<Long, Path> logFiles() throws IOException {
+        TreeMap<Long, Path> byNumber = new TreeMap<>();
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 Matcher name = LOG_NAME.matcher(file.getFileName().toString());
                 if (name.matches()) {
-                    long number = Long.parseLong(name.group(1));
-                    if (number >= manifest.logNumber() || number == manifest.previousLogNumber()) {
-                        counting.put(number, file);
-                    }
+                    byNumber.put(Long.parseLong(name.group(1)), file);
                 }
             }
         }
-        return counting;
+        return byNumber;
     }
 
     private Path numbered(long number, String suffix) {

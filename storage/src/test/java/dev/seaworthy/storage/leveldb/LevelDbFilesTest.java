@@ -2,6 +2,7 @@ package dev.seaworthy.storage.leveldb;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -64,6 +65,26 @@ class LevelDbFilesTest {
         assertEquals(BATCHES, condition.logs().get(0).records());
         assertEquals(Ending.CLEAN, condition.logs().get(0).ending());
         assertEquals(0, condition.tables());
+    }
+
+    /** What a power failure leaves if only the MANIFEST's record of the switch to a new log file is on the disk. */
+    @Test
+    void newLogFileMayBeMissingOnlyWhileItsEmptyPredecessorExists() throws IOException {
+        LevelDbStore.open(data, OPTIONS).close();
+        Path predecessor = only(".log");
+        LevelDbStore.open(data, OPTIONS).close();
+        Files.delete(only(".log"));
+        assertNotNull(LevelDbStore.examine(data).damage());
+        Files.write(predecessor, sound);
+        assertNotNull(LevelDbStore.examine(data).damage());
+
+        Files.write(predecessor, new byte[0]);
+
+        try (LevelDbStore store = LevelDbStore.open(data, OPTIONS)) {
+            assertNotNull(store.get(batch(BATCHES - 1).changes().get(0).key()));
+            store.write(batch(BATCHES), true);
+        }
+        assertNull(LevelDbStore.examine(data).damage());
     }
 
     @Test
