@@ -92,7 +92,7 @@ final class FailoverOracle {
                 .isQuorum(voter -> voter.nodeId() != before.leader()
                         && before.settled().contains(voter)
                         && group.isSound(voter)
-                        && group.running(voter).core().configuration().equals(before.configuration())
-                        && world.disturbances().healthyNanos((int) voter.nodeId()) > world.now() - before.nanos());
+                        && world.disturbances().healthyNanos((int) voter.nodeId()) > world.now() - before.nanos()
+                        && group.running(voter).core().configuration().equals(before.configuration()));
     }
 }

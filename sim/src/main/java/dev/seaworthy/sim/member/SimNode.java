@@ -213,6 +213,8 @@ final class SimNode implements Node {
         boolean outdated = upgrades
                 && (!isNewest() || application() != null && application().runsPreviousCode());
         if (outdated || isUp() && process.isDraining()) {
+            // At the heal, no fault accounts for this restart.
+            world.disturbances().occur(id);
             kill();
         }
         if (outdated) {

@@ -300,6 +300,8 @@ public final class FaultInjector {
         healed = true;
         List<Active> ended = List.copyOf(active.values());
         active.clear();
+        // A paused process runs below, and may still report one of them.
+        ended.forEach(it -> endedNanos.put(it.fault().kind(), world.now()));
         world.emit(FaultEvent.Healed::new);
         world.network().endAll();
         world.diskTimes().endAll();

@@ -89,7 +89,10 @@ public final class VersionOracle {
         long withinNanos = UPGRADE_UNITS_MAX * cluster.scenario().progressUnitNanos();
         if (isUpgradeDue()
                 && cluster.configuration().members().stream()
-                        .allMatch(it -> cluster.now() - cluster.servingSinceNanos((int) it.nodeId()) > withinNanos)) {
+                        .map(it -> (int) it.nodeId())
+                        // An older release of the engine announces no version.
+                        .allMatch(node -> cluster.runsNewestRelease(node)
+                                && cluster.now() - cluster.servingSinceNanos(node) > withinNanos)) {
             cluster.report(VERSIONS, "NO_UPGRADE", "a serving majority stays at version " + version());
         }
     }
