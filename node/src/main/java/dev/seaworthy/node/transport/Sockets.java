@@ -53,7 +53,11 @@ public final class Sockets {
 
     /** Creates so many event loops. */
     public static EventLoopGroup eventLoops(int count, ThreadFactory threads) {
-        return EPOLL ? new EpollEventLoopGroup(count, threads) : new NioEventLoopGroup(count, threads);
+        // For a conditional expression, javac 25 makes the verifier load their superclass, which Netty 4.1 lacks.
+        if (EPOLL) {
+            return new EpollEventLoopGroup(count, threads);
+        }
+        return new NioEventLoopGroup(count, threads);
     }
 
     /** Creates one event loop whose tasks cannot keep it from reading. Netty 4.1 divides the time by itself. */
