@@ -16,8 +16,8 @@
         <module.name>dev.seaworthy.etcd</module.name>
         <!-- All Java here is generated: the rules are for what people write. -->
         <javac.lint>none</javac.lint>
-        <!-- Names of local variables would add a tenth to the jar. -->
-        <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
+        <!-- Line numbers and names of local variables would add a fifth to the jar. -->
+        <maven.compiler.debuglevel>source</maven.compiler.debuglevel>
         <forbiddenapis.skip>true</forbiddenapis.skip>
     </properties>
 
