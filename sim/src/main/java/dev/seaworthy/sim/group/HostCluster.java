@@ -225,6 +225,9 @@ public final class HostCluster implements Cluster, ServedHosts {
             }
             operations.addAll(group.history.history().operations());
         }
+        if (world.violation() == null) {
+            hosts.stream().filter(SimHost::isUp).forEach(host -> host.lifeCycle.verifyFiles());
+        }
         return new Counts(
                 groups.values().stream()
                         .mapToLong(group -> group.oracles.elections())

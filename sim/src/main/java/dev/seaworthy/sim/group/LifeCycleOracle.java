@@ -11,6 +11,8 @@ import dev.seaworthy.engine.host.Restored;
 import dev.seaworthy.sim.event.Sentence;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.world.World;
+import dev.seaworthy.storage.Inspection;
+import dev.seaworthy.storage.Verdict;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -186,6 +188,25 @@ final class LifeCycleOracle {
             if (found.lastIndex() != before.lastIndex() || !found.hardState().equals(before.hardState())) {
                 report(id, VERDICT, "DAMAGE_CONCEALED", "runs", "without recovering what it has lost");
             }
+        }
+    }
+
+    /** Checks what {@code storage verify} would report after the run. The host's process is unusable afterwards. */
+    void verifyFiles() {
+        if (disk.keys.files().isUnreadable(new byte[0], new byte[] {-1})) {
+            return;
+        }
+        disk.volume.close();
+        disk.openStopped(cluster.spec, files -> {
+            files.groupIds().forEach(it -> onVerified(it, files.inspect(it, /* clusterId= */ 1, /* contents= */ true)));
+            return null;
+        });
+    }
+
+    private void onVerified(long groupId, Inspection found) {
+        ReplicaId id = new ReplicaId(groupId, found.identity().member());
+        if (!isDamaged(id) && !(found.verdict() instanceof Verdict.Clean)) {
+            report(id, VERDICT, "VERIFICATION_FAILED", "fails to verify", "without a cause: " + found.verdict());
         }
     }
 
