@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs LD_PRELOAD")
 class PowerFailureTest {
     private static final boolean TORTURE = Boolean.getBoolean("seaworthy.storage.torture");
-    private static final Pattern COMPACTED_AT_ONCE = Pattern.compile(
-            "Level-0 table #(\\d+): \\d+ bytes OK\n(?:.* (?:Delete|Expanding|Compact|Generated).*\n)+.* MANIFEST write: ");
+    private static final Pattern COMPACTED_AT_ONCE = Pattern.compile("Level-0 table #(\\d+): \\d+ bytes OK\n"
+            + "(?:.* (?:Delete|Expanding|Manual compaction|Compact|Generated).*\n)+.* MANIFEST write: ");
 
     private Path scratch;
     private Path recorder;
@@ -115,7 +115,7 @@ class PowerFailureTest {
             assertTrue(Files.exists(root.resolve("failed")), "the writer did not notice that sync " + sync + " failed");
             crashRun(root, run, counts)
                     .withWholeSectors()
-                    .withUnguarded(rotates ? null : compactedAtOnce(root))
+                    .withUnguarded(rotates ? null : compactedAtOnce(root, calls))
                     .checkFromFailure(calls, TORTURE ? 1 : 0.1);
             Images.delete(root);
         }
@@ -150,10 +150,17 @@ class PowerFailureTest {
         assertSound("power failures during migrations", counts, 50);
     }
 
-    /** The table that LevelDB has compacted away right after writing it, in the step whose sync failed; or null. */
-    private static String compactedAtOnce(Path root) throws IOException {
+    /**
+     * The table that LevelDB has compacted away right after writing it, in the step whose sync failed, and before it
+     * got a hard link; or null.
+     */
+    private static String compactedAtOnce(Path root, List<Recording.Call> calls) throws IOException {
         Matcher steps = COMPACTED_AT_ONCE.matcher(Files.readString(root.resolve("data/log/LOG")));
-        return steps.find() ? String.format(Locale.ROOT, "%06d.sst", Integer.parseInt(steps.group(1))) : null;
+        if (!steps.find()) {
+            return null;
+        }
+        String table = String.format(Locale.ROOT, "%06d.sst", Integer.parseInt(steps.group(1)));
+        return calls.stream().anyMatch(it -> it.kind() == 'L' && it.text().contains(table)) ? null : table;
     }
 
     private CrashRun crashRun(Path root, Run run, CrashCounts counts) {
