@@ -2,6 +2,7 @@ package dev.seaworthy.engine.link;
 
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.wire.FrameCodec;
+import dev.seaworthy.engine.wire.ServiceFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -24,6 +25,12 @@ final class ChunksInFlight {
         static Key of(long groupId, ByteBuffer[] parts) {
             boolean isChunk = FrameCodec.isSnapshotChunk(parts[0]) || ExtensionMessage.BLOCK_REPLY.isTypeOf(parts);
             return isChunk ? new Key(groupId, parts[0].duplicate()) : null;
+        }
+
+        /** The same for a member, which also forwards results. Only a frame's size shows that it has a chunk of one. */
+        static Key ofMember(ByteBuffer[] parts, boolean isLarge) {
+            boolean isResult = isLarge && ServiceFrame.is(parts[0]) && !ServiceFrame.isForExtension(parts[0]);
+            return isResult ? new Key(0, parts[0].duplicate()) : of(0, parts);
         }
     }
 

@@ -4,7 +4,6 @@ import dev.seaworthy.engine.group.Bundle;
 import dev.seaworthy.engine.group.BundleTransport;
 import dev.seaworthy.engine.host.ExtensionMessage;
 import dev.seaworthy.engine.wire.FrameRank;
-import dev.seaworthy.engine.wire.ServiceFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -74,17 +73,8 @@ public final class SendQueue {
     /** Adds a frame, which {@link #poll} returns as it is. */
     public void add(OutboundFrame frame) {
         ByteBuffer[] parts = frame.parts();
-        ChunksInFlight.Key chunk = isLargeForwarding(frame)
-                ? new ChunksInFlight.Key(0, parts[0].duplicate())
-                : ChunksInFlight.Key.of(0, parts);
+        ChunksInFlight.Key chunk = ChunksInFlight.Key.ofMember(parts, frame.bytes() > bounds.burstBytes());
         add(new Entry(++added, rankOf(parts), frame.bytes(), chunk, new Whole(frame)));
-    }
-
-    /** Only its size shows that such a frame has a chunk of a result, which the leader repeats for every poll. */
-    private boolean isLargeForwarding(OutboundFrame frame) {
-        return frame.bytes() > bounds.burstBytes()
-                && ServiceFrame.is(frame.parts()[0])
-                && !ServiceFrame.isForExtension(frame.parts()[0]);
     }
 
     /** See {@link BundleTransport#send}. */
