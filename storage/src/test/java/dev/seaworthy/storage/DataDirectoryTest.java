@@ -3,6 +3,7 @@ package dev.seaworthy.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -285,6 +286,32 @@ class DataDirectoryTest {
         }
     }
 
+    /** LevelDB's files then look as after an interrupted switch to a new log file, which loses nothing. */
+    @Test
+    void marksRevealALostLogFileWhoseEmptyPredecessorExists() throws IOException {
+        init();
+        Path predecessor = newestLogFile();
+        try (DataDirectory directory = open()) {
+            write(directory, 1, VOTED);
+        }
+        Files.delete(newestLogFile());
+        Files.write(predecessor, new byte[0]);
+        assertNull(LevelDbStore.examine(predecessor.getParent()).damage());
+
+        try (DataDirectory directory = open()) {
+            assertInstanceOf(Verdict.Damaged.class, directory.verdict());
+            assertTrue(directory.log().restored().hardState().recovering());
+        }
+    }
+
+    private Path newestLogFile() throws IOException {
+        try (Stream<Path> files = Files.list(data.resolve(DataDirectory.LOG))) {
+            return files.filter(file -> file.toString().endsWith(".log"))
+                    .max(Path::compareTo)
+                    .orElseThrow();
+        }
+    }
+
     /** Writes two batches; the marks on disk cover only the first. */
     private void writeTwo(MarkSync markSync) throws IOException {
         byte[] a;
@@ -301,12 +328,7 @@ class DataDirectoryTest {
 
     /** Corrupts bytes in the middle of the last batch; those around them stay intact. */
     private void rotInTheLastBatch() throws IOException {
-        Path log;
-        try (Stream<Path> files = Files.list(data.resolve(DataDirectory.LOG))) {
-            log = files.filter(file -> file.toString().endsWith(".log"))
-                    .max(Path::compareTo)
-                    .orElseThrow();
-        }
+        Path log = newestLogFile();
         byte[] content = Files.readAllBytes(log);
         int end = content.length;
         while (content[end - 1] == 0) {
