@@ -10,16 +10,17 @@ import dev.seaworthy.storage.SlotStore;
 import dev.seaworthy.storage.StoreException;
 import dev.seaworthy.storage.Verdict;
 import dev.seaworthy.storage.WriteBatch;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /**
  * Copies what is readable of a {@link SharedLog} into an empty store, so that a damaged block no longer fails its
  * compactions. It copies exactly what opening the log reads, which leaves out compacted entries and removed replicas.
  *
- * <p>A group's replica with any unreadable key gets no log at all, and so has amnesia: a part of it could pass for a
- * whole log.
+ * <p>A group's replica that an unreadable key keeps from opening gets no log at all, and so has amnesia: a part of it
+ * could pass for a whole log.
  */
 public final class LogSalvage {
     private static final int BATCH_BYTES = 1 << 20;
@@ -27,7 +28,7 @@ public final class LogSalvage {
 
     private final OrderedStore source;
     private final OrderedStore target;
-    private final List<byte[]> damagedPrefixes = new ArrayList<>();
+    private final NavigableSet<byte[]> damagedPrefixes = new TreeSet<>(Arrays::compareUnsigned);
     private WriteBatch batch = new WriteBatch();
     private long batchBytes;
 
@@ -47,17 +48,18 @@ public final class LogSalvage {
      */
     public static void copy(OrderedStore source, SlotStore slots, Member self, int packBytesMax, OrderedStore target) {
         LogSalvage salvage = new LogSalvage(source, target);
-        Stored catalog = SharedLog.open(
+        List<Stored> replicas = SharedLog.open(
                         salvage.new CopyingStore(), new ReadOnlySlots(slots), self, new Verdict.Clean(), MarkSync.LATER)
                 .withPacks(packBytesMax)
-                .openReplicas(0)
-                .get(0);
+                .openReplicas(0);
         if (salvage.failure != null) {
             throw salvage.failure;
         }
-        GroupStorage.requireUsableCatalog(catalog);
-        // It has opened, so it lacks only slots, whose loss the next start judges in the same way.
-        salvage.damagedPrefixes.removeIf(prefix -> Arrays.equals(prefix, SharedLog.logPrefixOf(catalog.id())));
+        GroupStorage.requireUsableCatalog(replicas.get(0));
+        // A replica that has opened lacks at most slots, whose loss the next start judges in the same way.
+        replicas.stream()
+                .filter(it -> it.restored() != null)
+                .forEach(it -> salvage.damagedPrefixes.remove(SharedLog.logPrefixOf(it.id())));
         salvage.finish();
     }
 

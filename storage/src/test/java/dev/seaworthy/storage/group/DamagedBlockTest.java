@@ -33,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host whose LevelDB fails some reads, as it does if they pass through a damaged block. */
 class DamagedBlockTest {
@@ -55,9 +57,13 @@ class DamagedBlockTest {
         files = HostDirectory.open(data, IDENTITY);
         SharedLog log = open(files.store());
         log.openReplicas(0);
+        fill(log, new ReplicaId(0, SELF));
+    }
+
+    private static void fill(SharedLog log, ReplicaId id) {
         for (int index = 1; index <= ENTRIES; index++) {
             LogEntry entry = new LogEntry(index, 2, EntryKind.NOOP, new byte[0]);
-            log.write(new ReplicaId(0, SELF), new StorageBatch(index, VOTE, 0, null, List.of(entry)));
+            log.write(id, new StorageBatch(index, VOTE, 0, null, List.of(entry)));
             log.commit();
         }
     }
@@ -96,6 +102,22 @@ class DamagedBlockTest {
         assertEquals(VOTE, catalog.restored().hardState());
     }
 
+    @ParameterizedTest
+    @ValueSource(chars = {'H', 'h', 'M', 'm'})
+    void rebuildKeepsAGroupThatLacksOnlyOneSlot(char slot) {
+        ReplicaId id = new ReplicaId(7, SELF);
+        SharedLog log = open(files.store());
+        log.openReplicas(0);
+        log.create(id, Configuration.ofVoters(List.of(SELF)), 1);
+        fill(log, id);
+        failsGet = key -> key[0] == 'S' && key[key.length - 1] == slot;
+
+        Stored group = rebuiltReplicas().get(1);
+
+        assertClean(ENTRIES, group);
+        assertEquals(VOTE, group.restored().hardState());
+    }
+
     @Test
     void copyOfAKilledRebuildIsDeletedBeforeTheLogNeedsItsSpace() throws IOException {
         files.close();
@@ -129,6 +151,10 @@ class DamagedBlockTest {
     }
 
     private Stored rebuiltCatalog() {
+        return rebuiltReplicas().get(0);
+    }
+
+    private List<Stored> rebuiltReplicas() {
         HostLogRebuild.request(data);
         HostLogRebuild.run(
                 data,
@@ -136,7 +162,7 @@ class DamagedBlockTest {
                 target -> LogSalvage.copy(new DamagedStore(), files.slots(), SELF, files.packBytesMax(), target));
         files.close();
         files = HostDirectory.open(data, IDENTITY);
-        return open(files.store()).openReplicas(0).get(0);
+        return open(files.store()).openReplicas(0);
     }
 
     private DamagedStoreException damage() {
