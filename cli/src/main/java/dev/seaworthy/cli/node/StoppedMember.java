@@ -63,7 +63,8 @@ public final class StoppedMember {
         RuntimeMarker.require(data, RuntimeMarker.SERVER);
         Inspection found = Inspector.inspect(data);
         if (found.verdict() instanceof Verdict.Amnesia amnesia) {
-            throw new BadInputException("cannot read " + data + ": " + amnesia.why() + ". Use another survivor");
+            throw new BadInputException("cannot read " + data + ": " + amnesia.why()
+                    + ". Use another survivor. Without one, try 'seaworthy recover --accept-damage'");
         }
         if (found.verdict() instanceof Verdict.Damaged || found.hardState().recovering()) {
             throw new BadInputException(

@@ -213,9 +213,18 @@ public record GroupRecover(
     }
 
     private void saveDamaged(long groupId, ReplicaPosition replica, RunningHosts hosts) throws IOException {
-        Path file =
-                folder.resolve("group-" + groupId + "-host-" + replica.member().nodeId() + "-before-recovery");
-        save(groupId, replica, file, hosts);
+        long nodeId = replica.member().nodeId();
+        Path file = folder.resolve("group-" + groupId + "-host-" + nodeId + "-before-recovery");
+        try {
+            save(groupId, replica, file, hosts);
+        } catch (IOException | KvClientException e) {
+            throw new IOException(
+                    "nothing was changed, because the damaged replica of group " + groupId + " on host " + nodeId
+                            + " cannot be saved (" + e.getMessage()
+                            + "). Correct that and retry, or give up its data with"
+                            + " 'seaworthy snapshot restore " + provisionalFile(groupId, hosts) + " --replace'",
+                    e);
+        }
         progress.erase();
         options.err()
                 .println("warning: a damaged replica of group " + groupId + " is saved in " + file

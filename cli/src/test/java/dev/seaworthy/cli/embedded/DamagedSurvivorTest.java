@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.seaworthy.cli.Shell;
 import dev.seaworthy.engine.group.GroupStatus;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -16,10 +17,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 @Timeout(300)
 class DamagedSurvivorTest {
+    private volatile boolean failsCheckpoints;
+
     @Test
     void recoveryNeedsConsentAndKeepsItsDatabase(@TempDir Path home) throws Exception {
-        try (GroupCluster cluster =
-                new GroupCluster(home, 5, (id, server) -> server.durableStateMachines(group -> LevelDbCounter::new))) {
+        try (GroupCluster cluster = new GroupCluster(
+                home,
+                5,
+                (id, server) ->
+                        server.durableStateMachines(group -> id == 1 ? FailingCounter::new : LevelDbCounter::new))) {
             cluster.client.createGroup(7, List.of(1L, 2L, 3L)).join();
             cluster.execute(7, "add");
             cluster.execute(7, "tomorrow");
@@ -39,6 +45,12 @@ class DamagedSurvivorTest {
             String status = Shell.run("status", "--group=7", "--timeout=20s", "--endpoints=" + all)
                     .out();
             assertTrue(status.contains("--group 7 --accept-damage"), status);
+            failsCheckpoints = true;
+            String failure = cluster.run("recover --group 7 --accept-damage", home)
+                    .expect(2)
+                    .err();
+            assertTrue(failure.contains("on host 1") && failure.contains(".recovering --replace"), failure);
+            failsCheckpoints = false;
             String warning = cluster.run("recover --group 7 --accept-damage", home)
                     .expect(0)
                     .err();
@@ -58,5 +70,21 @@ class DamagedSurvivorTest {
             GroupStatus status = cluster.server(host).status(7).join();
             return status.appliedIndex() >= index && status.replica().durableIndex() >= index;
         });
+    }
+
+    private final class FailingCounter extends LevelDbCounter {
+        FailingCounter(Path directory) throws IOException {
+            super(directory);
+        }
+
+        @Override
+        public CheckpointWriter checkpoint(Path directory) {
+            if (!failsCheckpoints) {
+                return super.checkpoint(directory);
+            }
+            return () -> {
+                throw new IOException("Input/output error");
+            };
+        }
     }
 }

@@ -139,6 +139,15 @@ class RecoverCommandTest {
     }
 
     @Test
+    void backupOfAnUnreadableLogNamesTheLastResort() throws IOException {
+        Directories.delete(data.resolve("segments"));
+
+        String error = saveBackup().expect(2).err();
+
+        assertTrue(error.contains("cannot read") && error.contains("recover --accept-damage"), error);
+    }
+
+    @Test
     void nodeWithPeersNamesTheRemedyForABackupInItsDirectory() throws IOException {
         saveBackup().expect(0);
         Directories.delete(data);
