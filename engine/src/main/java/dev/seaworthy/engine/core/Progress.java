@@ -39,6 +39,7 @@ final class Progress {
     private long catchUpIndex;
     private long catchUpSinceNanos;
     private boolean caughtUp;
+    private CommitLag commitLag = CommitLag.UNKNOWN;
 
     /** When the member was last seen in a catch-up round that took more than half of {@code diskStallNanos}. */
     private long slowNanos = Long.MIN_VALUE;
@@ -126,10 +127,11 @@ final class Progress {
         return incarnation == 0 || incarnation > 0 && readSequence > recoveryReadSequence;
     }
 
-    /** Whether the member's last catch-up round was short enough for it to become a voter (thesis §4.2.1). */
+    /** Whether the member may become a voter: its rounds are short (thesis §4.2.1), or it is as fast as the quorum. */
     boolean isCaughtUp(long lastIndex, long nowNanos, long roundMaxNanos) {
         // The current round must not have taken too long already.
-        return caughtUp && mayVote() && (matchIndex >= lastIndex || nowNanos - catchUpSinceNanos <= roundMaxNanos);
+        boolean hasShortRounds = caughtUp && (matchIndex >= lastIndex || nowNanos - catchUpSinceNanos <= roundMaxNanos);
+        return mayVote() && (hasShortRounds || commitLag.isAtMost(roundMaxNanos, nowNanos));
     }
 
     /** Whether a reply comes from an earlier incarnation than the member's current one. */
@@ -148,6 +150,7 @@ final class Progress {
         if (incarnation != UNKNOWN) {
             matchIndex = 0;
             caughtUp = false;
+            commitLag = CommitLag.UNKNOWN;
             backUpTo(nextIndex);
         }
         incarnation = reported;
@@ -247,6 +250,11 @@ final class Progress {
             catchUpIndex = lastIndex;
             catchUpSinceNanos = nowNanos;
         }
+    }
+
+    /** Called while commits are slow, because then even a member that keeps up may have no short round. */
+    void measureCommitLag(long commitIndex, long nowNanos) {
+        commitLag = commitLag.afterReply(matchIndex, commitIndex, nowNanos);
     }
 
     /** Records whether the current catch-up round is slow. Called for every reply, before it can end the round. */
@@ -360,6 +368,7 @@ final class Progress {
                 .writeLong(catchUpSinceNanos)
                 .writeBoolean(caughtUp)
                 .writeLong(commitIndexSent);
+        commitLag.encode(out);
         out.writeLong(slowNanos);
         out.writeBoolean(snapshot != null);
         if (snapshot != null) {
@@ -386,6 +395,7 @@ final class Progress {
         progress.catchUpSinceNanos = in.readLong();
         progress.caughtUp = in.readBoolean();
         progress.commitIndexSent = in.readLong();
+        progress.commitLag = CommitLag.decode(in);
         progress.slowNanos = in.readLong();
         if (in.readBoolean()) {
             progress.snapshot = SnapshotMeta.decode(in);

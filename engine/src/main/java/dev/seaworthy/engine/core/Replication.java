@@ -265,6 +265,9 @@ final class Replication {
         peer.recordRecoveryNotice(leader.reads().lastSequence());
         peer.measureCatchUp(
                 state.log.lastIndex(), state.nowNanos, state.limits().electionTimeoutMinNanos());
+        if (state.isSlow(leader.commitLatency.lastNanos())) {
+            peer.measureCommitLag(state.commitIndex, state.nowNanos);
+        }
         transfers.onProgress(leader, peer);
     }
 

@@ -110,6 +110,25 @@ class DeadlinesTest {
     }
 
     @Test
+    void learnerThatFollowsASlowQuorumCloselyHasCaughtUp() {
+        Progress learner = new Progress(member(2), 6, 0);
+        learner.speaksAs(0, 9);
+        learner.onMatched(5);
+        learner.measureCommitLag(6, 1_000);
+        learner.measureCommitLag(7, 1_010);
+        assertFalse(learner.isCaughtUp(9, 1_010, 150));
+
+        learner.onMatched(6);
+        learner.measureCommitLag(7, 1_020);
+        assertTrue(learner.isCaughtUp(9, 1_150, 150));
+        assertFalse(learner.isCaughtUp(9, 1_151, 150));
+
+        learner.onMatched(7);
+        learner.measureCommitLag(7, 1_200);
+        assertTrue(learner.isCaughtUp(9, 1_350, 150));
+    }
+
+    @Test
     void aSnapshotDoesNotWaitForTheAnswerToAProbe() {
         Progress peer = new Progress(member(2), 1, 0);
         peer.onSent(1, 1);

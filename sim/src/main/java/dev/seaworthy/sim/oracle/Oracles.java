@@ -111,8 +111,13 @@ public final class Oracles {
     public void onLed(int node, LogEntry entry, long localNanos) {
         if (!ghost.reported()) {
             family.time.onLeaderAppend(node, entry, localNanos);
-            family.promotions.onLeaderAppend(node, entry);
+            family.promotions.onLeaderAppend(node, entry, localNanos);
         }
+    }
+
+    /** The leader of a term committed up to an index when its own clock showed {@code localNanos}. */
+    public void onLeaderCommit(long term, long index, long localNanos) {
+        family.promotions.onLeaderCommit(term, index, localNanos);
     }
 
     /** The node sends a message. */

@@ -12,11 +12,13 @@ import dev.seaworthy.sim.oracle.ghost.EntryTree;
 import dev.seaworthy.sim.oracle.ghost.GhostState;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
 import dev.seaworthy.sim.oracle.ghost.QuorumConfiguration;
+import java.util.TreeMap;
 
 /**
  * Checks that every new voter was a learner and had caught up (thesis §4.2.1). A leader measures that in rounds of at
  * most one election timeout, so the disk of a new voter holds every committed entry that was appended more than two
- * election timeouts before. What injected faults took from it is excused.
+ * election timeouts before. Excused are what injected faults took from it, and what the quorum itself stored only
+ * within the last election timeout.
  */
 final class PromotionOracle {
     private static final int ROUNDS = 2;
@@ -24,17 +26,24 @@ final class PromotionOracle {
     private final GhostState ghost;
     private final CommitOracle commits;
     private final DataLossTracker losses;
-    private final long lagMaxNanos;
+    private final long timeoutNanos;
+
+    /** For each term, its leader's commitIndex by the time on its own clock. */
+    private final TreeMap<Long, TreeMap<Long, Long>> leaderCommits = new TreeMap<>();
 
     PromotionOracle(GhostState ghost, CommitOracle commits, DataLossTracker losses, long electionTimeoutMaxNanos) {
         this.ghost = ghost;
         this.commits = commits;
         this.losses = losses;
-        lagMaxNanos = ROUNDS * electionTimeoutMaxNanos;
+        timeoutNanos = electionTimeoutMaxNanos;
+    }
+
+    void onLeaderCommit(long term, long index, long localNanos) {
+        leaderCommits.computeIfAbsent(term, it -> new TreeMap<>()).put(localNanos, index);
     }
 
     /** The leader has just appended this entry. */
-    void onLeaderAppend(int node, LogEntry entry) {
+    void onLeaderAppend(int node, LogEntry entry, long localNanos) {
         if (entry.kind() != EntryKind.CONFIGURATION) {
             return;
         }
@@ -47,12 +56,17 @@ final class PromotionOracle {
         QuorumConfiguration after = ghost.electorate(node);
         for (Member voter : after.configuration().voters()) {
             if (!before.voters().contains(voter)) {
-                checkPromotion(node, entry, after, voter, before.learners().contains(voter));
+                checkPromotion(
+                        node,
+                        newestDue(node, entry, localNanos),
+                        after,
+                        voter,
+                        before.learners().contains(voter));
             }
         }
     }
 
-    private void checkPromotion(int node, LogEntry entry, QuorumConfiguration after, Member voter, boolean wasLearner) {
+    private void checkPromotion(int node, int due, QuorumConfiguration after, Member voter, boolean wasLearner) {
         Sentence what = Sentence.of(node(node), " made ", MemberName.in(voter), " a voter in ", after.describe());
         if (!wasLearner) {
             ghost.report(
@@ -61,7 +75,6 @@ final class PromotionOracle {
         }
         int machine = ghost.roster().machineOf(voter);
         boolean robbed = machine == 0 || (losses.members() & ghost.roster().bit(voter)) != 0;
-        int due = newestDue(node, entry.timeNanos());
         long index = ghost.tree().index(due);
         if (!robbed && index > 0 && !ghost.holds(machine, index, ghost.tree().term(due))) {
             ghost.report(
@@ -77,12 +90,23 @@ final class PromotionOracle {
      * The newest committed entry that a new voter must hold; {@link dev.seaworthy.sim.oracle.ghost.EntryTree#NONE} if
      * there is none.
      */
-    private int newestDue(int node, long timeNanos) {
+    private int newestDue(int node, LogEntry change, long localNanos) {
+        long committedIndex = commitIndexAt(change.term(), localNanos - timeoutNanos);
         // The leader may have compacted its log beyond that entry, but the tree still has it.
         int entry = ghost.logs().at(node, commits.commitIndex(node));
-        while (entry != EntryTree.NONE && timeNanos - ghost.tree().entry(entry).timeNanos() <= lagMaxNanos) {
+        while (entry != EntryTree.NONE
+                && (ghost.tree().index(entry) > committedIndex
+                        || change.timeNanos() - ghost.tree().entry(entry).timeNanos() <= ROUNDS * timeoutNanos)) {
             entry = ghost.tree().predecessor(entry);
         }
         return entry;
+    }
+
+    /** At least the term's first, which covers the entries of earlier terms. Unlimited if none is known. */
+    private long commitIndexAt(long term, long localNanos) {
+        TreeMap<Long, Long> byTime = leaderCommits.get(term);
+        return byTime == null
+                ? Long.MAX_VALUE
+                : byTime.floorEntry(Math.max(localNanos, byTime.firstKey())).getValue();
     }
 }

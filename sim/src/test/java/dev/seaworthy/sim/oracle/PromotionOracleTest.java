@@ -17,6 +17,8 @@ class PromotionOracleTest {
     private static final Configuration WITH_LEARNER = new Configuration(members(1, 2, 3), List.of(), members(4));
     private static final Configuration FOUR = THREE.withVoter(member(4));
     private static final long CAUGHT_UP_WITHIN = 2 * ELECTION_TIMEOUT_NANOS;
+    private static final String LACKS_ENTRY_3 = "n1 made n4 a voter in the configuration of index 4, although it had"
+            + " not caught up: its disk lacks the committed entry of index 3";
 
     /** n1 leads n1, n2 and n3, which have committed two entries of time 0; n4 is spare. */
     private final ScriptedRun run = ScriptedRun.withConfiguration(4, 3, 2);
@@ -59,10 +61,28 @@ class PromotionOracleTest {
         addLearner();
         run.onDisk(4, 1, 1).onDisk(4, 2, 1);
         change(4, 3, FOUR, CAUGHT_UP_WITHIN + 1);
-        run.assertBroken(
-                "Membership",
-                "n1 made n4 a voter in the configuration of index 4, although it had not caught up: its disk lacks the"
-                        + " committed entry of index 3");
+        run.assertBroken("Membership", LACKS_ENTRY_3);
+    }
+
+    private void promoteWithoutAnEntryCommittedAgo(long nanos) {
+        long nowNanos = CAUGHT_UP_WITHIN + 1;
+        run.oracles.onLeaderCommit(1, 2, 0);
+        addLearner();
+        run.oracles.onLeaderCommit(1, 3, nowNanos - nanos);
+        run.onDisk(4, 1, 1).onDisk(4, 2, 1);
+        change(4, 3, FOUR, nowNanos);
+    }
+
+    @Test
+    void learnerMayLackWhatASlowQuorumHasJustCommitted() {
+        promoteWithoutAnEntryCommittedAgo(ELECTION_TIMEOUT_NANOS - 1);
+        run.assertLegal();
+    }
+
+    @Test
+    void learnerMustNotLagATimeoutBehindASlowQuorum() {
+        promoteWithoutAnEntryCommittedAgo(ELECTION_TIMEOUT_NANOS);
+        run.assertBroken("Membership", LACKS_ENTRY_3);
     }
 
     @Test

@@ -33,6 +33,7 @@ public final class ProtocolConformanceOracles {
             SnapshotScheduleOracle.SNAPSHOT_SCHEDULE);
 
     private final ProcessGhostState process;
+    private final Oracles oracles;
     private final VoteGrantOracle grants;
     private final CampaignOracle campaigns;
     private final ReplyOracle replies;
@@ -96,6 +97,7 @@ public final class ProtocolConformanceOracles {
      *     and received. The explorer does not report all sends, and reaches the harm of these mistakes anyway
      */
     public ProtocolConformanceOracles(Oracles oracles, CoreOptions options, long nowNanos, boolean judgesEvidence) {
+        this.oracles = oracles;
         this.judgesEvidence = judgesEvidence;
         process = new ProcessGhostState(oracles.ghost(), options);
         process.nowNanos = nowNanos;
@@ -178,6 +180,9 @@ public final class ProtocolConformanceOracles {
             replies.onIgnore();
         } else if (effect instanceof Effect.AdvanceCommit commit) {
             replies.onCommit(commit.commitIndex());
+            if (process.role == RoleName.LEADER) {
+                oracles.onLeaderCommit(process.hardState.term(), commit.commitIndex(), process.nowNanos);
+            }
             if (process.termAt(commit.commitIndex()) == process.hardState.term()) {
                 process.termsWithoutCommit = 0;
             }
