@@ -391,6 +391,9 @@ final class NodeMonitor implements ReplicaObserver {
         }
         if (first && result != null && cluster.malformedCommands().onCommitted(entry.payload())) {
             // For the specification it does not exist, so any effect on the state shows in later answers.
+            if (cluster.served() != null) {
+                cluster.served().oracles().skipped(entry);
+            }
             return;
         }
         if (first && cluster.served() != null) {

@@ -147,6 +147,11 @@ public final class SimNetwork {
         return cuts.isCut(from, to);
     }
 
+    /** Whether a fault may delay a message that is sent now, even beyond its own end. */
+    public boolean isDelayed(int from, int to) {
+        return storms.stream().anyMatch(it -> it.kind() == FaultKind.DELAY && it.affects(from, to));
+    }
+
     /** When a link takes its next message without queuing it; may be in the past. */
     public long writableNanos(int from, int to) {
         return bandwidthLimits.writableNanos(from, to, storms);

@@ -40,6 +40,9 @@ public final class Connection {
     /** When the client notices that it is broken. */
     private long closedNanos;
 
+    /** When the last message arrives that a fault may have delayed. Later messages wait behind it. */
+    private long delayedUntilNanos;
+
     /**
      * Connects a network endpoint to a node.
      *
@@ -59,9 +62,12 @@ public final class Connection {
         return closed;
     }
 
-    /** When the client notices that the connection is broken; empty unless it is. */
-    OptionalLong closedNanos() {
-        return broken ? OptionalLong.of(closedNanos) : OptionalLong.empty();
+    /** Until when an earlier fault keeps a new call from ending; empty if none does. */
+    OptionalLong blockedUntilNanos() {
+        if (broken) {
+            return OptionalLong.of(closedNanos);
+        }
+        return delayedUntilNanos > world.now() ? OptionalLong.of(delayedUntilNanos) : OptionalLong.empty();
     }
 
     public long id() {
@@ -117,7 +123,7 @@ public final class Connection {
         closedNanos = noticedNanos();
         // A reset shows only with the next message, which may be a write that has just been relayed.
         if (isRelaying() && world.server(toServer.from) != null) {
-            world.server(toServer.from).oracle().relayedOnBrokenConnection(closedNanos);
+            world.server(toServer.from).oracle().relayedOnBlockedConnection(closedNanos);
         }
         world.schedule(closedNanos, 0, () -> {
             closed = true;
@@ -185,6 +191,9 @@ public final class Connection {
                 Message message = unsent.remove();
                 retransmissions = 0;
                 lastArrivalNanos = Math.max(lastArrivalNanos, network.deliveryNanos(0));
+                if (network.isDelayed(from, to)) {
+                    delayedUntilNanos = Math.max(delayedUntilNanos, lastArrivalNanos);
+                }
                 world.schedule(lastArrivalNanos, machine, () -> deliver(message));
             }
         }

@@ -38,7 +38,7 @@ final class SimRelay implements Relay {
             connections.put(leaderId, connection);
             server.attach(connection);
         }
-        connection.closedNanos().ifPresent(server.oracle()::relayedOnBrokenConnection);
+        connection.blockedUntilNanos().ifPresent(server.oracle()::relayedOnBlockedConnection);
         Credentials credentials = token == null ? Credentials.NONE : token;
         Call<R> call = new Call<>(request, credentials, connection.id(), 0, timeoutNanos, false, true);
         Response<R> response = new Response<>(listener);

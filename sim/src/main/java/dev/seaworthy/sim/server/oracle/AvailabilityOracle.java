@@ -101,8 +101,8 @@ final class AvailabilityOracle {
             return ofCluster;
         } else if (call.rejection() == Cause.MEMBER_UNHEARD && mayBeFirstUse(call)) {
             return "a broken member may run a release without the feature";
-        } else if (call.metBrokenRelay) {
-            return "its member relays on a connection that has broken";
+        } else if (call.metBlockedRelay) {
+            return "its member relays on a connection that a fault blocks";
         } else if (call.cancelled
                 && (call.waitsForOthers() || call.cancelledNanos - call.arrivedNanos <= boundNanos(call))) {
             return "the client has cancelled it";

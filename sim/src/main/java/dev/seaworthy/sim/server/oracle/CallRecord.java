@@ -94,8 +94,8 @@ public final class CallRecord<R> {
     /** Until when a former leader, or a fault, has held up such a write. It cannot be retried before. */
     long relayHeldUntilNanos = Long.MIN_VALUE;
 
-    /** Whether it may have waited for a write on a connection that had broken unnoticed. */
-    boolean metBrokenRelay;
+    /** Whether it may have waited for a write on a connection that a fault had delayed, or broken unnoticed. */
+    boolean metBlockedRelay;
 
     /** Null while the call is open. */
     Outcome<R> outcome;

@@ -123,6 +123,22 @@ public final class CommittedLog {
         return latest();
     }
 
+    /** Such a command changes nothing, except that members estimate the cluster time from it. */
+    void appendMalformed(LogEntry entry, long nowNanos) {
+        State same = latest();
+        states.add(new State(
+                entry.index(),
+                null,
+                null,
+                null,
+                0,
+                same.moment(),
+                same.store(),
+                same.members(),
+                entry.timeNanos(),
+                nowNanos));
+    }
+
     /** The specification, which has executed all commands. */
     public KvReference reference() {
         return reference;

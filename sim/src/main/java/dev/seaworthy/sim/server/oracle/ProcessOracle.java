@@ -52,8 +52,8 @@ public final class ProcessOracle {
     /** How many queries its database runs. Their calls may have ended. */
     private int databaseQueries;
 
-    /** When it notices that a connection on which it has relayed a write is broken. */
-    private long relayClosedNanos = Long.MIN_VALUE;
+    /** Until when a fault blocks a connection on which it has relayed a write. */
+    private long relayBlockedUntilNanos = Long.MIN_VALUE;
 
     ProcessOracle(ClusterFacts cluster, ServerOracles oracles, int node) {
         this.cluster = cluster;
@@ -89,9 +89,9 @@ public final class ProcessOracle {
         databaseQueries += change;
     }
 
-    /** It relays a write on a connection that has broken, which it will notice only at this time. */
-    public void relayedOnBrokenConnection(long closedNanos) {
-        relayClosedNanos = Math.max(relayClosedNanos, closedNanos);
+    /** It relays a write on a connection that a fault has broken or delayed, with an effect until this time. */
+    public void relayedOnBlockedConnection(long untilNanos) {
+        relayBlockedUntilNanos = Math.max(relayBlockedUntilNanos, untilNanos);
     }
 
     /** A write that it has relayed at this time has an outcome. */
@@ -128,7 +128,7 @@ public final class ProcessOracle {
                 && databaseQueries > 0
                 && (hasExpired || !cluster.spec().hasAmpleCapacity());
         call.metFullDisk = cluster.diskFullNanos() >= call.arrivedNanos;
-        call.metBrokenRelay = call.arrivedNanos <= relayClosedNanos && !call.onlyReads();
+        call.metBlockedRelay = call.arrivedNanos <= relayBlockedUntilNanos && !call.onlyReads();
         oracles.shareLimits(call);
         open.remove(call);
         admission.ended(call);

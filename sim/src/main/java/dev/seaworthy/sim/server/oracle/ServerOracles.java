@@ -152,6 +152,11 @@ public final class ServerOracles {
         return new StreamOracle(cluster, log, watches, watcher, node, user);
     }
 
+    /** The first replica has rejected a malformed command. */
+    public void skipped(LogEntry entry) {
+        log.appendMalformed(entry, cluster.now());
+    }
+
     /** The first replica has applied a command, with this result and this state of the store. */
     public void executed(LogEntry entry, byte[] result, StoreView store) {
         State state = log.append(entry, result, store, cluster.now());
