@@ -62,9 +62,15 @@ record HostProcesses(World world, HostCluster cluster) implements Processes {
     @Override
     public boolean mustServe(int node) {
         SimHost host = cluster.host(node);
+        // A halted replica counts until its own host learns of the removal.
+        List<Long> known = host.process.host().placementsAfter(GroupCatalog.GROUP_ID, Integer.MAX_VALUE).stream()
+                .filter(it -> it.replicaOn(host.member()) != null)
+                .map(GroupPlacement::groupId)
+                .toList();
         return cluster.groups.values().stream()
                 .filter(group -> group.isCatalog()
                         || host.process.running(group.id) != null
+                        || known.contains(group.id)
                         || group.placement() != null && group.placement().replicaOn(host.member()) != null)
                 .allMatch(group -> group.service.excuse(node, world.now()) == null);
     }
