@@ -30,8 +30,8 @@ import java.util.function.Supplier;
  * and reports both to the oracles.
  */
 final class OperatorDriver implements OperatorWorld {
-    /** How many durations of a recent commit the protocol adds to the timeout of a transfer. */
-    private static final int TRANSFER_ALLOWANCE_COMMITS = 3;
+    /** How many durations of a recent commit the protocol adds to the timeout of a transfer or a roll call. */
+    private static final int QUORUM_ALLOWANCE_COMMITS = 3;
 
     /** The assumed size of requests and replies. */
     private static final int REQUEST_BYTES = 120;
@@ -126,7 +126,8 @@ final class OperatorDriver implements OperatorWorld {
             case CHANGE -> {
                 MembershipChange change = request.change();
                 node.monitor().changeRequested(change);
-                OutcomeOracle.Request pending = world.outcomes().asked(node.id(), "a membership change", world.now());
+                OutcomeOracle.Request pending =
+                        world.outcomes().change(node.id(), world.now(), () -> quorumAllowanceNanos(node));
                 node.replica().changeMembership(change, outcome -> {
                     pending.answered();
                     answer(node, request, outcome);
@@ -137,7 +138,7 @@ final class OperatorDriver implements OperatorWorld {
                     cluster.onEvent(TriggerEvent.TRANSFER_STARTED, node.id());
                 }
                 OutcomeOracle.Request pending =
-                        world.outcomes().transfer(node.id(), world.now(), () -> transferAllowanceNanos(node));
+                        world.outcomes().transfer(node.id(), world.now(), () -> quorumAllowanceNanos(node));
                 node.replica().transferLeadership(request.target(), outcome -> {
                     pending.answered();
                     answer(node, request, outcome);
@@ -148,10 +149,10 @@ final class OperatorDriver implements OperatorWorld {
     }
 
     /**
-     * The time that a transfer gets beyond an election timeout after a slow commit. The core's own figure is capped, so
-     * that a wrong one cannot excuse itself: no commit has taken longer than its leader has led.
+     * The time that a transfer or a roll call gets beyond an election timeout after a slow commit. The core's own
+     * figure is capped, so that a wrong one cannot excuse itself: no commit has taken longer than its leader has led.
      */
-    private long transferAllowanceNanos(SimNode node) {
+    private long quorumAllowanceNanos(SimNode node) {
         if (!node.isLeader()) {
             return 0;
         }
@@ -159,7 +160,7 @@ final class OperatorDriver implements OperatorWorld {
                 node.core().quorumTimeoutNanos() - world.scenario().limits().electionTimeoutMaxNanos();
         return Math.min(
                 claimedNanos,
-                TRANSFER_ALLOWANCE_COMMITS * (node.localNow() - node.monitor().electedLocalNanos()));
+                QUORUM_ALLOWANCE_COMMITS * (node.localNow() - node.monitor().electedLocalNanos()));
     }
 
     private void answer(SimNode node, OperatorRequest request, ProposalOutcome outcome) {

@@ -50,6 +50,7 @@ public final class OutcomeOracle {
         private final int node;
         private final String what;
         private long sinceNanos;
+        private LongSupplier rollCallAllowanceNanos = () -> 0;
         private boolean answered;
 
         /** For a read, the end of the committed entries that it may wait for; 0 until it has waited for one. */
@@ -115,6 +116,18 @@ public final class OutcomeOracle {
     public Request transfer(int node, long now, LongSupplier allowanceNanos) {
         Request request = asked(node, "a leadership transfer", now + allowanceNanos.getAsLong());
         transfers[node].add(new Transfer(request, allowanceNanos));
+        return request;
+    }
+
+    /**
+     * A request for a membership change reaches the node's replica.
+     *
+     * @param allowanceNanos the extra time that the protocol grants a roll call after a slow commit. Unlike that of a
+     *     transfer, it changes with each commit.
+     */
+    public Request change(int node, long now, LongSupplier allowanceNanos) {
+        Request request = asked(node, "a membership change", now);
+        request.rollCallAllowanceNanos = allowanceNanos;
         return request;
     }
 
@@ -207,11 +220,11 @@ public final class OutcomeOracle {
 
     /**
      * When the node got its oldest request without an outcome, linearizable reads aside, plus the allowance of a
-     * transfer; {@link Long#MAX_VALUE} if there is none.
+     * transfer or a roll call; {@link Long#MAX_VALUE} if there is none.
      */
     public long owesSince(int node) {
         Request oldest = oldest(others[node]);
-        return oldest == null ? Long.MAX_VALUE : oldest.sinceNanos;
+        return oldest == null ? Long.MAX_VALUE : oldest.sinceNanos + oldest.rollCallAllowanceNanos.getAsLong();
     }
 
     private void grantAllowances(int node, long now) {
