@@ -3,6 +3,7 @@ package dev.seaworthy.sim.server.oracle;
 import static dev.seaworthy.sim.event.Sentence.node;
 
 import dev.seaworthy.kv.members.MemberRecord;
+import dev.seaworthy.server.api.Cause;
 import dev.seaworthy.server.api.MemberList;
 import dev.seaworthy.server.api.MemberRequest;
 import dev.seaworthy.server.port.ServerLimits;
@@ -47,6 +48,16 @@ final class MemberRecordOracle {
             if (states.stream().noneMatch(state -> list.members().stream().allMatch(entry -> agrees(state, entry)))) {
                 call.report(cluster, MemberOracle.MEMBER_REQUESTS, "STALE_LIST", "was answered with outdated records");
             }
+        }
+    }
+
+    /** A member that relays its name competes with clients for the leader's queue. It must keep trying. */
+    void relayMetLimit(CallRecord<?> call) {
+        if (call.rejection() == Cause.TOO_MANY_REQUESTS
+                && call.request() instanceof MemberRequest.Update update
+                && update.name().equals("node-" + update.nodeId())
+                && update.nodeId() < sinceNanos.length) {
+            sinceNanos[(int) update.nodeId()] = cluster.now();
         }
     }
 

@@ -247,6 +247,7 @@ public final class ServerOracles {
         if (ended.call.relayed() && ended.outcome.cause() != null && (ended.metLimit || expiredInQueue)) {
             relayLimitNanos = cluster.now();
             locks.relayMetLimit(ended);
+            records.relayMetLimit(ended);
         }
         ended.metLimit |= relayLimitNanos >= ended.arrivedNanos && !ended.onlyReads();
     }
