@@ -1,6 +1,6 @@
 @echo off
-rem The seaworthy command for Windows. In a checkout, it builds itself on first use and whenever a source file is newer
-rem than the last build. When installed, it uses the jars in the lib folder next to it.
+rem The seaworthy command for Windows. In a checkout, it builds itself on first use and whenever a source file or
+rem MAVEN_ARGS has changed. When installed, it uses the jars in the lib folder next to it.
 rem
 rem   JAVA_HOME             the JDK to use, 17 or newer; default: the java on the PATH
 rem   SEAWORTHY_JAVA_OPTS   additional JVM options
@@ -29,7 +29,7 @@ set sw_sources="-Dseaworthy.home=%sw_home%"
 if not exist "%sw_state%\stamp" goto build
 set /p sw_app=<"%sw_state%\stamp"
 set "sw_jars=%sw_state%\%sw_app%"
-"%sw_java%" -cp "%sw_jars%\*" dev.seaworthy.cli.StaleBuildCheck "%sw_home%" "%sw_state%\stamp" <nul
+"%sw_java%" -cp "%sw_jars%\*" dev.seaworthy.cli.StaleBuildCheck "%sw_home%" "%sw_state%\stamp" "%sw_jars%\maven-args" <nul
 if not errorlevel 1 goto run
 
 :build
@@ -104,6 +104,8 @@ mkdir "%sw_jars%"
 copy /y "%sw_home%\cli\target\lib\*.jar" "%sw_jars%"
 if errorlevel 1 exit /b
 copy /y "%sw_home%\cli\target\seaworthy-cli-*.jar" "%sw_jars%"
+if errorlevel 1 exit /b
+"%sw_java%" -cp "%sw_jars%\*" dev.seaworthy.cli.StaleBuildCheck --record "%sw_jars%\maven-args" <nul
 if errorlevel 1 exit /b
 move /y "%sw_state%\stamp.new" "%sw_state%\stamp"
 if errorlevel 1 exit /b
