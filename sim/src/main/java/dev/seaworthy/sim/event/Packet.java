@@ -5,7 +5,6 @@ import dev.seaworthy.sim.event.Sentence.Name;
 /**
  * The content of a message between members.
  *
- * @param type the message type, as in the paper
  * @param from the sender: {@code n2}, or {@code n2#2} for the member that n2 became with its second disk
  * @param agrees for a reply, whether it grants or accepts what was asked; false for a request
  * @param index the index of the entry that the message is about: the first one it carries, the last one of a log or
@@ -15,15 +14,23 @@ import dev.seaworthy.sim.event.Sentence.Name;
  * @param rest the type-specific part of the message, in words
  */
 public record Packet(
-        String type, Name from, Name to, long term, boolean agrees, long index, int entries, long read, String rest) {
+        MessageType type,
+        Name from,
+        Name to,
+        long term,
+        boolean agrees,
+        long index,
+        int entries,
+        long read,
+        String rest) {
     /** Whether it is an AppendEntries without entries. */
     public boolean isHeartbeat() {
-        return type.equals("AppendEntries") && entries == 0;
+        return type == MessageType.APPEND_ENTRIES && entries == 0;
     }
 
     /** The message without sender and receiver. */
     public String content() {
-        return type + " term " + term + " " + rest;
+        return type.label() + " term " + term + " " + rest;
     }
 
     @Override

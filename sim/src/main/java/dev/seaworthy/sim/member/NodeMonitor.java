@@ -20,7 +20,6 @@ import dev.seaworthy.engine.session.SessionCommand;
 import dev.seaworthy.engine.session.StateDigest;
 import dev.seaworthy.sim.client.ClientRequest;
 import dev.seaworthy.sim.event.ClientEvent;
-import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
 import dev.seaworthy.sim.narration.EventEmitter;
@@ -33,7 +32,7 @@ import dev.seaworthy.sim.server.oracle.ServerOracles;
 import dev.seaworthy.sim.server.oracle.SnapshotDemandOracle;
 import dev.seaworthy.sim.world.ProtocolTriggers;
 import dev.seaworthy.sim.world.World;
-import java.util.ArrayDeque;
+import java.nio.ByteBuffer;
 
 /** Observes one node's replica: informs the oracles, fires the triggers of faults, and notifies the listener. */
 final class NodeMonitor implements ReplicaObserver {
@@ -46,8 +45,7 @@ final class NodeMonitor implements ReplicaObserver {
     private final MessageIdentity identity = new MessageIdentity();
     private final EventEmitter emitter;
     private final ProtocolTriggers triggers = new ProtocolTriggers(this::onEvent);
-    /** The numbers of frames that have arrived and are not handled yet; kept only if anyone listens to the run. */
-    private final ArrayDeque<Long> arrived = new ArrayDeque<>();
+    private ArrivedFrames arrived;
 
     /** Null if causes are not judged. */
     private ProtocolConformanceOracles conformance;
@@ -98,7 +96,7 @@ final class NodeMonitor implements ReplicaObserver {
             world.report(
                     "Identity", "OTHER_FOUNDERS", node.place(), " concludes that the cluster began with other members");
         }
-        arrived.clear();
+        arrived = new ArrivedFrames(world, node.id());
         emitter.started();
         triggers.onStarted(node.member(), restored.hardState());
     }
@@ -149,6 +147,7 @@ final class NodeMonitor implements ReplicaObserver {
 
     /** The replica begins a turn at this time of its clock. */
     void turnBegins(long localNanos) {
+        arrived.onTurn();
         if (conformance != null) {
             conformance.onTurn(localNanos);
         }
@@ -303,18 +302,14 @@ final class NodeMonitor implements ReplicaObserver {
             conformance.onReceived(message);
         }
         if (world.isTraced()) {
-            if (!arrived.isEmpty()) {
-                world.emit(new MessageEvent.Arrived(node.id(), arrived.remove()));
-            }
+            arrived.onReceived(message);
             world.emit(emitter.received(message, node.core()));
         }
     }
 
-    /** A frame reaches the process, which handles frames in the order of their arrival. */
-    void onFrame(long frame) {
-        if (world.isTraced()) {
-            arrived.add(frame);
-        }
+    /** An undamaged frame reaches the process, which handles frames in the order of their arrival. */
+    void onFrame(long number, ByteBuffer frame) {
+        arrived.add(number, frame);
     }
 
     @Override

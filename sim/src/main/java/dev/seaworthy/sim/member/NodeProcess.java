@@ -21,7 +21,6 @@ import dev.seaworthy.engine.session.Digested;
 import dev.seaworthy.engine.session.SessionLimits;
 import dev.seaworthy.engine.session.SessionedStateMachine;
 import dev.seaworthy.engine.session.StateDigest;
-import dev.seaworthy.engine.wire.ServiceFrame;
 import dev.seaworthy.server.ServerCore;
 import dev.seaworthy.sim.application.MonitoredMachine;
 import dev.seaworthy.sim.application.SlowApplyInjector;
@@ -325,9 +324,8 @@ final class NodeProcess {
             damagedFrames++;
             world.network().counts().metDamage();
             world.emit(() -> new MessageEvent.DamageReceived(id));
-        }
-        if (!ServiceFrame.is(frame)) {
-            node.monitor().onFrame(number);
+        } else {
+            node.monitor().onFrame(number, frame);
         }
         if (core == null) {
             replica.receive(frame);

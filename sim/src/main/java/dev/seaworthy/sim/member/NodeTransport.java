@@ -56,8 +56,7 @@ final class NodeTransport implements Transport {
             return;
         }
         if (ServiceFrame.is(whole)) {
-            world.emit(() -> new MessageEvent.Sent(
-                    node, PacketFactory.ofService(cluster.node(node).member(), to, whole), null));
+            world.emit(() -> new MessageEvent.Sent(node, PacketFactory.of(whole), null));
             // The bytes of a native database differ between runs, so they must not decide a frame's fate.
             long identity = cluster.application() == null
                     ? checksumOf(whole)

@@ -4,8 +4,10 @@ import dev.seaworthy.engine.core.EntryId;
 import dev.seaworthy.engine.core.Member;
 import dev.seaworthy.engine.core.Message;
 import dev.seaworthy.engine.host.ExtensionMessage;
+import dev.seaworthy.engine.wire.FrameCodec;
 import dev.seaworthy.engine.wire.FrameException;
 import dev.seaworthy.engine.wire.ServiceFrame;
+import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.oracle.ghost.LastEntry;
 import dev.seaworthy.sim.oracle.ghost.MemberName;
@@ -14,15 +16,29 @@ import java.util.Locale;
 
 /** Describes messages for events. For one message. */
 public final class PacketFactory implements Message.Handler {
+    private MessageType type;
     private Packet packet;
 
     private PacketFactory() {}
 
     /** The content of a message. */
-    static Packet of(Message message) {
+    public static Packet of(Message message) {
         PacketFactory packets = new PacketFactory();
         message.deliverTo(packets);
         return packets.packet;
+    }
+
+    /** The content of an undamaged frame. */
+    public static Packet of(ByteBuffer frame) {
+        try {
+            if (!ServiceFrame.is(frame)) {
+                return of(FrameCodec.decode(frame.duplicate()).message());
+            }
+            ServiceFrame decoded = ServiceFrame.decode(frame);
+            return ofService(decoded.from(), decoded.to(), frame);
+        } catch (FrameException e) {
+            throw new IllegalArgumentException("a replica has sent a damaged frame", e);
+        }
     }
 
     /** The type of an undamaged message between extensions, in words. */
@@ -38,37 +54,50 @@ public final class PacketFactory implements Message.Handler {
     }
 
     /** A frame between two servers, which forwards writes or answers them. */
-    public static Packet ofService(Member from, Member to, ByteBuffer frame) {
+    private static Packet ofService(Member from, Member to, ByteBuffer frame) {
         if (ServiceFrame.isForExtension(frame)) {
             return new Packet(
-                    "Application", MemberName.in(from), MemberName.in(to), 0, false, 0, 0, 0, extensionType(frame));
+                    MessageType.EXTENSION,
+                    MemberName.in(from),
+                    MemberName.in(to),
+                    0,
+                    false,
+                    0,
+                    0,
+                    0,
+                    extensionType(frame));
         }
         String size = frame.remaining() + " bytes";
-        return new Packet("Forwarding", MemberName.in(from), MemberName.in(to), 0, false, 0, 0, 0, size);
+        return new Packet(MessageType.FORWARDING, MemberName.in(from), MemberName.in(to), 0, false, 0, 0, 0, size);
     }
 
     @Override
     public void onPreVote(Message.PreVote m) {
+        type = MessageType.PRE_VOTE;
         request(m, m.last().index(), 0, "last " + LastEntry.describe(m.last()));
     }
 
     @Override
     public void onPreVoteReply(Message.PreVoteReply m) {
+        type = MessageType.PRE_VOTE_REPLY;
         reply(m, m.granted(), 0, m.granted() ? "granted" : "refused");
     }
 
     @Override
     public void onRequestVote(Message.RequestVote m) {
+        type = MessageType.REQUEST_VOTE;
         request(m, m.last().index(), 0, "last " + LastEntry.describe(m.last()) + (m.transfer() ? " on transfer" : ""));
     }
 
     @Override
     public void onRequestVoteReply(Message.RequestVoteReply m) {
+        type = MessageType.REQUEST_VOTE_REPLY;
         reply(m, m.granted(), 0, m.granted() ? "granted" : "refused");
     }
 
     @Override
     public void onAppendEntries(Message.AppendEntries m) {
+        type = MessageType.APPEND_ENTRIES;
         int count = m.entries().count();
         long first = m.prev().index() + 1;
         String carried = count == 0
@@ -82,6 +111,7 @@ public final class PacketFactory implements Message.Handler {
 
     @Override
     public void onAppendEntriesReply(Message.AppendEntriesReply m) {
+        type = MessageType.APPEND_ENTRIES_REPLY;
         String lacks = "lacks " + m.index() + ", has " + LastEntry.describe(m.hint())
                 + (m.incarnation() == 0 ? "" : " incarnation " + m.incarnation());
         String refused = m.index() == 0 ? "refused" : lacks;
@@ -90,6 +120,7 @@ public final class PacketFactory implements Message.Handler {
 
     @Override
     public void onInstallSnapshot(Message.InstallSnapshot m) {
+        type = MessageType.INSTALL_SNAPSHOT;
         EntryId last = m.snapshot().last();
         long end = m.offset() + m.chunk().bytes();
         String bytes =
@@ -99,22 +130,26 @@ public final class PacketFactory implements Message.Handler {
 
     @Override
     public void onInstallSnapshotReply(Message.InstallSnapshotReply m) {
+        type = MessageType.INSTALL_SNAPSHOT_REPLY;
         String progress = m.installed() ? " installed" : " has " + m.offset() + " bytes";
         reply(m, m.installed(), m.last().index(), "of entry " + LastEntry.describe(m.last()) + progress);
     }
 
     @Override
     public void onTimeoutNow(Message.TimeoutNow m) {
+        type = MessageType.TIMEOUT_NOW;
         request(m, m.last().index(), 0, "last " + LastEntry.describe(m.last()));
     }
 
     @Override
     public void onReadIndex(Message.ReadIndex m) {
+        type = MessageType.READ_INDEX;
         request(m, 0, m.sequence(), "read " + m.sequence());
     }
 
     @Override
     public void onReadIndexReply(Message.ReadIndexReply m) {
+        type = MessageType.READ_INDEX_REPLY;
         make(m, true, m.readIndex(), 0, m.sequence(), "read " + m.sequence() + " at index " + m.readIndex());
     }
 
@@ -128,14 +163,6 @@ public final class PacketFactory implements Message.Handler {
 
     private void make(Message m, boolean agrees, long index, int entries, long read, String rest) {
         packet = new Packet(
-                m.getClass().getSimpleName(),
-                MemberName.in(m.from()),
-                MemberName.in(m.to()),
-                m.term(),
-                agrees,
-                index,
-                entries,
-                read,
-                rest);
+                type, MemberName.in(m.from()), MemberName.in(m.to()), m.term(), agrees, index, entries, read, rest);
     }
 }

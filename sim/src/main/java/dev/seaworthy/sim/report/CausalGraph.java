@@ -14,6 +14,7 @@ import dev.seaworthy.sim.event.MachineEvent.Started;
 import dev.seaworthy.sim.event.MessageEvent.Held;
 import dev.seaworthy.sim.event.MessageEvent.Received;
 import dev.seaworthy.sim.event.MessageEvent.Sent;
+import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.event.ProtocolEvent.Committed;
 import dev.seaworthy.sim.event.ProtocolEvent.ReadConfirmed;
@@ -192,9 +193,9 @@ final class CausalGraph {
     private void counts(int number, Received received) {
         Packet message = received.message();
         Answer answer = new Answer(message.term(), message.index(), number);
-        if (message.agrees() && message.type().equals("RequestVoteReply")) {
+        if (message.agrees() && message.type() == MessageType.REQUEST_VOTE_REPLY) {
             votes.computeIfAbsent(received.node(), any -> new ArrayList<>()).add(answer);
-        } else if (message.agrees() && message.type().equals("AppendEntriesReply")) {
+        } else if (message.agrees() && message.type() == MessageType.APPEND_ENTRIES_REPLY) {
             acks.computeIfAbsent(received.node(), any -> new TreeMap<>())
                     .put(message.from().words(), answer);
         }

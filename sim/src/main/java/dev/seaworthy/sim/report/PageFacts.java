@@ -4,6 +4,7 @@ import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.DecisionReason;
 import dev.seaworthy.sim.event.FaultEvent;
 import dev.seaworthy.sim.event.MessageEvent;
+import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.QuorumCount;
@@ -49,14 +50,14 @@ final class PageFacts {
         if (isAck(message)) {
             return List.of("ack", message.index());
         }
-        if (message.type().equals("RequestVoteReply") && message.agrees()) {
+        if (message.type() == MessageType.REQUEST_VOTE_REPLY && message.agrees()) {
             return List.of("grants", message.term(), message.to().ref().number());
         }
-        return message.type().equals("RequestVote") ? List.of("campaigns", message.term()) : List.of();
+        return message.type() == MessageType.REQUEST_VOTE ? List.of("campaigns", message.term()) : List.of();
     }
 
     private static boolean isAck(Packet message) {
-        return message.type().equals("AppendEntriesReply") && message.agrees();
+        return message.type() == MessageType.APPEND_ENTRIES_REPLY && message.agrees();
     }
 
     /** Says that a leader decided something with too few voters behind it; empty if they are enough. */
@@ -94,19 +95,20 @@ final class PageFacts {
         Packet m = message.message();
         String term = " t" + m.term();
         return switch (m.type()) {
-            case "RequestVote" -> "request vote" + term;
-            case "RequestVoteReply" -> (m.agrees() ? "vote granted" : "vote denied") + term + because(message.why());
-            case "PreVote" -> "pre-vote" + term;
-            case "PreVoteReply" ->
+            case REQUEST_VOTE -> "request vote" + term;
+            case REQUEST_VOTE_REPLY -> (m.agrees() ? "vote granted" : "vote denied") + term + because(message.why());
+            case PRE_VOTE -> "pre-vote" + term;
+            case PRE_VOTE_REPLY ->
                 (m.agrees() ? "pre-vote granted" : "pre-vote denied") + term + because(message.why());
-            case "AppendEntries" -> entries(m) + term;
-            case "AppendEntriesReply" -> reply(m) + term + because(message.why());
-            case "InstallSnapshot" -> "snapshot of " + m.index() + term;
-            case "InstallSnapshotReply" -> (m.agrees() ? "has snapshot " : "has part of snapshot ") + m.index();
-            case "TimeoutNow" -> "campaign now" + term;
-            case "ReadIndex" -> "ask for read index";
-            case "ReadIndexReply" -> "read index " + m.index();
-            default -> m.type();
+            case APPEND_ENTRIES -> entries(m) + term;
+            case APPEND_ENTRIES_REPLY -> reply(m) + term + because(message.why());
+            case INSTALL_SNAPSHOT -> "snapshot of " + m.index() + term;
+            case INSTALL_SNAPSHOT_REPLY -> (m.agrees() ? "has snapshot " : "has part of snapshot ") + m.index();
+            case TIMEOUT_NOW -> "campaign now" + term;
+            case READ_INDEX -> "ask for read index";
+            case READ_INDEX_REPLY -> "read index " + m.index();
+            case FORWARDING -> "relay";
+            case EXTENSION -> m.rest();
         };
     }
 

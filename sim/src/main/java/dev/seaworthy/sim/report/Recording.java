@@ -121,11 +121,10 @@ public record Recording(
      *
      * @param sent the event that sent it
      * @param to the destination
-     * @param type the message type
      * @param atNanos when it arrives, in virtual nanoseconds; -1 if it does not
      * @param againNanos when it arrives a second time; -1 if it does not
      */
-    public record MessageTransit(int sent, String to, String type, Fate fate, long atNanos, long againNanos) {}
+    public record MessageTransit(int sent, String to, MessageKind kind, Fate fate, long atNanos, long againNanos) {}
 
     /**
      * A change of a node's known state.

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  *   <li>{@code events}: {@code [nanoseconds since the previous event, place, kind, form, numbers, causes, io, fact]},
  *       where a form is the event in words with a {@link #GAP} for each number, a cause is the distance back to the
  *       causing event, and a fact is what {@link PageFacts} says;
- *   <li>{@code flights}: {@code [event, to, type, fate, arrives, arrives again, form, numbers]}, with times relative to
+ *   <li>{@code flights}: {@code [event, to, kind, fate, arrives, arrives again, form, numbers]}, with times relative to
  *       the event, or -1 for never, and with the label of the message in the same way as the words of an event;
  *   <li>{@code changes}: {@code [after, node, what, particulars...]};
  *   <li>{@code operations}: {@code [client, words, begun, ended, outcome, index, took effect, number in the history]}.
@@ -43,7 +43,7 @@ final class ReportData {
     private final LinkedHashMap<String, Integer> places = new LinkedHashMap<>();
     private final LinkedHashMap<String, Integer> kinds = new LinkedHashMap<>();
     private final LinkedHashMap<String, Integer> forms = new LinkedHashMap<>();
-    private final LinkedHashMap<String, Integer> types = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Integer> messageKinds = new LinkedHashMap<>();
     private final Recording recording;
 
     private ReportData(Recording recording) {
@@ -87,8 +87,19 @@ final class ReportData {
         json.name("places").strings(places.keySet());
         json.name("kinds").strings(kinds.keySet());
         json.name("forms").strings(forms.keySet());
-        json.name("types").strings(types.keySet());
+        json.name("messageKinds").strings(messageKinds.keySet());
+        dashes();
         return json.endObject().toString();
+    }
+
+    private void dashes() {
+        json.name("dashes").beginObject();
+        for (MessageKind kind : MessageKind.values()) {
+            json.name(kind.code()).beginArray();
+            kind.dashes().forEach(json::value);
+            json.endArray();
+        }
+        json.endObject();
     }
 
     private void events() {
@@ -158,7 +169,7 @@ final class ReportData {
             json.beginArray()
                     .value(flight.sent())
                     .value(numberOf(flight.to(), places))
-                    .value(numberOf(flight.type(), types))
+                    .value(numberOf(flight.kind().code(), messageKinds))
                     .value(flight.fate() == Fate.LOST ? 1 : flight.fate() == Fate.CUT ? 2 : 0)
                     .value(flight.atNanos() < 0 ? -1 : flight.atNanos() - sentAt)
                     .value(flight.againNanos() < 0 ? -1 : flight.againNanos() - sentAt);

@@ -12,6 +12,7 @@ import dev.seaworthy.sim.shrink.FaultNecessity;
 import dev.seaworthy.sim.story.RecentCalls;
 import dev.seaworthy.sim.story.Story;
 import dev.seaworthy.sim.story.TracedRun;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -102,6 +103,11 @@ public final class ReportPage {
                         .figures()
                         .map(figures -> figures(figures, recording.events().size()))
                         .orElse("The run crashed after " + recording.events().size() + " events.")));
+        parts.put(
+                "messageKinds",
+                Arrays.stream(MessageKind.values())
+                        .map(MessageKind::legendEntry)
+                        .collect(Collectors.joining()));
         parts.put("style", style);
         parts.put("styleHash", PageTemplate.hash(style));
         parts.put("script", script.toString());

@@ -140,16 +140,16 @@ public final class RunRecorder implements RunSink {
         } else if (event instanceof ClientEvent.OperationEnded ended) {
             clientOperations.ended(number, ended);
         } else if (event instanceof ClientEvent.RequestSent request) {
-            addTransit(number, "n" + request.node(), "client request", request.arrivesNanos());
+            addTransit(number, "n" + request.node(), request.arrivesNanos());
         } else if (event instanceof ClientEvent.AnswerSent answer) {
-            addTransit(number, "c" + answer.client(), "client answer", answer.arrivesNanos());
+            addTransit(number, "c" + answer.client(), answer.arrivesNanos());
             clientOperations.answered(atNanos, answer);
         }
     }
 
-    private void addTransit(int sent, String to, String type, long arrivesNanos) {
+    private void addTransit(int sent, String to, long arrivesNanos) {
         MessageEvent.Fate fate = arrivesNanos < 0 ? MessageEvent.Fate.LOST : MessageEvent.Fate.ARRIVES;
-        flights.add(new MessageTransit(sent, to, type, fate, arrivesNanos, -1));
+        flights.add(new MessageTransit(sent, to, MessageKind.CLIENT, fate, arrivesNanos, -1));
     }
 
     /** Keeps what changes a node's known state. */
@@ -195,13 +195,15 @@ public final class RunRecorder implements RunSink {
         if (event instanceof MessageEvent.Routed routed) {
             int sent = events.size() - 1;
             causes.onSent(routed.frame(), sent);
-            String type = events.get(sent).event() instanceof MessageEvent.Sent message
-                    ? message.message().isHeartbeat()
-                            ? "heartbeat"
-                            : message.message().type()
-                    : "";
-            flights.add(new MessageTransit(
-                    sent, "n" + routed.to(), type, routed.fate(), routed.arrivesNanos(), routed.againNanos()));
+            if (events.get(sent).event() instanceof MessageEvent.Sent it) {
+                flights.add(new MessageTransit(
+                        sent,
+                        "n" + routed.to(),
+                        MessageKind.of(it.message()),
+                        routed.fate(),
+                        routed.arrivesNanos(),
+                        routed.againNanos()));
+            }
         } else if (event instanceof MessageEvent.Arrived frame) {
             causes.arrived(frame.frame());
         } else if (event instanceof MachineEvent.TimerFired timer) {

@@ -4,6 +4,7 @@ import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.event.DiskEvent.Synced;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.MessageEvent.Held;
+import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.ProtocolEvent.EntriesAppended;
 import dev.seaworthy.sim.event.ProtocolEvent.EntriesRemoved;
 import dev.seaworthy.sim.event.ProtocolEvent.OwnEntryAppended;
@@ -75,7 +76,7 @@ final class DurabilityTrace {
             long io = pending.remove(synced.node());
             add(timed, number, "synced write io " + io + ", which put ", Sentence.entry(index), " on its disk");
         } else if (event instanceof Held held
-                && held.message().type().equals("AppendEntriesReply")
+                && held.message().type() == MessageType.APPEND_ENTRIES_REPLY
                 && held.message().agrees()
                 && held.message().index() >= index) {
             held(timed, number, held);

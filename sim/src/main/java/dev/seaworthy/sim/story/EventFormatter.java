@@ -191,14 +191,14 @@ final class EventFormatter {
 
     private static WeightedSentence sent(Packet message, DecisionReason why) {
         return switch (message.type()) {
-            case "RequestVoteReply" ->
+            case REQUEST_VOTE_REPLY ->
                 message.agrees()
                         ? new WeightedSentence(
                                 TURN, sentence("granted its vote to ", to(message), " in ", term(message.term())))
                         : refused(message, why);
-            case "PreVoteReply" -> refused(message, why);
-            case "TimeoutNow" -> new WeightedSentence(TURN, sentence("told ", to(message), " to campaign"));
-            case "InstallSnapshot" ->
+            case PRE_VOTE_REPLY -> refused(message, why);
+            case TIMEOUT_NOW -> new WeightedSentence(TURN, sentence("told ", to(message), " to campaign"));
+            case INSTALL_SNAPSHOT ->
                 new WeightedSentence(STEP, sentence("sent ", to(message), " the snapshot of ", entry(message.index())));
             default -> null;
         };
@@ -209,11 +209,11 @@ final class EventFormatter {
             return null;
         }
         return switch (message.type()) {
-            case "RequestVoteReply" ->
+            case REQUEST_VOTE_REPLY ->
                 new WeightedSentence(
                         STEP + 10,
                         sentence("refused ", to(message), " its vote in ", term(message.term()), because(why)));
-            case "PreVoteReply" ->
+            case PRE_VOTE_REPLY ->
                 new WeightedSentence(
                         STEP + 5,
                         sentence(

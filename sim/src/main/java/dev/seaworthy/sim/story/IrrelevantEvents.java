@@ -5,6 +5,7 @@ import dev.seaworthy.sim.event.FaultEvent;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.MessageEvent.Held;
 import dev.seaworthy.sim.event.MessageEvent.Sent;
+import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.event.ProtocolEvent.Halted;
 import dev.seaworthy.sim.event.ProtocolEvent.LogCompacted;
@@ -48,7 +49,7 @@ final class IrrelevantEvents {
         TreeSet<String> harmed = new TreeSet<>();
         for (int i = 0; i < all.size(); i++) {
             RunEvent event = all.get(i).event();
-            if (event instanceof Sent sent && sent.message().type().equals("InstallSnapshot")) {
+            if (event instanceof Sent sent && sent.message().type() == MessageType.INSTALL_SNAPSHOT) {
                 used.add(sent.node() + " " + sent.message().index());
             } else if (event instanceof FaultEvent.Healed && harmed.isEmpty()) {
                 innocent.add(i);
@@ -93,10 +94,9 @@ final class IrrelevantEvents {
             RunEvent event = all.get(i).event();
             Packet message =
                     event instanceof Sent sent ? sent.message() : event instanceof Held held ? held.message() : null;
-            boolean isVote = message != null && message.type().equals("RequestVoteReply");
-            boolean isRefusal = message != null
-                    && !message.agrees()
-                    && (isVote || message.type().equals("PreVoteReply"));
+            boolean isVote = message != null && message.type() == MessageType.REQUEST_VOTE_REPLY;
+            boolean isRefusal =
+                    message != null && !message.agrees() && (isVote || message.type() == MessageType.PRE_VOTE_REPLY);
             boolean isContest = event instanceof Sent && isVote
                     || event instanceof RoleChanged change && change.role().equals("CANDIDATE");
             if (isRefusal || isContest && !areVotesOfInterest) {

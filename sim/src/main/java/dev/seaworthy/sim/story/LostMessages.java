@@ -49,22 +49,25 @@ final class LostMessages {
     }
 
     private static boolean isNeeded(Packet message) {
-        return (message.type().startsWith("AppendEntries") || message.type().startsWith("InstallSnapshot"))
-                && !message.isHeartbeat();
+        return switch (message.type()) {
+            case APPEND_ENTRIES -> !message.isHeartbeat();
+            case APPEND_ENTRIES_REPLY, INSTALL_SNAPSHOT, INSTALL_SNAPSHOT_REPLY -> true;
+            default -> false;
+        };
     }
 
     private static Sentence content(Packet message) {
         Sentence.Name entry = Sentence.entry(message.index());
         return switch (message.type()) {
-            case "AppendEntries" ->
+            case APPEND_ENTRIES ->
                 message.entries() == 1
                         ? Sentence.of(entry)
                         : Sentence.of(
                                 "entries ",
                                 Sentence.number(message.index()),
                                 " to " + (message.index() + message.entries() - 1));
-            case "InstallSnapshot" -> Sentence.of("a chunk of the snapshot of ", entry);
-            case "InstallSnapshotReply" -> Sentence.of("a reply about the snapshot of ", entry);
+            case INSTALL_SNAPSHOT -> Sentence.of("a chunk of the snapshot of ", entry);
+            case INSTALL_SNAPSHOT_REPLY -> Sentence.of("a reply about the snapshot of ", entry);
             default -> Sentence.of("the reply “" + message.rest().split(",", 2)[0] + "”");
         };
     }

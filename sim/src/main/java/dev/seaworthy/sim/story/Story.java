@@ -6,6 +6,7 @@ import dev.seaworthy.sim.event.FaultEvent.Healed;
 import dev.seaworthy.sim.event.MachineEvent.Killed;
 import dev.seaworthy.sim.event.MachineEvent.Started;
 import dev.seaworthy.sim.event.MessageEvent.Sent;
+import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.NodeEvent;
 import dev.seaworthy.sim.event.ProtocolEvent.Committed;
 import dev.seaworthy.sim.event.RunEvent;
@@ -145,7 +146,7 @@ public final class Story {
     /** A snapshot is resent until it arrives, so only the last attempt counts. */
     private static void forgetEarlierSending(List<Clause> clauses, Clause clause) {
         boolean isSnapshot =
-                clause.event() instanceof Sent sent && sent.message().type().equals("InstallSnapshot");
+                clause.event() instanceof Sent sent && sent.message().type() == MessageType.INSTALL_SNAPSHOT;
         if (isSnapshot || clause.event() instanceof RequestSent) {
             clauses.removeIf(before ->
                     before.actor().equals(clause.actor()) && before.did().equals(clause.did()));

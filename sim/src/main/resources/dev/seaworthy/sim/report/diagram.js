@@ -6,14 +6,14 @@ const diagram = (() => {
   const STRONG = 'bold ' + FONT, SMALL = FONT.replace('12px', '10px');
   const canvas = document.getElementById('canvas'), chart = document.getElementById('chart');
   const pen = canvas.getContext('2d');
-  const colour = {};
+  const colour = {}, dashes = model.data.dashes;
   let frame = 0, boxes = [];
   let picked = null, cone = new Set(), marks = new Map();
 
   function ink() {
     const style = getComputedStyle(document.documentElement);
     for (const name of ['paper', 'ink', 'soft', 'rule', 'lane', 'bad', 'bad-fill', 'focus', 'follower', 'candidate', 'leader', 'down', 'leader-line',
-      'candidate-line', 'vote', 'entries', 'reply', 'beat', 'snapshot', 'read', 'client', 'disk', 'op']) colour[name] = style.getPropertyValue('--' + name).trim();
+      'candidate-line', 'disk', 'op', ...Object.keys(dashes)]) colour[name] = style.getPropertyValue('--' + name).trim();
   }
 
   function size() {
@@ -222,29 +222,27 @@ const diagram = (() => {
     pen.beginPath(); pen.moveTo(at - r, level - r); pen.lineTo(at + r, level + r); pen.moveTo(at + r, level - r); pen.lineTo(at - r, level + r); pen.stroke();
   }
 
-  const dashes = { vote: [7, 3], entries: [], reply: [], beat: [2, 3], snapshot: [9, 3, 2, 3], read: [4, 3], client: [1, 2] };
-
   function drawFlights() {
     const later = [], crowded = view.scale < 3, drawn = new Set();
     for (const e of flightsInSight()) {
       const f = e.flight, from = spot(e), start = lanes.get(e.place), goal = lanes.get(f.to);
       if (start === undefined || goal === undefined) continue;
-      const family = model.family(f.type);
+      const kind = f.kind;
       // Draw only one of many messages that would cover each other.
-      const line = crowded && e.place + f.to + family + f.fate + (from | 0);
+      const line = crowded && e.place + f.to + kind + f.fate + (from | 0);
       if (crowded && e !== picked && (drawn.has(line) || drawn.size > 2500)) continue;
       drawn.add(line);
       const own = !picked || cone.has(e.id) && f.got.some(g => cone.has(g.id)) || e === picked || f.got.includes(picked);
       pen.globalAlpha = own ? 1 : 0.3;
       const down = goal > start ? 1 : -1;
       const y1 = start + down * (e.place[0] === 'n' ? BAND : 6), y2 = goal - down * (f.to[0] === 'n' ? BAND : 8);
-      const width = own && picked ? 2.6 : family === 'beat' || family === 'client' ? 1 : 1.6;
-      if (f.fate !== 'arrives') { stub(f, family, from, y1, y2, width); } else {
-        arrow(f, family, from, y1, y2, width, f.got[0], f.t, false);
-        if (f.again >= 0) arrow(f, family, from, y1, y2, width, f.got[1], f.again, true);
+      const width = own && picked ? 2.6 : kind === 'heartbeat' || kind === 'client' ? 1 : 1.6;
+      if (f.fate !== 'arrives') { stub(f, kind, from, y1, y2, width); } else {
+        arrow(f, kind, from, y1, y2, width, f.got[0], f.t, false);
+        if (f.again >= 0) arrow(f, kind, from, y1, y2, width, f.got[1], f.again, true);
       }
       pen.globalAlpha = 1;
-      if (family !== 'beat' && family !== 'client' || own && picked) later.push([f, family, from, y1, y2, own]);
+      if (kind !== 'heartbeat' && kind !== 'client' || own && picked) later.push([f, kind, from, y1, y2, own]);
     }
     if (view.scale > 6) for (const one of later) if (one[5]) caption(...one);
     if (view.scale > 6) for (const one of later) if (!one[5]) caption(...one);
@@ -259,27 +257,27 @@ const diagram = (() => {
     });
   }
 
-  function arrow(f, family, from, y1, y2, width, got, at, again) {
+  function arrow(f, kind, from, y1, y2, width, got, at, again) {
     const to = got && layout.isShown(got) ? spot(got) : x(at);
     const ends = at > model.end && !got;
-    pen.strokeStyle = pen.fillStyle = colour[family];
-    pen.lineWidth = width; pen.setLineDash(again ? [2, 5] : dashes[family]);
+    pen.strokeStyle = pen.fillStyle = colour[kind];
+    pen.lineWidth = width; pen.setLineDash(again ? [2, 5] : dashes[kind]);
     pen.beginPath(); pen.moveTo(from, y1);
     const tx = ends ? from + (x(model.end) + 26 - from) : to, ty = ends ? y1 + (y2 - y1) * 0.7 : y2;
     pen.lineTo(tx, ty); pen.stroke(); pen.setLineDash([]);
-    if (ends) { say('…', tx + 2, ty, colour[family]); return; }
+    if (ends) { say('…', tx + 2, ty, colour[kind]); return; }
     const angle = Math.atan2(ty - y1, tx - from), r = 8;
     if (!got) { pen.beginPath(); pen.arc(tx, ty, 4, 0, 7); pen.fillStyle = colour.paper; pen.fill(); pen.stroke(); return; }
     pen.beginPath(); pen.moveTo(tx, ty);
     pen.lineTo(tx - r * Math.cos(angle - 0.4), ty - r * Math.sin(angle - 0.4));
     pen.lineTo(tx - r * Math.cos(angle + 0.4), ty - r * Math.sin(angle + 0.4));
     pen.closePath(); pen.fill();
-    if (again && view.scale > 10) say('again', tx + 4, ty - 4 * Math.sign(y2 - y1), colour[family]);
+    if (again && view.scale > 10) say('again', tx + 4, ty - 4 * Math.sign(y2 - y1), colour[kind]);
   }
 
-  function stub(f, family, from, y1, y2, width) {
+  function stub(f, kind, from, y1, y2, width) {
     const part = f.fate === 'cut' ? 0.3 : 0.5, tx = from + 16, ty = y1 + (y2 - y1) * Math.min(part, 46 / Math.abs(y2 - y1) + 0.1);
-    pen.strokeStyle = colour[family]; pen.lineWidth = width; pen.setLineDash(dashes[family]);
+    pen.strokeStyle = colour[kind]; pen.lineWidth = width; pen.setLineDash(dashes[kind]);
     pen.beginPath(); pen.moveTo(from, y1); pen.lineTo(tx, ty); pen.stroke(); pen.setLineDash([]);
     if (f.fate === 'cut') {
       pen.strokeStyle = colour.bad; pen.lineWidth = 3;
@@ -287,7 +285,7 @@ const diagram = (() => {
     } else cross(tx, ty, 5);
   }
 
-  function caption(f, family, from, y1, y2, own) {
+  function caption(f, kind, from, y1, y2, own) {
     const words = f.label + (f.fate === 'arrives' ? '' : f.fate === 'lost' ? ' — lost' : ' — cut off');
     const end = f.got[0] && layout.isShown(f.got[0]) ? spot(f.got[0]) : f.fate === 'arrives' ? x(Math.min(f.t, model.end)) + 10 : from + 16;
     pen.font = own && picked ? STRONG : FONT;
@@ -295,7 +293,7 @@ const diagram = (() => {
     for (const part of f.fate === 'arrives' ? [0.3, 0.5, 0.7, 0.15] : [0.34]) {
       const at = from + (end - from) * part + 5, level = y1 + (y2 - y1) * part;
       const crossing = [...lanes.values()].some(lane => Math.abs(lane - level) < BAND + 6);
-      if (!crossing && claim(at, level, width)) { pen.globalAlpha = own ? 1 : 0.55; say(words, at, level, colour[family], pen.font); pen.globalAlpha = 1; break; }
+      if (!crossing && claim(at, level, width)) { pen.globalAlpha = own ? 1 : 0.55; say(words, at, level, colour[kind], pen.font); pen.globalAlpha = 1; break; }
     }
     pen.font = FONT;
   }

@@ -44,7 +44,7 @@ const layout = (() => {
   /* Whether an event shows that its node takes part in the protocol. Starting and answering clients do not count. */
   function takesPart(e) {
     const flight = e.flight || e.came;
-    return flight ? !flight.type.startsWith('client') : !['started', 'other', 'role', 'got', 'sent'].includes(e.kind);
+    return flight ? flight.kind !== 'client' : !['started', 'other', 'role', 'got', 'sent'].includes(e.kind);
   }
 
   /* Computes the horizontal axis: true time, or one position for each moment at which a shown event happens. */

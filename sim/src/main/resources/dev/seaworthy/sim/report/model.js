@@ -21,7 +21,7 @@ const model = (() => {
     for (const e of events) for (const cause of e.causes) events[cause].effects.push(e.id);
     for (const f of data.flights) {
       const sent = events[f[0]];
-      const flight = { sent, to: data.places[f[1]], type: data.types[f[2]], fate: ['arrives', 'lost', 'cut'][f[3]],
+      const flight = { sent, to: data.places[f[1]], kind: data.messageKinds[f[2]], fate: ['arrives', 'lost', 'cut'][f[3]],
         t: f[4] < 0 ? -1 : sent.t + f[4], again: f[5] < 0 ? -1 : sent.t + f[5], label: fill(f[6], f[7]), got: [] };
       sent.flight = flight;
       flightsFrom.set(sent.id, flight);
@@ -45,12 +45,6 @@ const model = (() => {
 
   /* What happened, without the name of the event's own place. */
   function text(e) { return fill(e.form, e.numbers); }
-
-  const FAMILIES = { 'client request': 'client', 'client answer': 'client', heartbeat: 'beat', AppendEntries: 'entries', AppendEntriesReply: 'reply',
-    PreVote: 'vote', PreVoteReply: 'vote', RequestVote: 'vote', RequestVoteReply: 'vote', TimeoutNow: 'vote',
-    InstallSnapshot: 'snapshot', InstallSnapshotReply: 'snapshot', ReadIndex: 'read', ReadIndexReply: 'read' };
-
-  function family(type) { return FAMILIES[type]; }
 
   function fresh() {
     return { role: 'down', term: 0, leader: 0, up: false, paused: false, halted: false, commit: 0, applied: 0, members: '', membersOf: 0, voters: [], outgoing: [], learners: [],
@@ -208,7 +202,7 @@ const model = (() => {
       e.notes.push(`campaigns in term ${details[0]}, but its vote for itself is not on its disk: the disk has term ${n.diskTerm}, ${n.vote ? 'vote for n' + n.vote : 'no vote'}`);
     }
     if (fact === 'ack' && e.kind === 'sent') kept(e, n, details[0]);
-    if (e.kind === 'got' && e.came && !e.came.type.startsWith('client')) heard.set(id, e.t);
+    if (e.kind === 'got' && e.came && !['client', 'relay', 'extension'].includes(e.came.kind)) heard.set(id, e.t);
     asked(e, id);
     if (fact === 'reads') {
       const index = details[0], own = n.commit <= n.base ? n.baseTerm : (n.log.get(n.commit) || {}).term;
@@ -336,5 +330,5 @@ const model = (() => {
   const steps = data.steps.filter(id => id >= 0).map(id => events[id]);
   const failure = data.brokenAt < 0 ? null : broken || events[events.length - 1] || null;
   return { data, nodes, clients: data.clients, events, operations, segments, disks, faults, steps, failure, heal: data.heal,
-    text, standing, healed: healed(), family, stateAt, onDisk, before, millis, end: events.length ? events[events.length - 1].t : 1 };
+    text, standing, healed: healed(), stateAt, onDisk, before, millis, end: events.length ? events[events.length - 1].t : 1 };
 })();

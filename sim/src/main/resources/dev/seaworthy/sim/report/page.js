@@ -13,12 +13,12 @@
     for (const e of model.events) if (e.notes.length && (!model.failure || e.id <= model.failure.id)) story.add(e.id);
     for (const id of [...story]) { const f = model.events[id].flight; if (f) f.got.forEach(g => story.add(g.id)); }
     for (const e of model.events) if (['down', 'started', 'fault', 'broken'].includes(e.kind)) story.add(e.id);
-    const beat = id => { const e = model.events[id]; return (e.flight || e.came || {}).type === 'heartbeat'; };
+    const beat = id => { const e = model.events[id]; return (e.flight || e.came || {}).kind === 'heartbeat'; };
     const calm = new Set();
     for (const e of model.events) {
-      const type = (e.flight || e.came || {}).type;
-      const reply = type === 'AppendEntriesReply' && e.causes.some(c => beat(c) || model.events[c].causes.some(beat));
-      if (story.has(e.id) || type !== 'heartbeat' && !reply && e.kind !== 'held') calm.add(e.id);
+      const kind = (e.flight || e.came || {}).kind;
+      const reply = kind === 'reply' && e.causes.some(c => beat(c) || model.events[c].causes.some(beat));
+      if (story.has(e.id) || kind !== 'heartbeat' && !reply && e.kind !== 'held') calm.add(e.id);
     }
     return { story, calm };
   })();

@@ -51,11 +51,11 @@ public final class TestEvents {
     }
 
     /** A request. */
-    public static Packet request(String type, int from, int to, long term) {
+    public static Packet request(MessageType type, int from, int to, long term) {
         return new Packet(type, Sentence.node(from), Sentence.node(to), term, false, 0, 0, 0, "last 0@0");
     }
 
-    public static Packet reply(String type, int from, int to, long term, boolean agrees, long index) {
+    public static Packet reply(MessageType type, int from, int to, long term, boolean agrees, long index) {
         String rest = agrees ? "matches to " + index : "refused";
         return new Packet(type, Sentence.node(from), Sentence.node(to), term, agrees, index, 0, 0, rest);
     }
@@ -63,7 +63,8 @@ public final class TestEvents {
     /** An AppendEntries with {@code count} entries from {@code first} on. */
     public static Packet entries(int from, int to, long first, int count) {
         String rest = count == 0 ? "heartbeat" : "entries from " + first;
-        return new Packet("AppendEntries", Sentence.node(from), Sentence.node(to), 1, false, first, count, 0, rest);
+        return new Packet(
+                MessageType.APPEND_ENTRIES, Sentence.node(from), Sentence.node(to), 1, false, first, count, 0, rest);
     }
 
     public static RunEvent sent(Packet message) {

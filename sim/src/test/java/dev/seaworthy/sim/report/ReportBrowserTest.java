@@ -20,6 +20,7 @@ import dev.seaworthy.checker.explain.Browser;
 import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.DiskEvent;
+import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.StoredEntry;
@@ -224,8 +225,8 @@ class ReportBrowserTest {
     /** An entry of term 1 reaches the disk, but its replacement of term 3 does not. Replies about both are sent. */
     private static String answersThatWaited() {
         RunRecorder recorder = new RunRecorder(null);
-        Packet first = reply("AppendEntriesReply", 2, 1, 1, true, 1);
-        Packet second = reply("AppendEntriesReply", 2, 3, 3, true, 1);
+        Packet first = reply(MessageType.APPEND_ENTRIES_REPLY, 2, 1, 1, true, 1);
+        Packet second = reply(MessageType.APPEND_ENTRIES_REPLY, 2, 3, 3, true, 1);
         recorder.event(1, started(2, 1, 0));
         recorder.event(2, appended(2, 1, 1, 2));
         recorder.event(2, held(first, 2));
@@ -268,7 +269,7 @@ class ReportBrowserTest {
     @Test
     void voteThatIsNotOnDiskIsShownForItsCandidate() throws Exception {
         RunRecorder recorder = new RunRecorder(null);
-        Packet request = request("RequestVote", 1, 2, 1);
+        Packet request = request(MessageType.REQUEST_VOTE, 1, 2, 1);
         recorder.event(0, started(1, 0, 0));
         recorder.event(1, new DiskEvent.BatchSubmitted(1, 1, 1, 1, 0, -1, 0, List.of()));
         recorder.event(2, synced(1, 1));

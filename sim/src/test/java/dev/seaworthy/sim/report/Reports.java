@@ -9,7 +9,11 @@ import dev.seaworthy.sim.event.ThrownException;
 import dev.seaworthy.sim.event.Violated;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
+import dev.seaworthy.sim.scenario.ScenarioJson;
 import dev.seaworthy.sim.shrink.FaultNecessity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +25,20 @@ final class Reports {
 
     private Reports() {}
 
+    /** The scenario of the zoo whose name begins with this. */
+    static Scenario recorded(String prefix) throws IOException {
+        Path corpus = Path.of(System.getProperty("seaworthy.home"), "sim/src/test/resources/corpus");
+        try (var files = Files.newDirectoryStream(corpus, prefix + "*.json")) {
+            return ScenarioJson.read(files.iterator().next());
+        }
+    }
+
     /** The report of a seed's run in which no property is broken. */
     static String clean(long seed) {
-        Scenario scenario = ScenarioGenerator.generate(seed, 0);
+        return clean(ScenarioGenerator.generate(seed, 0));
+    }
+
+    static String clean(Scenario scenario) {
         RunRecorder recorder = new RunRecorder(null);
         ScenarioRun.run(scenario, recorder);
         return page(scenario, recorder, Optional.empty());

@@ -20,12 +20,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.seaworthy.checker.History;
 import dev.seaworthy.sim.RunResult;
 import dev.seaworthy.sim.ScenarioRun;
+import dev.seaworthy.sim.SharedCampaign;
 import dev.seaworthy.sim.event.ClientEvent;
 import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.FaultEvent;
 import dev.seaworthy.sim.event.MachineEvent;
 import dev.seaworthy.sim.event.MessageEvent;
 import dev.seaworthy.sim.event.MessageEvent.Fate;
+import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.Packet;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.RunEvent;
@@ -38,16 +40,18 @@ import dev.seaworthy.sim.report.Recording.MessageTransit;
 import dev.seaworthy.sim.report.Recording.RecordedOperation;
 import dev.seaworthy.sim.scenario.Scenario;
 import dev.seaworthy.sim.scenario.ScenarioGenerator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RunRecorderTest {
     /** A handwritten recording of an election between two nodes with its disk writes, a crash and a client. */
     private static RunRecorder election() {
         RunRecorder recorder = new RunRecorder(null);
-        Packet request = request("RequestVote", 1, 2, 4);
-        Packet granted = reply("RequestVoteReply", 2, 1, 4, true, 0);
+        Packet request = request(MessageType.REQUEST_VOTE, 1, 2, 4);
+        Packet granted = reply(MessageType.REQUEST_VOTE_REPLY, 2, 1, 4, true, 0);
         recorder.event(1, role(1, "CANDIDATE", 4));
         recorder.event(2, sent(request));
         recorder.event(2, routed(1, 2, 9, 5));
@@ -106,8 +110,8 @@ class RunRecorderTest {
         Recording recording = election().recording();
         assertEquals(
                 List.of(
-                        new MessageTransit(1, "n2", "RequestVote", Fate.ARRIVES, 5, -1),
-                        new MessageTransit(5, "n1", "RequestVoteReply", Fate.REPEATED, 11, 12)),
+                        new MessageTransit(1, "n2", MessageKind.VOTE, Fate.ARRIVES, 5, -1),
+                        new MessageTransit(5, "n1", MessageKind.VOTE, Fate.REPEATED, 11, 12)),
                 recording.flights());
         assertEquals(
                 List.of(
@@ -126,7 +130,7 @@ class RunRecorderTest {
     @Test
     void verdictIsOrderedAfterItsInstantAndCausedByTheNextReportedEvent() {
         RunRecorder recorder = new RunRecorder(null);
-        recorder.event(4, received(request("TimeoutNow", 2, 1, 1)));
+        recorder.event(4, received(request(MessageType.TIMEOUT_NOW, 2, 1, 1)));
         recorder.event(4, new Violated("Transfer", "", Sentence.of("n1 took over"), null));
         recorder.event(4, role(1, "CANDIDATE", 2));
         recorder.event(4, new ProtocolEvent.HardStateSaved(1, 2, null, 0, false, 1));
@@ -142,7 +146,7 @@ class RunRecorderTest {
     @Test
     void heldMessageIsCausedByItsHoldAndTheSync() {
         RunRecorder recorder = new RunRecorder(null);
-        Packet reply = reply("AppendEntriesReply", 2, 3, 3, true, 7);
+        Packet reply = reply(MessageType.APPEND_ENTRIES_REPLY, 2, 3, 3, true, 7);
         for (int i = 1; i <= 2; i++) {
             recorder.event(i, received(entries(3, 2, 7, 1)));
             recorder.event(i, held(reply, 4));
@@ -227,8 +231,8 @@ class RunRecorderTest {
                 List.of(List.of(), List.of(0), List.of(1), List.of(), List.of(2, 3), List.of(4), List.of(5)),
                 causes(recorder));
         assertEquals(
-                List.of("client request", "client answer"),
-                recording.flights().stream().map(MessageTransit::type).toList());
+                List.of(MessageKind.CLIENT, MessageKind.CLIENT),
+                recording.flights().stream().map(MessageTransit::kind).toList());
     }
 
     @Test
@@ -255,5 +259,37 @@ class RunRecorderTest {
                 assertTrue(sent.atNanos() < event.atNanos(), event::toString);
             }
         }
+    }
+
+    @Test
+    void relayedCallsAreReceived() throws IOException {
+        RunRecorder run = new RunRecorder(null);
+        ScenarioRun.run(Reports.recorded("144-"), run);
+        assertTrue(run.recording().events().stream()
+                .anyMatch(it -> it.event() instanceof MessageEvent.Received got
+                        && got.message().type() == MessageType.FORWARDING
+                        && !it.causes().isEmpty()));
+    }
+
+    /** Also after a replica has dropped a frame, and for hosts. */
+    @Test
+    @Tag("slow")
+    void everyReceiptIsCausedByTheSendingOfItsOwnMessage() {
+        SharedCampaign.traced().forEach(run -> {
+            RunRecorder traced = new RunRecorder(null);
+            run.events().forEach(it -> traced.event(it.atNanos(), it.event()));
+            List<Recording.Event> events = traced.recording().events();
+            for (Recording.Event event : events) {
+                if (event.event() instanceof MessageEvent.Received got) {
+                    assertEquals(
+                            List.of(got.message()),
+                            event.causes().stream()
+                                    .map(it ->
+                                            ((MessageEvent.Sent) events.get(it).event()).message())
+                                    .toList(),
+                            () -> "seed " + run.scenario().seed());
+                }
+            }
+        });
     }
 }

@@ -23,6 +23,7 @@ import dev.seaworthy.sim.Violation;
 import dev.seaworthy.sim.event.DiskEvent;
 import dev.seaworthy.sim.event.FaultEvent;
 import dev.seaworthy.sim.event.MachineEvent;
+import dev.seaworthy.sim.event.MessageType;
 import dev.seaworthy.sim.event.ProtocolEvent;
 import dev.seaworthy.sim.event.QuorumCount;
 import dev.seaworthy.sim.event.RunEvent;
@@ -61,13 +62,13 @@ class StoryTest {
     void storyListsVotesAndCrashesInOrder() {
         at(0, started(1, 0, 0));
         at(10, role(1, "CANDIDATE", 4));
-        at(12, sent(reply("RequestVoteReply", 2, 1, 4, true, 0)));
+        at(12, sent(reply(MessageType.REQUEST_VOTE_REPLY, 2, 1, 4, true, 0)));
         at(13, new MachineEvent.Crashed(2, 1, 2, 0));
         at(14, role(1, "LEADER", 4));
         at(20, new FaultEvent.Begun(fault(3, "partition", "isolate", 1)));
         at(21, new FaultEvent.Begun(fault(4, "loss", "", 0)));
         at(50, started(2, 3, 0));
-        at(60, sent(reply("RequestVoteReply", 2, 3, 4, true, 0)));
+        at(60, sent(reply(MessageType.REQUEST_VOTE_REPLY, 2, 3, 4, true, 0)));
         assertEquals(
                 "At 10.0 ms n1 campaigned in term 4; at 12.0 ms n2 granted its vote to n1 in term 4, at"
                         + " 13.0 ms crashed and lost 1 of 2 unsynced writes; at 14.0 ms n1 became leader of term"
@@ -88,7 +89,7 @@ class StoryTest {
         at(31, noOp(2, 2, 3));
         at(40, appended(1, 2, 3, 5));
         at(50, new FaultEvent.Healed());
-        at(60, sent(reply("RequestVoteReply", 3, 1, 2, false, 0), "the log is behind"));
+        at(60, sent(reply(MessageType.REQUEST_VOTE_REPLY, 3, 1, 2, false, 0), "the log is behind"));
         assertEquals(
                 "At 10.0 ms n1 became leader of term 1, at 11.0 ms appended entry 1; at 30.0 ms n2"
                         + " became leader of term 2, at 31.0 ms wrote entry 2 of term 2; at 40.0 ms n1 wrote entry"
@@ -103,8 +104,8 @@ class StoryTest {
         Violation violation = violation(
                 "DurableOnQuorum", "the committed entry of ", index(2), ", ", term(1), " was on no disk but n2's");
         at(1, role(1, "CANDIDATE", 1));
-        at(2, sent(reply("RequestVoteReply", 2, 1, 1, false, 0), "it already voted for n2"));
-        at(3, sent(reply("RequestVoteReply", 3, 1, 1, true, 0)));
+        at(2, sent(reply(MessageType.REQUEST_VOTE_REPLY, 2, 1, 1, false, 0), "it already voted for n2"));
+        at(3, sent(reply(MessageType.REQUEST_VOTE_REPLY, 3, 1, 1, true, 0)));
         at(4, role(1, "LEADER", 1));
         at(5, committed(1, 1, "n1 n3", "n1 n2 n3", true));
         at(6, noOp(1, 2, 3));
@@ -190,11 +191,11 @@ class StoryTest {
         at(2, new MachineEvent.Crashed(2, 0, 0, 0));
         at(3, started(2, 1, 4));
         at(4, appended(2, 7, 7, 2));
-        at(5, held(reply("AppendEntriesReply", 2, 3, 1, true, 7), 2));
+        at(5, held(reply(MessageType.APPEND_ENTRIES_REPLY, 2, 3, 1, true, 7), 2));
         at(6, new ProtocolEvent.EntriesRemoved(2, 7, 5));
         at(7, appended(2, 7, 8, 6));
-        at(8, held(reply("AppendEntriesReply", 2, 3, 3, true, 7), 4));
-        at(9, held(reply("AppendEntriesReply", 2, 3, 3, true, 7), 4));
+        at(8, held(reply(MessageType.APPEND_ENTRIES_REPLY, 2, 3, 3, true, 7), 4));
+        at(9, held(reply(MessageType.APPEND_ENTRIES_REPLY, 2, 3, 3, true, 7), 4));
         at(10, synced(2, 4));
         assertEquals(
                 "At 1.0 ms n2 committed up to entry 3, at 2.0 ms crashed, at 3.0 ms restarted in term 1"
@@ -221,7 +222,7 @@ class StoryTest {
 
     @Test
     void repeatedEventOfANodeIsDescribedOnceDespiteInterleaving() {
-        RunEvent refusal = sent(reply("PreVoteReply", 2, 3, 3, false, 0), "it hears from its leader n1");
+        RunEvent refusal = sent(reply(MessageType.PRE_VOTE_REPLY, 2, 3, 3, false, 0), "it hears from its leader n1");
         at(10, refusal);
         at(11, committed(1, 4));
         at(12, refusal);
