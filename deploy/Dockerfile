@@ -14,7 +14,8 @@ RUN ./mvnw -q -B -Dquick -Dnotices.phase=prepare-package package -pl cli -am \
     && find cli/target -maxdepth 1 -name 'seaworthy-cli-*.jar' -exec cp {} /opt/seaworthy/lib/ \; \
     && cp -r build/licenses /opt/seaworthy/ \
     && cp cli/target/licenses/THIRD-PARTY.txt storage/src/main/resources/META-INF/LICENSE-native.txt /opt/seaworthy/licenses/ \
-    && cp seaworthy LICENSE /opt/seaworthy/
+    && cp seaworthy LICENSE /opt/seaworthy/ \
+    && chmod -R a+rX /opt/seaworthy
 
 FROM eclipse-temurin:17-jre-jammy
 # For the health check.

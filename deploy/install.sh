@@ -9,6 +9,8 @@
 # If seaworthy-VERSION.tar.gz.sha256 is next to the archive, the checksum is verified. Older versions stay installed, and
 # processes that run from them are not affected. To go back to an older version, install it again.
 set -eu
+# Other accounts, such as that of the service, run the command.
+umask 022
 
 prefix=/opt
 bin=/usr/local/bin
@@ -58,7 +60,7 @@ done
 work=$(mktemp -d "$prefix/.seaworthy.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 trap 'exit 130' HUP INT TERM
-tar -xzf "$archive" -C "$work" || fail "cannot unpack $archive; nothing was installed"
+tar --no-same-owner -xzf "$archive" -C "$work" || fail "cannot unpack $archive; nothing was installed"
 name=$(ls "$work")
 [ -x "$work/$name/seaworthy" ] && [ -d "$work/$name/lib" ] || fail "$archive does not contain the seaworthy command"
 version=$("$work/$name/seaworthy" --version | head -n 1) && [ -n "$version" ] || fail "the command does not start, see the error above; nothing was installed"
@@ -68,7 +70,7 @@ if [ -e "$prefix/$name" ]; then
     diff -rq -x cache "$work/$name" "$prefix/$name" >/dev/null \
         || fail "$prefix/$name exists and contains a different build; stop the processes that use it, remove it, and install again"
 else
-    chmod 0755 "$work/$name"
+    chmod -R a+rX,go-w "$work/$name"
     mv "$work/$name" "$prefix/$name"
 fi
 # A service's account may not write here, so the cache that shortens every start is created now.

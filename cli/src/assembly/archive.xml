@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The command as it is installed: the launcher, all jars, and what an operator needs beside them. -->
+<!-- The command as it is installed: the launcher, all jars, and what an operator needs beside them.
+     Every entry has a mode, because it would otherwise depend on the umask of the build. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
     <id>command</id>
@@ -14,122 +15,156 @@
         </file>
         <file>
             <source>../LICENSE</source>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../README.md</source>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../CHANGELOG.md</source>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../SECURITY.md</source>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../ARCHITECTURE.md</source>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../build/api/types.txt</source>
             <outputDirectory>build/api</outputDirectory>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../CONTRIBUTING.md</source>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../testing/spark/target/seaworthy-spark.jar</source>
             <outputDirectory>spark</outputDirectory>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../seaworthy.cmd</source>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>target/licenses/THIRD-PARTY.txt</source>
             <outputDirectory>licenses</outputDirectory>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../storage/src/main/resources/META-INF/LICENSE-native.txt</source>
             <outputDirectory>licenses</outputDirectory>
+            <fileMode>0644</fileMode>
         </file>
         <!-- For those who build upon the libraries: with the jars below, a Maven repository. -->
         <file>
             <source>../pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy/${project.version}</outputDirectory>
             <destName>seaworthy-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../build/bom/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-bom/${project.version}</outputDirectory>
             <destName>seaworthy-bom-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../engine/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-engine/${project.version}</outputDirectory>
             <destName>seaworthy-engine-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../storage/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-storage/${project.version}</outputDirectory>
             <destName>seaworthy-storage-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../checker/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-checker/${project.version}</outputDirectory>
             <destName>seaworthy-checker-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../kv/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-kv/${project.version}</outputDirectory>
             <destName>seaworthy-kv-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../sim/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-sim/${project.version}</outputDirectory>
             <destName>seaworthy-sim-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../testing/junit/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-junit/${project.version}</outputDirectory>
             <destName>seaworthy-junit-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../node/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-node/${project.version}</outputDirectory>
             <destName>seaworthy-node-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../client/etcd/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-etcd/${project.version}</outputDirectory>
             <destName>seaworthy-etcd-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../server/core/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-server/${project.version}</outputDirectory>
             <destName>seaworthy-server-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../client/core/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-retry/${project.version}</outputDirectory>
             <destName>seaworthy-retry-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../client/java/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-client/${project.version}</outputDirectory>
             <destName>seaworthy-client-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../server/service/pom.xml</source>
             <outputDirectory>maven/dev/seaworthy/seaworthy-service/${project.version}</outputDirectory>
             <destName>seaworthy-service-${project.version}.pom</destName>
+            <fileMode>0644</fileMode>
         </file>
     </files>
     <fileSets>
         <fileSet>
             <directory>../docs</directory>
             <outputDirectory>docs</outputDirectory>
+            <!-- These need a checkout. -->
+            <excludes>
+                <exclude>build-site</exclude>
+                <exclude>images/render-report.sh</exclude>
+            </excludes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
         <!-- For clients in other languages. The manual links to these files. -->
         <fileSet>
             <directory>../client/etcd/src/main/proto</directory>
             <outputDirectory>client/etcd/src/main/proto</outputDirectory>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
             <directory>../deploy</directory>
@@ -139,6 +174,8 @@
                 <exclude>Dockerfile</exclude>
                 <exclude>**/*.test.yml</exclude>
             </excludes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
             <directory>../examples</directory>
@@ -149,15 +186,21 @@
                 <include>*/jvm.options</include>
                 <include>*/src/**</include>
             </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
             <directory>../build/licenses</directory>
             <outputDirectory>licenses</outputDirectory>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
     </fileSets>
     <dependencySets>
         <dependencySet>
             <outputDirectory>lib</outputDirectory>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </dependencySet>
         <dependencySet>
             <outputDirectory>maven/dev/seaworthy/${artifact.artifactId}/${artifact.baseVersion}</outputDirectory>
@@ -166,6 +209,8 @@
             <includes>
                 <include>dev.seaworthy:*</include>
             </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </dependencySet>
     </dependencySets>
 </assembly>

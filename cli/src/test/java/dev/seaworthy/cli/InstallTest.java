@@ -114,6 +114,24 @@ class InstallTest {
     }
 
     @Test
+    void everyAccountCanReadAnInstallationWhateverTheUmaskAndTheArchivesModes() throws Exception {
+        run(0, "chmod", "-R", "go-rwx", home.resolve("seaworthy-1"));
+        Path script = HOME.resolve("deploy/install.sh");
+        run(
+                0,
+                "sh",
+                "-c",
+                "umask 077 && . \"$0\"",
+                script,
+                "--prefix",
+                home.resolve("opt"),
+                "--bin",
+                home.resolve("bin"),
+                packed("seaworthy-1"));
+        assertEquals("", run(0, "find", home.resolve("opt"), home.resolve("bin"), "!", "-perm", "-o=r"));
+    }
+
+    @Test
     void aChecksumMayBePastedByHand() throws Exception {
         byte[] sum = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(archive));
         Files.writeString(
