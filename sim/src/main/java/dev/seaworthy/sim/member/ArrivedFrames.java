@@ -27,8 +27,13 @@ final class ArrivedFrames {
 
     /** An undamaged frame reaches the process. */
     void add(long number, ByteBuffer frame) {
-        if (world.isTraced()) {
+        if (!world.isTraced()) {
+            return;
+        }
+        try {
             (ServiceFrame.is(frame) ? forServices : forCore).add(new Arrival(number, PacketFactory.of(frame)));
+        } catch (IllegalArgumentException malformed) {
+            // An oracle reports the replica's refusal, and tracing must not change the result of a run.
         }
     }
 
